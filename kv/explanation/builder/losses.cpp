@@ -112,7 +112,7 @@ std::vector<std::pair<Seq, EntryId>> ExplanationBuilder::commits_before(Seq seen
         const Record& record = trace_.event(seq);
         const ServerView& view = trace_.server(record.node, seq);
         const EntryId entry{view.term_at(Index{record.a}), Index{record.a}};
-        // A new leader of KRaft sets its commit index back to 0, which commits nothing.
+        // A commit index that falls back to 0 commits nothing.
         if (view.role == raft::Role::leader && record.a != 0) found.emplace_back(seq, entry);
     }
     return found;

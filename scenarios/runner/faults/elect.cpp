@@ -76,7 +76,10 @@ bool Campaign::advance() {
         end();
     } else {
         if (faults_.empty()) begin();
-        if (cluster_.world().now() >= next_try_) expire_election_timeout();
+        if (cluster_.world().now() >= next_try_) {
+            drop_fetches();
+            expire_election_timeout();
+        }
     }
     return false;
 }
@@ -185,7 +188,28 @@ void Campaign::begin() {
         next_try_ = next_try_ + setup_.raft.election.min;
 }
 
+// n2 no longer hears its leader n1, but goes on fetching. So n1 keeps its quorum, and refuses the
+// pre-vote that n2 needs. A fetch is a reply to an append that says neither yes nor no.
+void Campaign::drop_fetches() {
+    sim::World& world = cluster_.world();
+    const std::optional<NodeId> leader = cluster_.leader(others());
+    if (drops_fetches_ || !leader || world.now() < began_ + setup_.raft.election.max * 2) return;
+    constexpr auto kind = static_cast<std::uint8_t>(raft::MessageKind::append_entries_reply);
+    const auto sent = [&](ReplyAnswer answer) {
+        return world.messages_sent(kind, candidate_, *leader, answer);
+    };
+    const std::uint64_t fetches =
+        sent(ReplyAnswer::any) - sent(ReplyAnswer::accepted) - sent(ReplyAnswer::rejected);
+    if (fetches <= std::exchange(fetches_, fetches).value_or(fetches)) return;
+    const CausedBy step(world, cause_);
+    faults_.push_back(world.inject(
+        sim::OnLinks{NodeSet::of(candidate_), others(), MessageRule{}, Direction::one_way, kind}));
+    drops_fetches_ = true;
+}
+
 void Campaign::end() {
+    drops_fetches_ = false;
+    fetches_.reset();
     end(clock_steps_);
     end(faults_);
     next_try_ = Time::never();

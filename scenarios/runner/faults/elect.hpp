@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -49,6 +50,7 @@ class Campaign {
     bool knows_leader(NodeSet voters) const;
     std::string log_ends(NodeSet ahead) const;
     void begin();
+    void drop_fetches();
     void expire_election_timeout();
     bool ignores_clock_steps() const;
     void step_clock();
@@ -68,7 +70,9 @@ class Campaign {
     Time since_;
     Time kept_up_;  // when a majority was last in no later term than the candidate
     Time next_try_ = Time::never();
-    Duration pause_;  // from one try to the next
+    Duration pause_;                        // from one try to the next
+    std::optional<std::uint64_t> fetches_;  // that the candidate had sent at the last try
+    bool drops_fetches_ = false;
 };
 
 // Returns how long a campaign may take if the step doesn't say so.

@@ -10,7 +10,7 @@ import pipe
 
 with mock.patch("pipe.serve"):
     from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, CANDIDATE, FOLLOWER, LEADER,
-                      NOOP, REJECTED, REQUEST_VOTE_REPLY, Server)
+                      NOOP, REJECTED, REQUEST_VOTE, REQUEST_VOTE_REPLY, Server)
 
 TRANSFER_LEADERSHIP, TIMEOUT_NOW = 7, 9
 
@@ -142,6 +142,15 @@ class Hopeful(Server):
     def status(self):
         role, leader, term, _, *rest = super().status()
         return (role, leader, term, len(self.log), *rest)
+
+
+class Modest(Server):
+    """Correct. A leader tells no commit index until it has committed an entry of its own."""
+
+    def status(self):
+        role, leader, term, commit, *rest = super().status()
+        is_new = role == LEADER and self.term_at(commit) != term
+        return (role, leader, term, 0 if is_new else commit, *rest)
 
 
 class Boastful(Server):
@@ -288,6 +297,27 @@ class Pulls(Server):
     def fetch(self):
         pipe.send(self.leader, pipe.FETCH, term=self.term, index=len(self.log),
                   last_term=self.term_at(len(self.log)))
+
+
+class PullsAndClings(Pulls):
+    """Correct. A candidate still fetches, and a leader ignores it while fetches arrive."""
+
+    followed, fetched = None, 0
+
+    def tick(self):
+        if self.role == FOLLOWER and self.leader:
+            self.followed = self.leader, self.term
+        if self.role != LEADER and self.followed:
+            pipe.send(self.followed[0], pipe.FETCH, term=self.followed[1], index=0, last_term=0)
+        super().tick()
+
+    def receive(self, peer, m):
+        if m.kind == pipe.FETCH:
+            self.fetched = self.now
+        has_quorum = self.role == LEADER and self.now < self.fetched + 400000
+        if m.kind == REQUEST_VOTE and has_quorum:
+            return
+        super().receive(peer, m)
 
 
 class PullsAndCountsOneMore(Pulls):
