@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,9 @@ final class Habits {
 
   /** Saves what it draws, so the fingerprint depends on it. */
   static void draws(Host host) {
+    if (LoggerFactory.getLogger("guarded").isInfoEnabled()) {
+      UUID.randomUUID();
+    }
     List<Integer> shuffled = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9));
     Collections.shuffle(shuffled);
     List<Object> drawn =
@@ -78,6 +83,7 @@ final class Habits {
           host.log("saw " + Instant.now());
           host.log("saw " + Clock.systemUTC().instant());
           host.log("saw " + new Date().toInstant());
+          host.log("saw " + Calendar.getInstance().toInstant());
           host.log("saw " + host.clock().instant());
         });
   }
@@ -159,7 +165,7 @@ final class Habits {
   static void leaves(Host host) {
     host.disk().save().vote(2, 0).sync();
     host.after(Duration.ofMillis(50), host::leave);
-    host.every(Duration.ofMillis(30), () -> host.log("saw a tick"));
+    host.every(Duration.ofMillis(30), () -> host.log("saw start " + host.start().incarnation()));
   }
 
   static void logs(Host host) {
@@ -169,6 +175,9 @@ final class Habits {
     logger.warn((Marker) null, "saw a {}", "marker");
     logger.error("saw a timeout", new IOException("checked"));
     logger.error("saw its own", new IllegalStateException("intended"));
-    System.out.println("saw a print");
+    logger.error("a call failed", new CompletionException(new IOException()));
+    CompletableFuture.failedFuture(new IllegalStateException("no leader")).thenRun(() -> {});
+    Duration.between(Instant.MIN, host.clock().instant()); // catches an overflow
+    System.out.print("saw a print");
   }
 }

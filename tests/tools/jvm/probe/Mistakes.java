@@ -19,6 +19,14 @@ final class Mistakes {
             });
   }
 
+  static void failsAsync(Host host) {
+    CompletableFuture.runAsync(
+        () -> {
+          throw new IllegalStateException("two leaders");
+        },
+        host.newExecutor());
+  }
+
   static void logsFailure(Host host) {
     LoggerFactory.getLogger("raft").error("{} failed", "it", new IllegalStateException("no term"));
   }

@@ -1,5 +1,6 @@
 package whitewater;
 
+import java.io.Serializable;
 import java.util.Arrays;
 import whitewater.internal.Frame;
 
@@ -11,7 +12,7 @@ import whitewater.internal.Frame;
  * @param tag 32 bits for the adapter; for a wrapped command, the size of its header
  * @param data its bytes
  */
-public record Entry(long term, Kind kind, int tag, byte[] data) {
+public record Entry(long term, Kind kind, int tag, byte[] data) implements Serializable {
   /** What the data of an entry is. Only commands are applied. */
   public enum Kind {
     /** The data is exactly what was proposed. */
@@ -58,6 +59,10 @@ public record Entry(long term, Kind kind, int tag, byte[] data) {
   }
 
   Frame write(Frame frame) {
-    return frame.put(term).put(kind.ordinal()).put(Integer.toUnsignedLong(tag)).put(data);
+    return frame
+        .put(term)
+        .put(kind.ordinal())
+        .put(Integer.toUnsignedLong(tag))
+        .put(Fate.present(data, "the data of an entry"));
   }
 }

@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import whitewater.internal.Frame;
 import whitewater.internal.Hooks;
@@ -56,6 +58,14 @@ final class Fate {
       throw misused("passes " + number + " as " + what, "count from 1, and pass 0 for none");
     }
     return number;
+  }
+
+  /** Returns the value, unless it is null, which would later pass for a crash of the Raft. */
+  static <T> T present(T value, String what) {
+    if (value == null) {
+      throw misused("passes null as " + what, "pass an empty one for none");
+    }
+    return value;
   }
 
   /** Makes this the running server. Returns the result of the work, unless the server fails. */
@@ -119,7 +129,9 @@ final class Fate {
 
   /** Takes an exception that may never escape. It is judged before the server's next action. */
   void swallowed(Throwable thrown) {
-    if (thrown instanceof RuntimeException || thrown instanceof Error) {
+    if (thrown instanceof CompletionException || thrown instanceof ExecutionException) {
+      swallowed(thrown.getCause());
+    } else if (thrown instanceof RuntimeException || thrown instanceof Error) {
       suspects.add(thrown);
     }
   }

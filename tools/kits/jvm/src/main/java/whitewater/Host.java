@@ -144,7 +144,16 @@ public final class Host {
 
   /** Reports data on which all servers must agree, such as a checksum of the state at an index. */
   public void observe(String sequence, long position, byte[] data) {
-    fate.act(new Frame('V').put(sequence).put(position).put(data));
+    observe(sequence, position, Fate.present(data, "data"), 0, 0);
+  }
+
+  /**
+   * Reports what a watch has seen. It must see each position once and in order, beginning at {@code
+   * from}, or anywhere if that is 0. Null data says that it has all up to this position.
+   */
+  public void observe(String sequence, long position, byte[] data, long subscriber, long from) {
+    Frame frame = new Frame('V').put(sequence).put(position).put(data == null ? new byte[0] : data);
+    fate.act(frame.put(subscriber).put(from).put(data == null));
   }
 
   /** Tells the status between two steps of one task. Between two tasks, the kit does that. */

@@ -3,6 +3,7 @@ package whitewater;
 import java.nio.charset.StandardCharsets;
 import whitewater.internal.Frame;
 import whitewater.internal.Hooks;
+import whitewater.internal.Logging;
 import whitewater.internal.Pipe;
 
 /** Runs one start of a server: each of its events, and then the tasks that are due. */
@@ -82,6 +83,8 @@ final class Incarnation {
     try {
       return fate.run(() -> runUntilIdle(work)).orElseGet(() -> new Frame('D'));
     } finally {
+      Logging.endLine();
+      Thread.interrupted(); // clears the flag, because the next server gets the same thread
       Hooks.simulate(null);
     }
   }

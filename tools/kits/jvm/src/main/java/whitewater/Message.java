@@ -62,7 +62,7 @@ public final class Message {
   public Message(Kind kind, long term, byte[] data) {
     this.kind = kind;
     this.term = Fate.natural(term, "a term");
-    this.data = data;
+    this.data = Fate.present(data, "the data of a message");
   }
 
   /** Says whether a reply grants the vote, or accepts the entries. */

@@ -4,6 +4,7 @@ import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionException;
 import whitewater.internal.Frame;
 import whitewater.internal.Hooks;
 import whitewater.internal.Stack;
@@ -60,10 +61,10 @@ final class Sandbox implements Hooks.Simulation {
             || thrown instanceof NullPointerException
             || thrown instanceof IndexOutOfBoundsException
             || thrown instanceof ClassCastException
-            || thrown instanceof ArithmeticException
+            || (thrown instanceof ArithmeticException && "/ by zero".equals(thrown.getMessage()))
             || thrown instanceof NegativeArraySizeException
             || thrown instanceof ConcurrentModificationException;
-    if (isFault) {
+    if (isFault || (thrown instanceof CompletionException && Stack.endsAsyncTask(thrown))) {
       swallowed(thrown);
     }
   }

@@ -73,7 +73,7 @@ public final class Save {
 
   /** Stores anything else, such as the commit index. An empty value removes the key. */
   public Save key(String name, byte[] value) {
-    keys.put(name, value);
+    keys.put(name, Fate.present(value, "a value"));
     return this;
   }
 
@@ -89,7 +89,7 @@ public final class Save {
 
   /** Does the same, and runs a task once the write is durable. */
   public long begin(Runnable whenDurable) {
-    long id = disk.await(whenDurable);
+    long id = disk.await(Fate.present(whenDurable, "a task"));
     write(id);
     return id;
   }

@@ -20,6 +20,7 @@ public record Snapshot(long index, long term, byte[] state, byte[] metadata)
   }
 
   void write(Frame frame) {
-    frame.put(index).put(term).put(state).put(metadata);
+    frame.put(index).put(term).put(Fate.present(state, "a state"));
+    frame.put(Fate.present(metadata, "metadata"));
   }
 }

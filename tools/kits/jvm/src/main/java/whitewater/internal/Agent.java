@@ -43,6 +43,7 @@ public final class Agent implements ClassFileTransformer {
     String[] clocks = {
       "util/Date",
       "util/GregorianCalendar",
+      "sun/util/locale/provider/CalendarProviderImpl",
       "time/Instant",
       "time/Clock$SystemClock",
       "time/Clock$SystemInstantSource"
@@ -93,8 +94,9 @@ public final class Agent implements ClassFileTransformer {
 
   private void inJdk(String member, String hook, String... classes) {
     for (String type : classes) {
-      inJdk.putIfAbsent("java/".concat(type), new HashMap<>());
-      inJdk.get("java/".concat(type)).put(member, hooks.get(hook));
+      String name = type.startsWith("sun/") ? type : "java/".concat(type);
+      inJdk.putIfAbsent(name, new HashMap<>());
+      inJdk.get(name).put(member, hooks.get(hook));
     }
   }
 

@@ -140,7 +140,7 @@ public final class Hooks {
     // The JDK's housekeeping, such as a Cleaner, never runs a server's work.
     boolean isHousekeeping = thread.getClass().getName().endsWith(".InnocuousThread");
     if (isSimulating() && !isHousekeeping) {
-      throw running.refuse("starts a real thread", "give the library Host.newExecutor() instead");
+      throw running.refuse("starts a real thread", "do that work on Host.newExecutor() instead");
     }
     Method start = Thread.class.getDeclaredMethod("start0");
     start.setAccessible(true);

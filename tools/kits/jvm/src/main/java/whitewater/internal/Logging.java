@@ -21,6 +21,8 @@ public final class Logging implements InvocationHandler {
   private static final int LOWEST_SHOWN = lowestShown();
   private static final int ERROR = LEVELS.indexOf("error");
 
+  private static final Lines LINES = new Lines();
+
   private final String name;
 
   private Logging(String name) {
@@ -68,10 +70,11 @@ public final class Logging implements InvocationHandler {
   @Override
   public Object invoke(Object logger, Method method, Object[] arguments) throws Throwable {
     return switch (method.getName()) {
-      case "isTraceEnabled" -> isShown(0);
-      case "isDebugEnabled" -> isShown(1);
-      case "isInfoEnabled" -> isShown(2);
-      case "isWarnEnabled" -> isShown(3);
+      // The answers are the same in a run that nobody records, or a replay would run other code.
+      case "isTraceEnabled" -> LOWEST_SHOWN <= 0;
+      case "isDebugEnabled" -> LOWEST_SHOWN <= 1;
+      case "isInfoEnabled" -> LOWEST_SHOWN <= 2;
+      case "isWarnEnabled" -> LOWEST_SHOWN <= 3;
       case "isErrorEnabled" -> true;
       case "trace", "debug", "info", "warn", "error" -> {
         log(LEVELS.indexOf(method.getName()), method, arguments);
@@ -125,7 +128,14 @@ public final class Logging implements InvocationHandler {
   }
 
   static void captureStandardOutput() {
-    System.setOut(new PrintStream(new Lines(), false, StandardCharsets.UTF_8));
+    System.setOut(new PrintStream(LINES, false, StandardCharsets.UTF_8));
+  }
+
+  /** Ends the running server's last line, which would otherwise go to the next server. */
+  public static void endLine() {
+    if (LINES.line.size() > 0) {
+      LINES.write('\n');
+    }
   }
 
   /** Gives each line to the server that ends it. Outside a server, it is standard error. */

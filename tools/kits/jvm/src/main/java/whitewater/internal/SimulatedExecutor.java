@@ -1,11 +1,11 @@
 package whitewater.internal;
 
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
@@ -45,7 +45,7 @@ public final class SimulatedExecutor extends AbstractExecutorService
 
   @Override
   public <T> Future<T> submit(Runnable task, T result) {
-    return submit(Executors.callable(task, result));
+    return submit(callable(task, result));
   }
 
   @Override
@@ -55,7 +55,7 @@ public final class SimulatedExecutor extends AbstractExecutorService
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-    return schedule(Executors.callable(task), delay, unit);
+    return schedule(callable(task, null), delay, unit);
   }
 
   @Override
@@ -67,14 +67,14 @@ public final class SimulatedExecutor extends AbstractExecutorService
   public ScheduledFuture<?> scheduleAtFixedRate(
       Runnable task, long delay, long period, TimeUnit unit) {
     return new Task<>(
-        Executors.callable(task), unit.toNanos(delay), Repetition.FIXED_RATE, unit.toNanos(period));
+        callable(task, null), unit.toNanos(delay), Repetition.FIXED_RATE, unit.toNanos(period));
   }
 
   @Override
   public ScheduledFuture<?> scheduleWithFixedDelay(
       Runnable task, long delay, long pause, TimeUnit unit) {
     return new Task<>(
-        Executors.callable(task), unit.toNanos(delay), Repetition.FIXED_DELAY, unit.toNanos(pause));
+        callable(task, null), unit.toNanos(delay), Repetition.FIXED_DELAY, unit.toNanos(pause));
   }
 
   @Override
@@ -109,6 +109,20 @@ public final class SimulatedExecutor extends AbstractExecutorService
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
     return isTerminated();
+  }
+
+  /** A Runnable in Kotlin or Scala can throw a checked exception, which nobody expects. */
+  private static <T> Callable<T> callable(Runnable task, T result) {
+    return () -> {
+      try {
+        task.run();
+        return result;
+      } catch (Exception thrown) {
+        throw thrown instanceof RuntimeException
+            ? thrown
+            : new UndeclaredThrowableException(thrown);
+      }
+    };
   }
 
   private List<Task<?>> waiting() {

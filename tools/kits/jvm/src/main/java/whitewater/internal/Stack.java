@@ -2,6 +2,7 @@ package whitewater.internal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Finds the user's code on a stack, between that of the JDK and that of the kit. */
@@ -36,6 +37,16 @@ public final class Stack {
         .walk(
             frames -> frames.filter(frame -> frame.getMethodName().equals("<clinit>")).findFirst())
         .map(StackWalker.StackFrame::getClassName);
+  }
+
+  /** Returns true if runAsync or supplyAsync has made this wrapper for what its task has thrown. */
+  public static boolean endsAsyncTask(Throwable wrapper) {
+    String future = CompletableFuture.class.getName();
+    return Stream.of(wrapper.getStackTrace())
+        .map(StackTraceElement::getClassName)
+        .dropWhile(future::equals)
+        .limit(1)
+        .anyMatch(type -> type.startsWith(future + "$Async"));
   }
 
   private static Stream<StackTraceElement> own(Throwable thrown) {
