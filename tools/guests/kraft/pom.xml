@@ -71,4 +71,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A checkout also compiles the classes that never run here. -->
+    <profile>
+      <id>checkout</id>
+      <activation><property><name>library.source</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-storage</artifactId>
+          <version>${library.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

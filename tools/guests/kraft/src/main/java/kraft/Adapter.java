@@ -51,7 +51,7 @@ public final class Adapter implements Server {
             .supports(Supports.ALWAYS_PRE_VOTE, Supports.ALWAYS_CHECK_QUORUM)
             .supports(Supports.MEMBERSHIP, Supports.PLANNED_CHANGES, Supports.LEARNERS_NEVER_STAND)
             .supports(Supports.SNAPSHOTS, Supports.LATE_APPLYING, Supports.SHUTDOWN)
-            .obeys(Obeys.CHUNK, Obeys.KEEP)
+            .obeys(Obeys.KEEP)
             .fixedElectionTimeout(
                 Duration.ofMillis(QuorumConfig.DEFAULT_QUORUM_ELECTION_TIMEOUT_MS))
             .handles(Channel::isFromEncoding)

@@ -57,9 +57,12 @@ final class Channel implements NetworkChannel {
       return;
     }
     ApiMessage body = request.data();
-    Message message = Labels.ofRequest(body, encode(body)).text(body::toString);
+    Message message = Labels.ofRequest(body, encode(body));
     host.call(to, message, TIMEOUT, reply -> complete(request, reply));
   }
+
+  @Override
+  public void close() {}
 
   boolean awaitsLatestResponse() {
     return latest != null && !latest.completion.isDone();
@@ -108,7 +111,7 @@ final class Channel implements NetworkChannel {
    */
   private Message answer(ApiMessage request, ApiMessage response) {
     try {
-      return Labels.ofResponse(request, response, encode(response)).text(response::toString);
+      return Labels.ofResponse(request, response, encode(response));
     } catch (RuntimeException thrown) {
       if (host.start().option("encoding-errors").equals("reported")) {
         host.fail(thrown);
@@ -116,7 +119,7 @@ final class Channel implements NetworkChannel {
       ApiMessage error =
           RaftUtil.errorResponse(ApiKeys.forId(request.apiKey()), Errors.UNKNOWN_SERVER_ERROR);
       return Labels.ofResponse(request, error, encode(error))
-          .text(() -> error + " after " + thrown);
+          .text(() -> "UNKNOWN_SERVER_ERROR after " + thrown);
     }
   }
 

@@ -10,7 +10,6 @@ import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.LeaderState;
 import org.apache.kafka.raft.LogOffsetMetadata;
 import org.apache.kafka.raft.QuorumState;
-import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import whitewater.Host;
@@ -49,7 +48,9 @@ final class Inspector {
   Status status() {
     VoterSet voters = partition.lastVoterSet();
     List<Member> members = new ArrayList<>();
-    voters.voterIds().forEach(id -> members.add(new Member(id, true)));
+    for (int id : voters.voterIds()) {
+      members.add(new Member(id, true));
+    }
     Status status =
         new Status(role(), quorum.epoch())
             .leader(quorum.isFollower() || quorum.isLeader() ? quorum.leaderIdOrSentinel() : 0)
@@ -76,10 +77,9 @@ final class Inspector {
 
   private static Map<Integer, Long> matches(LeaderState<?> leader, VoterSet voters) {
     Map<Integer, Long> matches = new HashMap<>();
-    for (ReplicaKey key : voters.voterKeys()) {
-      leader
-          .getReplicaState(key)
-          .ifPresent(state -> matches.put(key.id(), offset(state.endOffset())));
+    for (int id : voters.voterIds()) {
+      var state = leader.getReplicaState(Addresses.key(id));
+      matches.put(id, offset(state.flatMap(LeaderState.ReplicaState::endOffset)));
     }
     return matches;
   }

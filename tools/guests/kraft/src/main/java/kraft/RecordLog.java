@@ -122,8 +122,8 @@ final class RecordLog implements RaftLog {
     if (offset < end()) {
       disk.save().truncate(startOfBatchAt(offset) + 1).begin();
       batchesByEnd.tailMap(offset, false).clear();
-      findEpochEnds();
     }
+    findEpochEnds(); // this also forgets an epoch in which it led without writing
   }
 
   @Override

@@ -61,7 +61,10 @@ final class Setup {
         .option("encoding-errors", "answered", "reported")
         // These are controller.quorum.append.linger.ms and controller.quorum.fetch.max.bytes.
         .option("linger-ms", "25", "0")
-        .option("fetch-bytes", "1048576", "1", "400");
+        .option("fetch-bytes", "1048576", "1", "400")
+        // This is controller.quorum.fetch.snapshot.max.bytes. A scenario's `chunk` may be one byte.
+        // But a follower starts over after a timeout, and unlike TCP, our channel never resends.
+        .option("snapshot-bytes", "1048576", "256");
   }
 
   static boolean hasStaticVoters(Start start) {
@@ -117,12 +120,11 @@ final class Setup {
   }
 
   private static QuorumConfig config(Start start) {
-    int chunk = (int) Math.min(start.chunk(), Integer.MAX_VALUE);
     Map<String, Object> values =
         Map.of(
             QuorumConfig.QUORUM_LINGER_MS_CONFIG, start.option("linger-ms"),
             QuorumConfig.QUORUM_FETCH_MAX_BYTES_CONFIG, start.option("fetch-bytes"),
-            QuorumConfig.QUORUM_FETCH_SNAPSHOT_MAX_BYTES_CONFIG, chunk);
+            QuorumConfig.QUORUM_FETCH_SNAPSHOT_MAX_BYTES_CONFIG, start.option("snapshot-bytes"));
     return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
   }
 }
