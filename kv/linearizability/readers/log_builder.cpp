@@ -219,7 +219,7 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     else
         by_id_.add(event.id, log_.operations);
     const fmt::format_int number(event.id.empty() ? index : 0);
-    Logged operation;
+    Logged& operation = log_.operations.emplace_back();
     operation.id = event.id.empty()
                        ? log_.store->keep(std::string_view(number.data(), number.size()))
                        : event.id;
@@ -234,7 +234,6 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     operation.call_time = microseconds(event);
     operation.call_line = event.line;
     operation.call_column = event.column;
-    log_.operations.push_back(operation);
     if (!event.other_fields.empty()) note_other_fields(event, operation);
     return std::nullopt;
 }

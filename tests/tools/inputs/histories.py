@@ -32,7 +32,7 @@ class Operations(CheckTest):
 
     def test_only_fail_says_that_a_write_had_no_effect(self) -> None:
         seen = GET | {"value": "a"}
-        for put in PUT | {"ok": False}, PUT | {"error": "lost"}, PUT | {"end": None, "ok": None}:
+        for put in PUT | {"ok": False}, PUT | {"error": "timeout"}, PUT | {"end": 0, "ok": None}:
             self.expect(PASSED, json_lines(put, GET), says="unknown outcome")
             self.expect(PASSED, json_lines(put, seen))
         self.expect(NOT_LINEARIZABLE, json_lines(PUT | {"ok": "fail"}, seen))
@@ -44,6 +44,11 @@ class Operations(CheckTest):
         self.expect(UNDECIDED, text, says="a missing key")
         self.expect(PASSED, text, "--field info=false")
         self.expect(NOT_LINEARIZABLE, text, "--field ok=false")
+
+    def test_the_error_of_a_read_may_be_its_answer(self) -> None:
+        text = json_lines(PUT, GET | {"error": "ErrNoKey"})
+        self.expect(UNDECIDED, text)
+        self.expect(NOT_LINEARIZABLE, text, "--field ok=ErrNoKey")
 
     def test_a_cas_says_whether_it_swapped(self) -> None:
         cas = GET | {"op": "cas", "expected": "b", "value": "c"}
@@ -61,6 +66,9 @@ class Operations(CheckTest):
         self.expect(REFUSED, history("x"), says="--field put=1")
         self.expect(NOT_LINEARIZABLE, history("x"), "--field get=0,put=1")
         self.expect(PASSED, history("y"), "--field get=0 --field put=1")
+        other = history("x").replace('{"Value": ""}', '{"Got": "a"}')
+        self.expect(UNDECIDED, other, "--field get=0,put=1", says="result=")
+        self.expect(PASSED, other, "--field get=0,put=1,result=Got")
 
     def test_tables(self) -> None:
         for separator in ",", ";", "\t", " | ":
@@ -95,6 +103,9 @@ class Events(CheckTest):
             self.expect(NOT_LINEARIZABLE, put_and_get(name, 1, 1))
             self.expect(NOT_LINEARIZABLE, put_and_get(name, 1, 2, "wrong in any shard"))
             self.expect(PASSED, put_and_get(name, 1, 2, "1"))
+
+    def test_clients_may_choose_their_servers(self) -> None:
+        self.expect(PASSED, (put_and_get("node", 1, 2, "1") + put_and_get("node", 2, 1, "1")) * 2)
 
     def test_times_may_be_dates_under_any_name(self) -> None:
         events = map(json.loads, put_and_get("k", "x", "x").splitlines())

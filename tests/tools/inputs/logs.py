@@ -27,7 +27,7 @@ class OurEvents(CheckTest):
                      '{"fields":{"event":"leader","term":"T"},"span":{"node":N,"term":0}}',
                      '{"node":N,"Event":"LEADER","data":{"term":T}}',
                      "time=10:00:0N level=info node=N event=leader term=T pid=N",
-                     'raft{node=N}: won \x1b[3mevent\x1b[0m="leader" raft.term=T msg="a term=9"']:
+                     'r{node=N term=0}: \x1b[3mevent\x1b[0m="leader" term=T msg="a term=9"']:
             for code, term in (UNSAFE, "1"), (PASSED, "2"):
                 lines = [form.replace("N", n).replace("T", t) for n, t in [("1", "1"), ("2", term)]]
                 for text in wrapped("\n".join(lines)):
@@ -82,6 +82,18 @@ class OurEvents(CheckTest):
         self.expect(PASSED, [event(1, "leader", 3), old])
         self.expect(UNSAFE, [event(1, "leader", 2), old])
         self.expect(UNDECIDED, [event(1, "follower", 1) + event(1, "leader", 2), old])
+
+    def test_no_data_of_logfmt_is_lost(self) -> None:
+        for code, data in [(UNSAFE, "[put N]"), (UNSAFE, "Put { v: N }"), (UNSAFE, "'put N'"),
+                           (UNDECIDED, "put N"), (UNDECIDED, '"put N')]:
+            line = f"node=N event=apply term=1 index=1 data={data}\n"
+            self.expect(code, line.replace("N", "1") + line.replace("N", "2"))
+
+    def test_the_fields_of_loggers_change_no_verdict(self) -> None:
+        self.expect(UNSAFE, "".join(
+            event(n, "start", 0) + event(n, "leader", 1, ts=10**9 + n, labels={"group": n})
+            for n in (1, 2)))
+        self.expect(PASSED, "".join(event(n, "apply", 1, index=1, data=1, us=n) for n in (1, 2)))
 
     def test_logfmt_may_end_anywhere(self) -> None:
         text = "node=1 event=leader term=1\nnode=2 event=candidate term=12\n"
@@ -140,6 +152,11 @@ class Etcd(CheckTest):
         self.expect(UNDECIDED, ETCD + other, says="several runs")
         mixed = "".join(f"a1 became follower at term {term}\n" for term in (9, 4, 10, 5))
         self.expect(UNDECIDED, mixed, says="several groups")
+        channels = "".join(f"{node} became {'leader' if node == group else 'follower'} at term 3 "
+                           f"channel=c{group}\n" for group in (1, 2) for node in (1, 2))
+        self.expect(UNDECIDED, channels, says="--field group=channel")
+        self.expect(PASSED, channels, "--field group=channel")
+        self.expect(UNDECIDED, ETCD, "--field group=typo", says="typo")
         ranges = ETCD.replace("INFO:", "[n1,r5/1]") + other.replace("INFO:", "[n1,r6/1]")
         self.expect(PASSED, ranges, "--field group=r", says="2 groups")
 
@@ -172,7 +189,9 @@ class Hashicorp(CheckTest):
 
     def test_the_file_stands_for_a_server_without_an_address(self) -> None:
         self.expect(UNSAFE, [election("[::]:1", 2)] * 2)
-        self.expect(VACUOUS, election("[::]:1", 3) + election("[::]:1", 2))
+        self.expect(VACUOUS, election("[::]:1", 2), says="logs of all servers")
+        self.expect(UNDECIDED, election("[::]:1", 2) * 2, says="its own file")
+        self.expect(UNSAFE, election("[::]:1", 2) + election("[::]:2", 2))
         self.expect(UNSAFE, [json_lines({"@message": "election won", "term": 2},
                                         {"@message": "entering leader state", "leader": {}})] * 2)
 

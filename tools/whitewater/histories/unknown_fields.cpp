@@ -14,24 +14,21 @@ using namespace linearizability;
 
 namespace {
 
-// Returns true if clients choose among the values, as among tables. The name of a client's server
-// stays the same, and a counter or the ID of a request never comes back.
-bool is_chosen_by_clients(const Log& log, const UnknownField& field) {
-    constexpr std::size_t enough_changes = 200;
+// Returns true if clients switch between two values, and only a few times. If they often switched
+// between tables with equal keys, the history wouldn't pass as that of one table.
+bool is_seldom_switched(const Log& log, const UnknownField& field) {
+    constexpr std::size_t most_switches = 3;
     std::map<std::uint32_t, std::uint32_t> latest;  // by client
-    std::set<std::pair<std::uint32_t, std::uint32_t>> used;
     std::set<std::uint32_t> values;
-    std::size_t changes = 0;
-    std::size_t returns = 0;
+    std::size_t switches = 0;
     for (const Logged& each : log.operations) {
         const std::uint32_t value = field.values[each.number];
         const std::uint32_t before = value == 0 ? 0 : std::exchange(latest[each.process], value);
         if (before == value) continue;
         values.insert(value);
-        returns += used.emplace(each.process, value).second ? 0 : 1;
-        if (before != 0 && ++changes == enough_changes) break;
+        if (values.size() > 2 || (before != 0 && ++switches > most_switches)) return false;
     }
-    return changes > 0 && (values.size() == 2 || 2 * returns > changes);
+    return switches > 0;
 }
 
 // Returns true if the field sets some operations apart, as "stale":true or "error":"timeout" does,
@@ -94,7 +91,7 @@ std::string_view role_of(const UnknownField& field, const Log& log, const LogVer
         (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
         return "may be what the operation read (--field result=NAME)";
     if (fails && is_flag_in_core(log, field, verdict)) return "may change what the operation means";
-    if (field.is_of_calls && (fails || is_chosen_by_clients(log, field)) &&
+    if (field.is_of_calls && (fails || is_seldom_switched(log, field)) &&
         fails_apart(log, field, verdict.model, budget) != fails)
         return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
                                                 : "may be a part of the key";

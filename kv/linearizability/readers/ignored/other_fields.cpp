@@ -34,7 +34,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
                               [name](const Known& each) { return each.field.name == name; });
     if (known == known_.end() && known_.size() == Omissions::max_names)
         return {plain.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
-    if (known == known_.end()) known = known_.insert(known, {{std::string(name)}});
+    if (known == known_.end()) known = known_.insert(known, Known{UnknownField{std::string(name)}});
     if (!event_time && known->is_time) follow_time(*known, value, operation);
     if (operation.ending.value_or(Ending::ok) != Ending::ok) return plain;
     UnknownField& field = known->field;

@@ -121,8 +121,9 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
     end.type = is_given(ended) ? EventType::ok : EventType::info;
     if (Problem problem = take_outcome(end)) return problem;
-    // The first operation shows whether we know the name of the field.
-    if (ended == nullptr && builder_.calls() == 0)
+    // The first operation shows whether we know the name of the field. So does a read with a value.
+    if (ended == nullptr &&
+        (builder_.calls() == 0 || (is_read_operation(call.f) && !is_blank(call.value))))
         return builder_.wrong(call,
                               record_.missing("end") + ". If there was no answer, write null");
     if (Problem problem = take_time(&start, call)) return problem;
@@ -153,9 +154,14 @@ Problem RecordReader::take_outcome(LoggedEvent& end) {
     }
     const Datum* error = record_.take({"error", "err"});
     const bool has_error = is_given(error) && to_text(*error) != "0" && to_text(*error) != "false";
-    if (has_error && end.type == EventType::ok &&
-        (!error->is_word() || type_of(*error) != EventType::ok))
-        end.type = EventType::info;
+    if (has_error && end.type == EventType::ok) {
+        const std::optional<EventType> meant = error->is_word() ? type_of(*error) : std::nullopt;
+        end.type = meant == EventType::ok ? EventType::ok : EventType::info;
+        if (!meant && (is_read_operation(end.f) || is_given(outcome)))
+            builder_.ignore({Ignored::Kind::field, "error", Doubt::of_any_verdict,
+                             "may be an answer, such as a missing key (--field ok=TEXT)"},
+                            end.line);
+    }
     if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
         our_word(*outcome, dialect_.renamings, event_type) == "false")
         builder_.ignore({Ignored::Kind::field, "false", Doubt::of_any_verdict,
@@ -171,7 +177,12 @@ Problem RecordReader::take_result(LoggedEvent& end) {
     const bool may_be_cas = end.f == "cas" || end.f.empty();
     const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
     const Datum* result = record_.take({"output.value", "result.value"});
-    if (const Datum* named = record_.take({"result", "output"})) result = named;
+    // Porcupine's Output is a struct, so {"Unknown":true} is an unknown field, and not a value.
+    const bool is_porcupine = builder_.log().style == "porcupine-json";
+    if (const auto* named = record_.find({"result", "output"});
+        named != nullptr && !(is_porcupine && named->value->kind == Datum::Kind::map))
+        result = record_.take({"result", "output"});
+    if (is_porcupine && is_read_operation(end.f)) end.value = Datum();
     if (end.type != EventType::ok) return std::nullopt;
     const bool reads = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
     if (end.f == "cas" && !is_given(swapped)) swapped = result;
@@ -189,8 +200,7 @@ Problem RecordReader::take_result(LoggedEvent& end) {
                              "may be the outcome (--field outcome=NAME)"},
                             end.line);
     }
-    if (reads && result != nullptr &&
-        (is_given(result) || is_blank(end.value) || builder_.log().style == "porcupine-json")) {
+    if (reads && result != nullptr && (is_given(result) || is_blank(end.value))) {
         end.value = *result;
         end.has_value = true;
     }

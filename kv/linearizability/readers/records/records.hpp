@@ -10,7 +10,7 @@
 
 namespace whitewater::linearizability {
 
-// What the user has said about the files of a history, and what reading them has shown so far.
+// The user's names for a history's fields, and the form of its times as far as it was read.
 struct Dialect {
     const Renamings& renamings;
     bool has_fractions = false;  // so all times count millionths, also the whole numbers

@@ -122,6 +122,8 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
         print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
                   gravity_and_event(each));
     print_ignored(logs, judged);
+    if (verdict == Verdict::vacuous)
+        print_out("  pass the logs of all servers, from before an election on\n");
     print_out("  {}\n", coverage(judged));
     print_wrapped(advice_lines(advice_of(judged)));
 }

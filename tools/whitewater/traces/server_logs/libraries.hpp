@@ -36,6 +36,7 @@ class LibraryLines {
     bool find_term_of_leader(ServerEvent& event);
     std::string_view renamed_field(std::string_view name) const;
     void add(ServerEvent event);
+    void note_fields();
     void excuse_new_run();
 
     LogFile& file_;

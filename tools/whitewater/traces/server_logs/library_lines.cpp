@@ -6,6 +6,7 @@
 #include "kv/linearizability/readers/records/times.hpp"
 #include "tools/whitewater/traces/server_logs/libraries.hpp"
 #include "tools/whitewater/traces/server_logs/lines.hpp"
+#include "tools/whitewater/traces/server_logs/unknown_fields.hpp"
 
 namespace whitewater::tools {
 
@@ -62,7 +63,8 @@ LogText entered_role(LogText line) {
 LogText etcd_role(LogText line) {
     const LogText role = word_after(line, " became ");
     const bool is_role = role == "follower" || role == "leader" || role.ends_with("candidate");
-    return is_role && contains(line, " at term") ? role : "";
+    return is_role && (contains(line, " at t") || id_before(line, " became ").size() > 8) ? role
+                                                                                          : "";
 }
 
 std::int64_t time_of_line(LogText line) {
@@ -118,6 +120,7 @@ void LibraryLines::take_etcd(ServerEvent event) {
     if (const LogText id = word_after(line_, "newRaft "); !id.empty()) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
+        servers_[{event.server, event.group}].falls = 0;
         return file_.add_gap(std::string(id));
     }
     const LogText role = etcd_role(line_);
@@ -145,6 +148,20 @@ void LibraryLines::take_etcd(ServerEvent event) {
             : role == "candidate" && *term == servers_[{event.server, event.group}].led)
         excuse_new_run();
     add(event);
+    if (!event.is_out_of_order && event.group == 0 && !file_.may_be_cut_off) note_fields();
+}
+
+// A program with several groups adds a field to the library's lines, such as channel=a.
+void LibraryLines::note_fields() {
+    const auto take_fields = [this](const linearizability::Datum& map) {
+        note_unknown_fields({map.items.begin(), map.items.end()}, file_);
+        return true;
+    };
+    LineRecords{.renamings = file_.options.renamings,
+                .take = take_fields,
+                .damage = [] {},
+                .wants_any = true}
+        .read(line_);
 }
 
 void LibraryLines::take_hashicorp(ServerEvent event) {
@@ -156,13 +173,15 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
         return;
     }
     // All servers may call themselves [::]:8300, and in JSON the library may leave out the address.
-    // The prefix of Docker Compose or the file then stands for the server, but may hold several.
+    // The prefix of a container or the file then stands for the server, but may hold several.
     std::string name(renamed_field("node"));
     if (name.empty()) name = word_after(line_, "Node at ");
     event.follows_gap =
         name.empty() || name.starts_with("[::]") || name.starts_with("0.0.0.0") || name[0] == ':';
+    const bool has_prefix = contains(line_, " | ") || line_.starts_with("[pod/");
     if (event.follows_gap)
-        name = contains(line_, " | ") ? word_after(line_, "") : file_.logs.files.back();
+        name += (name.empty() ? "" : " in ") +
+                (has_prefix ? std::string(word_after(line_, "")) : file_.logs.files.back());
     event.server = file_.server_named(name);
     Server& server = servers_[{event.server, event.group}];
     const ServerEvent* before = file_.before(event);
@@ -171,6 +190,11 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     if (role == "candidate" && event.term <= server.led) excuse_new_run();
     if (role == "leader" && !find_term_of_leader(event) && before != nullptr)
         file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
+    if (role == "leader" && event.follows_gap && event.term != raft::Term{} &&
+        event.term <= server.led)
+        file_.doubt(file_.this_line("unknown-winner",
+                                    "what may be another server without an address; give each its "
+                                    "own file, or add --field node=NAME"));
     server.candidacy = role == "candidate" ? event.term : raft::Term{};
     if (event.term == raft::Term{}) event.kind = LogKind::presence;
     add(event);

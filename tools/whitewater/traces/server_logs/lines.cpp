@@ -126,29 +126,29 @@ bool may_have_event(std::string_view text, const linearizability::Renamings& ren
 
 LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings) {
     LogStyle style = LogStyle::none;
-    const auto note = [&style](bool is_seen, LogStyle seen) {
-        style = is_seen ? std::max(style, seen) : style;
-    };
+    const auto note = [&style](LogStyle seen) { style = std::max(style, seen); };
     linearizability::FieldFinder record(renamings);
     const auto take = [&](const Datum& map) {
         record.assign(map);
         const Datum* const name = take_event_name(record);
         const bool has_term = record.find({"term"}) != nullptr;
-        note(name != nullptr ? has_term : misnamed_event(record) != nullptr,
-             LogStyle::misnamed_events);
-        note(name != nullptr &&
-                 (EtcdTrace::is_step(*name) || (server_event_of(*name, renamings) &&
-                                                (has_term || record.find({"node"}) != nullptr))),
-             LogStyle::events);
+        if (name != nullptr ? has_term : misnamed_event(record) != nullptr)
+            note(LogStyle::misnamed_events);
+        if (name == nullptr) return false;
+        const bool is_ours = has_term || record.find({"node"}) != nullptr;
+        if (EtcdTrace::is_step(*name) || (is_ours && server_event_of(*name, renamings)))
+            note(LogStyle::events);
         return style == LogStyle::events;
     };
-    std::string_view line;
-    LineRecords records{renamings, take,
-                        [&] { note(resembles_event(line), LogStyle::misnamed_events); }};
+    bool is_damaged = false;
+    LineRecords records{renamings, take, [&is_damaged] { is_damaged = true; }};
     while (!text.empty() && style != LogStyle::events) {
-        line = take_log_line(text);
+        const std::string_view line = take_log_line(text);
         if (may_have_event(line, renamings)) records.read(line);
-        note(style < LogStyle::library && is_library_line(plain_log_text(line)), LogStyle::library);
+        if (std::exchange(is_damaged, false) && resembles_event(line))
+            note(LogStyle::misnamed_events);
+        if (style < LogStyle::library && is_library_line(plain_log_text(line)))
+            note(LogStyle::library);
     }
     return style;
 }

@@ -21,7 +21,7 @@ inline bool is_name_character(char c) {
 // Removes a terminal's colors, and turns the non-breaking spaces of a web page into spaces.
 std::string plain_log_text(std::string_view line);
 
-// What the lines of a file have. Of several styles, the last in this list counts.
+// The style of a file's lines. Of several styles, the last in this list counts.
 enum class LogStyle : std::uint8_t { none, misnamed_events, library, events };
 LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings);
 
@@ -62,6 +62,7 @@ struct LineRecords {
     std::function<bool(const linearizability::Datum&)> take;  // returns true for an event
     std::function<void()> damage;  // is called for text that looks like a damaged event
     int number = 1;                // of the line
+    bool wants_any = false;        // true if `take` also wants logfmt that is no event
     bool is_logfmt = false;        // of the record that `take` gets
 
     // These return true if there was an event. `depth` counts the wrappers around the text.

@@ -126,7 +126,7 @@ class EventLines {
         if (kind != LogKind::start || term != nullptr) event.term = {number_in(term, "term")};
         if (kind == LogKind::vote) take_vote(event);
         if (kind >= LogKind::append) take_entry(event);
-        event.group = take_group();
+        event.group = take_group(node);
         if (!record_.ambiguity().empty()) fail(*map_, record_.ambiguity());
         if (may_be_cut_off() && (problem_ || file_.has_cut_term(event))) return problem_.reset();
         if (problem_) return;
@@ -169,8 +169,14 @@ class EventLines {
             event.state = hash_of(record_.take({"state"}, Reach::home));
     }
 
-    std::uint32_t take_group() {
-        const Datum* group = record_.take({"group"});
+    // The group is beside the event or the node. A shipper's labels.group is something else.
+    std::uint32_t take_group(const Datum* node = nullptr) {
+        const Datum* group = record_.take({"group"}, Reach::home);
+        for (const auto& field : record_.fields())
+            if (group == nullptr && field.value == node) {
+                record_.make_home(field);
+                group = record_.take({"group"}, Reach::home);
+            }
         return group == nullptr || group->is_nil() ? 0 : file_.group_named(text_of(*group));
     }
 
@@ -237,6 +243,9 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
     is_of_library ? library.finish() : events.finish();
     judge_unknown_fields(file);
     file.finish();
+    for (const auto& [ours, theirs] : options.renamings)
+        if (ours == "group" && logs.groups.empty() && logs.without_group)
+            file.doubt(file.this_line("no-group", fmt::format("no field \"{}\"", theirs)));
     for (const IgnoredInLogs& doubt : logs.doubts)
         if (logs.events.size() == events_before && doubt.file + 1 == logs.files.size())
             return Diagnostic{{name, doubt.line, 1, 1},

@@ -65,7 +65,7 @@ struct IgnoredInLogs {
 
 using ServerInGroup = std::pair<std::uint32_t, std::uint32_t>;
 
-// What the values of an unknown field have shown so far.
+// The evidence so far on the role of an unknown field.
 struct FieldInLogs {
     struct Group {
         std::uint32_t server = 0;  // the first with this value
@@ -108,7 +108,7 @@ struct ServerLogs {
     std::set<std::string_view> styles;            // other than our own events
     std::uint64_t index_shift = 0;  // 1 if the logs count from 0, because the events count from 1
 
-    // What the reader remembers from one file to the next.
+    // The reader remembers these from one file to the next.
     std::map<std::string, FieldInLogs, std::less<>> unknown;
     std::map<ServerInGroup, FlaggedVote> votes;  // the latest
     std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> terms_of_files;

@@ -13,6 +13,8 @@ namespace {
 using linearizability::Datum;
 using LogKind = ServerEvent::Kind;
 
+constexpr std::int64_t small_numbers = 1'000'000;  // times and checksums are larger
+
 bool is_date_or_fraction(const Datum& value) {
     return linearizability::date_in(value.text) ||
            (value.text.find('.') != std::string_view::npos &&
@@ -22,11 +24,15 @@ bool is_date_or_fraction(const Datum& value) {
 void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event) {
     constexpr std::size_t enough_values = 4'096;
     field.is_in_start |= event.kind == LogKind::start;
-    field.is_of_logger |= event.kind < LogKind::append && (value.integer != 0 || value.is_word());
+    field.is_of_logger |= event.kind < LogKind::append &&
+                          (value.integer != 0 || value.is_word() || !value.items.empty());
     const bool lacks_content = event.kind == LogKind::apply
                                    ? !event.data || !event.state
                                    : event.kind == LogKind::append && !event.data;
-    const bool may_be_content = lacks_content && !field.is_of_logger && !field.differs;
+    // Beside the data, only a checksum can be missing, and the 14 of "took_us":14 is too small.
+    const bool is_measure = event.data && value.integer > 0 && value.integer < small_numbers;
+    const bool may_be_content =
+        lacks_content && !is_measure && !field.is_of_logger && !field.differs;
     if (!may_be_content && field.groups.size() == enough_values) return;
     const std::uint64_t hash = value.kind == Datum::Kind::integer
                                    ? static_cast<std::uint64_t>(value.integer)
@@ -101,7 +107,10 @@ void judge_unknown_fields(LogFile& file) {
         std::size_t led = 0;
         for (const auto& [value, group] : field.groups)
             led += group.has_leader || !file.logs.has_leader ? 1 : 0;
-        const bool is_of_server = !field.is_shared && (field.is_in_start || !file.logs.has_start);
+        const bool is_numbering =
+            !field.groups.empty() && field.groups.rbegin()->first < small_numbers;
+        const bool is_of_server =
+            !field.is_shared && (field.is_in_start || !file.logs.has_start || !is_numbering);
         ignored.what = fmt::format(
             "the field \"{0}\", which may mean that these are several Rafts (--field group={0})",
             name);
