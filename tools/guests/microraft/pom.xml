@@ -46,4 +46,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The sources of a checkout need these annotations. -->
+    <profile>
+      <id>checkout</id>
+      <activation><property><name>library.source</name></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.github.spotbugs</groupId>
+          <artifactId>spotbugs-annotations</artifactId>
+          <version>4.9.3</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

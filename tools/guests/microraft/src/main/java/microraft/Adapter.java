@@ -31,7 +31,7 @@ public final class Adapter implements Server {
     // Leases are missing, because the library says that LEADER_LEASE isn't linearizable.
     Raft raft =
         Raft.named("microraft", System.getProperty("whitewater.library.version", "unknown"))
-            .supports(Supports.READS, Supports.SNAPSHOTS, Supports.TRANSFER)
+            .supports(Supports.READS, Supports.SNAPSHOTS, Supports.TRANSFER, Supports.SHUTDOWN)
             .supports(Supports.MEMBERSHIP, Supports.LEARNERS, Supports.LEARNERS_NEVER_STAND)
             .supports(Supports.ALWAYS_PRE_VOTE, Supports.ALWAYS_CHECK_QUORUM)
             .needs(Needs.NEW_IDS, Needs.NO_DEMOTION)
@@ -76,6 +76,11 @@ public final class Adapter implements Server {
   }
 
   @Override
+  public void shutDown() {
+    node.terminate();
+  }
+
+  @Override
   public void idle() {
     if (node.getStatus() == RaftNodeStatus.TERMINATED) {
       host.leave();
@@ -89,23 +94,24 @@ public final class Adapter implements Server {
 
   @Override
   public void propose(long id, byte[] command) {
-    node.replicate(command).whenComplete((result, failure) -> refuseAfter(id, failure));
+    node.replicate(command).exceptionally(failure -> refuseAfter(id, failure));
   }
 
   @Override
   public void read(long id) {
     node.query(Machine.Marker.QUERY, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
-        .whenComplete((result, failure) -> refuseAfter(id, failure))
-        .thenAccept(result -> host.serveRead(id, result.getCommitIndex()));
+        .thenAccept(result -> host.serveRead(id, result.getCommitIndex()))
+        .exceptionally(wrapper -> refuseAfter(id, wrapper.getCause()));
   }
 
   /** Refuses if the library promises that nothing has happened. Otherwise, the client times out. */
-  private void refuseAfter(long id, Throwable failure) {
+  private <T> T refuseAfter(long id, Throwable failure) {
     if (failure instanceof NotLeaderException || failure instanceof CannotReplicateException) {
       host.refuse(id, Endpoint.idOf(((RaftException) failure).getLeader()));
-    } else if (failure != null) {
+    } else {
       host.log("a request has failed: " + failure);
     }
+    return null;
   }
 
   @Override

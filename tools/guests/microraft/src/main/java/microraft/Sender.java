@@ -29,12 +29,21 @@ final class Sender implements Transport {
 
   @Override
   public void send(RaftEndpoint target, RaftMessage message) {
-    host.send(Endpoint.idOf(target), encode(message).text(message::toString));
+    if (target == null) {
+      host.fail("it sent a message to null");
+      return;
+    }
+    host.send(Endpoint.idOf(target), encode(message).text(() -> describe(message)));
   }
 
   @Override
   public boolean isReachable(RaftEndpoint server) {
     return true; // the library accepts a guess
+  }
+
+  /** Leaves out the fields that a trace shows anyway. */
+  private static String describe(RaftMessage message) {
+    return message.toString().replaceAll("groupId=.*?term=[0-9]+, |, logEntries=.*]", "");
   }
 
   private static Message encode(RaftMessage message) {

@@ -1,6 +1,7 @@
 package microraft;
 
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.task.LeaderBackoffResetTask;
 import io.microraft.impl.task.LeaderElectionTimeoutTask;
 import io.microraft.impl.task.PreVoteTimeoutTask;
 import java.time.Duration;
@@ -10,13 +11,16 @@ import whitewater.Host;
 /** The node's executor. It runs calls from outside at once, as its interface allows. */
 final class Tasks implements RaftNodeExecutor {
   private final Host host;
+  private final BackoffRounds rounds;
 
   Tasks(Host host) {
     this.host = host;
+    rounds = new BackoffRounds(host);
   }
 
   @Override
   public void execute(Runnable task) {
+    rounds.catchUp();
     task.run();
   }
 
@@ -28,11 +32,15 @@ final class Tasks implements RaftNodeExecutor {
   @Override
   public void schedule(Runnable task, long delay, TimeUnit unit) {
     Duration time = Duration.ofNanos(unit.toNanos(delay));
-    if (task instanceof LeaderElectionTimeoutTask) {
+    if (task instanceof LeaderBackoffResetTask) {
+      rounds.schedule(task, time);
+    } else if (task instanceof LeaderElectionTimeoutTask) {
       // The candidate has just flushed twice. Its clock shows that time only in the next event.
       host.after(Duration.ofNanos(1), () -> host.after(time.plusNanos(noiseNanos()), task));
+    } else if (task instanceof PreVoteTimeoutTask) {
+      host.after(time.plusNanos(noiseNanos()), task);
     } else {
-      host.after(task instanceof PreVoteTimeoutTask ? time.plusNanos(noiseNanos()) : time, task);
+      host.after(time, () -> execute(task));
     }
   }
 
