@@ -109,6 +109,8 @@ foreach(part builder init search)
     COMMAND ${with_jvm} ${tests}/tools/jvm/check ${whitewater} ${part})
 endforeach()
 whitewater_script(jvm/kit kits TIER ci COMMAND ${with_jvm} ${tests}/tools/jvm/kit ${whitewater})
+whitewater_script(libraries/microraft guests TIER ci COMMAND ${with_jvm}
+  ${tests}/raft/guest/libraries/microraft ${whitewater} ${guests}/named_microraft)
 whitewater_script(libraries/kraft guests TIER ci COMMAND ${with_jvm}
   ${tests}/raft/guest/libraries/kraft ${whitewater} ${guests}/named_kraft)
 
