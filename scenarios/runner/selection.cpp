@@ -26,6 +26,16 @@ NodeSet Selection::followers_of(NodeSet leaders, NodeSet among) const {
         const NodeId leader = cluster_.view(id).leader;
         if (leader == nobody || leaders.contains(leader)) set.insert(id);
     }
+    const std::optional<NodeId> leader = cluster_.leader(leaders & cluster_.servers());
+    if (!set.is_empty() || !leader) return set;
+    // n1 has just won, but its voters already ask for pre-votes again, because a vote doesn't reset
+    // the timer of MicroRaft. They will follow at its first message.
+    for (const NodeId id : (among - leaders) & cluster_.up()) {
+        const kv::ServerView& view = cluster_.view(id);
+        const bool stands =
+            view.role == raft::Role::pre_candidate || view.role == raft::Role::candidate;
+        if (stands && view.term <= cluster_.view(*leader).term) set.insert(id);
+    }
     return set;
 }
 
