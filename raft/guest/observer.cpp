@@ -176,8 +176,7 @@ void Observer::commit_part(Index index, Index whole, const Log& log, Index boots
 }
 
 void Observer::knowledge(const ww_status& status, const Log& log, Index bootstrapped) {
-    // 0 means that it doesn't know, like a new leader of KRaft before its first commit.
-    if (status.commit_index != 0) commit({status.commit_index}, log, bootstrapped);
+    commit({status.commit_index}, log, bootstrapped);
     if (role_ == Role::leader) matches(status);
     if (role_ == Role::candidate) votes(status);
 }

@@ -145,7 +145,7 @@ class Hopeful(Server):
 
 
 class Modest(Server):
-    """Correct. A leader tells no commit index until it has committed an entry of its own."""
+    """Harmless. A leader's commit index is 0 until it has committed an entry of its own."""
 
     def status(self):
         role, leader, term, commit, *rest = super().status()

@@ -24,6 +24,7 @@ final class Inspector {
   private final QuorumState quorum;
   private final KRaftControlRecordStateMachine partition;
   private News reported;
+  private long highWatermark;
 
   /** The parts of a status that the checks must see before the client's next step. */
   private record News(Role role, int epoch, long highWatermark, VoterSet voters) {}
@@ -37,8 +38,7 @@ final class Inspector {
   }
 
   void reportNews() {
-    var news =
-        new News(role(), quorum.epoch(), offset(quorum.highWatermark()), partition.lastVoterSet());
+    var news = new News(role(), quorum.epoch(), highWatermark(), partition.lastVoterSet());
     if (!news.equals(reported)) {
       reported = news;
       host.report(status());
@@ -54,7 +54,7 @@ final class Inspector {
     Status status =
         new Status(role(), quorum.epoch())
             .leader(quorum.isFollower() || quorum.isLeader() ? quorum.leaderIdOrSentinel() : 0)
-            .commitIndex(offset(quorum.highWatermark()))
+            .commitIndex(highWatermark())
             .appliedIndex(controller.appliedIndex())
             .members(members, partition.lastVoterSetOffset().orElse(-1) + 1);
     if (quorum.isCandidate()) {
@@ -62,6 +62,16 @@ final class Inspector {
     }
     quorum.maybeLeaderState().ifPresent(leader -> status.matchIndex(matches(leader, voters)));
     return status;
+  }
+
+  /**
+   * Returns the last high watermark that the client had. n1 follows with 7, and then wins. It has
+   * none until it commits a record of its own epoch, but it doesn't take back those 7. If its next
+   * one is 5, the checks see that.
+   */
+  private long highWatermark() {
+    quorum.highWatermark().ifPresent(position -> highWatermark = position.offset());
+    return highWatermark;
   }
 
   /** A server without a leader counts as a follower, and so does a leader that has resigned. */
