@@ -1,4 +1,5 @@
 // Reads the messages of a run, and finds the request that a reply answers.
+#include "kv/observe/fetch.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/budgets/duties/model.hpp"
 
@@ -55,7 +56,8 @@ void Model::read_sent(Event& event, sim::Details details) {
     m.index = record.a;
     m.bytes = record.b;
     m.may_be_damaged = !damaging_.empty();
-    m.has_details = !details.is_empty();
+    // n2 fetches after its entry 7. That says neither yes nor no, so n2 may have the whole log.
+    m.has_details = !details.is_empty() && !kv::last_term_of_fetch(record, details);
     for (const sim::Detail& detail : details) read_detail(detail, m);
     if (event.what != What::sends) return;
     if (by_seq_.size() <= seq_) by_seq_.resize(2 * seq_ + 1);
