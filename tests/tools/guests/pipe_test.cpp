@@ -15,7 +15,8 @@ using raft::guest::view_of;
 const char* const version_2 = R"(
 assert read() == b"H" + pack((1, 7))
 write("H", 1, "mine", "2.0", 1024, 4, 0, 0, 2, 5, 20, [("storage", "sync async")], [(4, 3, 2)])
-assert read().endswith(pack((11, 12, 13, [("commit", "7")], ["async"], 1, 0, 0, 0)))
+since_version_3 = (0, 0, 0, 0, "", [], 0, 0, 14)
+assert read().endswith(pack((11, 12, 13, [("commit", "7")], ["async"], 1, *since_version_3)))
 write("D")
 read()
 write("S", 1, 2, 0, 0, [], (0, 0, "", ""), [("a", "b"), ("c", "")], 1, 9)
@@ -72,6 +73,7 @@ TEST(Pipe, CarriesAllOfVersion2) {
     from.batch = 11;
     from.inflight = 12;
     from.chunk = 13;
+    from.snapshot_every = 14;
     from.keys = &key;
     from.options = &option;
     from.key_count = from.option_count = from.is_recorded = 1;
