@@ -32,7 +32,9 @@ class Operations(CheckTest):
 
     def test_only_fail_says_that_a_write_had_no_effect(self) -> None:
         seen = GET | {"value": "a"}
-        for put in PUT | {"ok": False}, PUT | {"error": "timeout"}, PUT | {"end": 0, "ok": None}:
+        of_go = {name: PUT[name] for name in PUT if name != "ok"} | {"error": {}}
+        for put in (PUT | {"ok": False}, PUT | {"error": "timeout"}, PUT | {"end": 0, "ok": None},
+                    of_go):
             self.expect(PASSED, json_lines(put, GET), says="unknown outcome")
             self.expect(PASSED, json_lines(put, seen))
         self.expect(NOT_LINEARIZABLE, json_lines(PUT | {"ok": "fail"}, seen))
@@ -70,6 +72,25 @@ class Operations(CheckTest):
         self.expect(UNDECIDED, other, "--field get=0,put=1", says="result=")
         self.expect(PASSED, other, "--field get=0,put=1,result=Got")
 
+    def test_the_conventions_of_porcupine(self) -> None:
+        def operation(code: int, value: str, call: int, **more: object) -> dict[str, object]:
+            return dict(ClientId=call, Input=dict(Op=code, Key="x", Value=value), Call=call,
+                        Output=dict(Value=""), Return=call + 1) | more
+        codes = "--field get=0,put=1"
+        put, clear, get = operation(1, "a", 10), operation(1, "", 20), operation(0, "", 30)
+        self.expect(PASSED, json.dumps([put, clear, get]), codes)
+        self.expect(NOT_LINEARIZABLE, json.dumps([put, clear, get | {"Output": "a"}]), codes)
+        self.expect(PASSED, json.dumps([put, get | {"Return": 2**63 - 1}]), codes)
+        self.expect(PASSED, json.dumps([put | {"Output": "old"}]), codes, says="result")
+
+    def test_a_list_must_be_the_whole_file(self) -> None:
+        self.expect(REFUSED, json.dumps({"operations": [PUT, GET]}), says="jq .operations")
+
+    def test_a_whole_number_in_a_table_may_have_a_point(self) -> None:
+        table = TABLE.replace(",a,", ",1,")
+        self.expect(PASSED, table.format("1.0"))
+        self.expect(NOT_LINEARIZABLE, table.format("1.5"))
+
     def test_tables(self) -> None:
         for separator in ",", ";", "\t", " | ":
             table = "Run 7\n" + TABLE.replace(",", separator)
@@ -80,7 +101,7 @@ class Operations(CheckTest):
         self.expect(REFUSED, TABLE.format('"a'), says="never closed")
 
     def test_each_field_may_have_another_name(self) -> None:
-        for name in "op", "key", "start", "end":
+        for name in "op", "key", "value", "start", "end":
             for text in TABLE.format(""), json_lines(PUT, GET):
                 self.expect(REFUSED, text.replace(name, "mine"), says=f"--field {name}=")
                 self.expect(NOT_LINEARIZABLE, text.replace(name, "mine"), f"--field {name}=mine")
@@ -132,7 +153,7 @@ class Events(CheckTest):
 
     def test_a_refusal_says_what_the_file_seems_to_be(self) -> None:
         for text, kind in [('{"level":"info","type":"up"}\n', "JSON"), ("a=1 b=2 c=3\n", "logfmt"),
-                           ("a,b,c,d\n1,2,3,4\n", "a table"), ("INFO up\n", "plain text"),
+                           ("a,b,c\n1,2,3\n", "a table"), ("INFO up\n", "plain text"),
                            ("[10:00] up\n", "plain text")]:
             self.expect(REFUSED, text, says=f"seems to be {kind}")
 

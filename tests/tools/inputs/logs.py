@@ -14,6 +14,9 @@ def wrapped(text: str) -> Iterator[str]:
         yield "".join(f"{prefix}{line}\n" for line in lines)
     yield json_lines(*({"log": line + "\n", "stream": "stderr"} for line in lines))
     yield json_lines(*({"_PID": "7", "MESSAGE": line} for line in lines))
+    yield json_lines(*({"MESSAGE": list(line.encode())} for line in lines))
+    yield "".join(f"2026-03-01T10:00:00Z stdout {tag} {part}\n"
+                  for line in lines for tag, part in [("P", line[:20]), ("F", line[20:])])
     yield "".join(f"level=info msg={json.dumps(line)}\n" for line in lines)
 
 
@@ -36,6 +39,17 @@ class OurEvents(CheckTest):
     def test_a_damaged_wrapper_is_not_skipped(self) -> None:
         damaged = json_lines({"log": event(3, "leader", 2)}).replace('"}', '",}')
         self.expect(UNDECIDED, event(1, "leader", 1) + event(2, "leader", 2) + damaged)
+
+    def test_docker_splits_a_long_line(self) -> None:
+        def applied(node: int, last: str) -> list[str]:
+            line = f"node={node} event=apply term=1 index=1 data={'a' * 40_000}{last}\n"
+            return [json.dumps({"log": line[at:at + 2**14], "stream": "stderr"},
+                               separators=(",", ":")) + "\n" for at in range(0, len(line), 2**14)]
+        first = applied(1, "a")
+        self.expect(PASSED, "".join(first + applied(10, "a")), says="ignored nothing")
+        self.expect(UNSAFE, "".join(first + applied(2, "b")), says=".log:4")
+        other_stream = first[2].replace("stderr", "stdout")
+        self.expect(UNDECIDED, "".join(applied(2, "a") + first[:2] + [other_stream]))
 
     def test_other_names(self) -> None:
         text = json_lines(*({"id": n, "msg": "won", "a": {"term": 1}, "b": {"term": n + 1}}
@@ -194,6 +208,9 @@ class Hashicorp(CheckTest):
         self.expect(UNSAFE, election("[::]:1", 2) + election("[::]:2", 2))
         self.expect(UNSAFE, [json_lines({"@message": "election won", "term": 2},
                                         {"@message": "entering leader state", "leader": {}})] * 2)
+
+    def test_servers_may_have_the_same_address(self) -> None:
+        self.expect(UNDECIDED, [election("a:1", 2)] * 2 + [election("b:1", 3)], says="same address")
 
     def test_early_versions_log_the_term_only_for_the_candidate(self) -> None:
         text = ("raft: Node at a:1 [Candidate] entering Candidate state in term 2\n"

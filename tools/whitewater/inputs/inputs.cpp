@@ -72,14 +72,15 @@ bool is_other_text(std::string_view text) {
 // Says what a text seems to be by its first line, and what to do.
 const char* advice_for(std::string_view text) {
     const std::string_view line = text.substr(0, text.find('\n'));
-    const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 2; };
+    const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 1; };
     if (text.find('\0') != std::string_view::npos) return "binary data; export it as text";
     if (has_several('='))
-        return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected";
+        return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected. A history "
+               "must be JSON or CSV";
     if (line.find(':') == std::string_view::npos &&
         (has_several(',') || has_several(';') || has_several('\t')))
         return "a table; a history needs a header such as client,op,key,value,start,end, or "
-               "--field op=NAME";
+               "--field op=NAME. A server's log must be JSON or logfmt";
     return "plain text, without an election of etcd's or HashiCorp's library; leave it out, or log "
            "the events that tools/docs/histories.md lists";
 }

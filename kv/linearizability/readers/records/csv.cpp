@@ -7,6 +7,15 @@
 namespace whitewater::linearizability {
 namespace {
 
+// pandas writes 1 as 1.0 in a column that has gaps. As in JSON, both are the same number.
+Datum datum_of_cell(std::string_view cell, int line, std::size_t column) {
+    if (cell.ends_with(".0")) {
+        const Datum whole = datum_of_word(cell.substr(0, cell.size() - 2), line, column);
+        if (whole.kind == Datum::Kind::integer) return whole;
+    }
+    return datum_of_word(cell, line, column);
+}
+
 struct CsvRows {
     std::string_view text;  // that is left
     char separator;
@@ -36,7 +45,7 @@ struct CsvRows {
         const int first = line;
         for (const std::size_t size = text.size();; text.remove_prefix(1)) {
             const std::size_t column = size - text.size() + 1;
-            Datum& cell = cells.emplace_back(datum_of_word(take_cell(), first, column));
+            Datum& cell = cells.emplace_back(datum_of_cell(take_cell(), first, column));
             if (cell.text.starts_with('['))  // the pair of a cas, or a transaction
                 if (Datum list; cell.text.ends_with(']') &&
                                 DataParser(cell.text, Syntax::edn, store, first).next(list))

@@ -23,6 +23,16 @@ void remove_common_end(std::string_view& a, std::string_view& b) {
     }
 }
 
+std::string ambiguity_text(std::string_view name, std::string_view one, std::string_view other) {
+    if (one == other)
+        return fmt::format(
+            "{} occurs here with two values; write it once for each event or operation. If this is "
+            "a list of those, take it out of its object, as with jq .operations",
+            one);
+    return fmt::format("\"{0}\" may be {1} or {2}; choose one with --field {0}=NAME", name, one,
+                       other);
+}
+
 }  // namespace
 
 bool is_blank(const Datum& value) {
@@ -93,8 +103,7 @@ const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
                 rival = &each;
         }
         if (rival != nullptr && distance(*rival) == distance(*best))
-            ambiguity_ = fmt::format("\"{0}\" may be {1} or {2}; choose one with --field {0}=NAME",
-                                     *names.begin(), path_of(*best), path_of(*rival));
+            ambiguity_ = ambiguity_text(*names.begin(), path_of(*best), path_of(*rival));
         return best;
     };
     for (const auto& [ours, theirs] : renamings_)

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <limits>
 
 #include "kv/linearizability/readers/jepsen/events.hpp"
 #include "kv/linearizability/readers/records/times.hpp"
@@ -16,6 +17,21 @@ using EventType = LoggedEvent::Type;
 
 bool is_given(const Datum* value) {
     return value != nullptr && !is_blank(*value);
+}
+
+// Go writes most errors as {}, because their fields are private.
+bool is_error(const Datum* value) {
+    if (value != nullptr && value->kind == Datum::Kind::map) return true;
+    return is_given(value) && to_text(*value) != "0" && to_text(*value) != "false";
+}
+
+// Porcupine's users give an operation without an answer the latest possible end.
+bool is_time_of_answer(const Datum* end) {
+    return is_given(end) && end->integer != std::numeric_limits<std::int64_t>::max();
+}
+
+bool is_put(std::string_view f) {
+    return f == "put" || f == "write" || f == "w";
 }
 
 }  // namespace
@@ -62,6 +78,10 @@ void RecordReader::take_argument(LoggedEvent& event) {
                 builder_.log().store->keep(fmt::format("{}/{}", to_text(*group), event.key));
     event.has_value = value != nullptr;
     if (event.has_value) event.value = *value;
+    // For Porcupine, a key that holds "" is the same as a missing one.
+    if (builder_.log().style == "porcupine-json" && is_put(event.f) && event.has_key &&
+        event.has_value && is_blank(event.value))
+        event.f = "remove";
     if (event.f != "cas") return;
     if (const Datum* expected = record_.take({"expected"})) {
         const std::array pair = {*expected, event.value};
@@ -119,7 +139,7 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     call.id = builder_.log().store->keep(fmt::to_string(builder_.calls()));
     LoggedEvent end = call;
     const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
-    end.type = is_given(ended) ? EventType::ok : EventType::info;
+    end.type = is_time_of_answer(ended) ? EventType::ok : EventType::info;
     if (Problem problem = take_outcome(end)) return problem;
     // The first operation shows whether we know the name of the field. So does a read with a value.
     if (ended == nullptr &&
@@ -153,7 +173,7 @@ Problem RecordReader::take_outcome(LoggedEvent& end) {
         end.type = EventType::info;
     }
     const Datum* error = record_.take({"error", "err"});
-    const bool has_error = is_given(error) && to_text(*error) != "0" && to_text(*error) != "false";
+    const bool has_error = is_error(error);
     if (has_error && end.type == EventType::ok) {
         const std::optional<EventType> meant = error->is_word() ? type_of(*error) : std::nullopt;
         end.type = meant == EventType::ok ? EventType::ok : EventType::info;
@@ -199,6 +219,8 @@ Problem RecordReader::take_result(LoggedEvent& end) {
             builder_.ignore({Ignored::Kind::field, "result", Doubt::of_violation,
                              "may be the outcome (--field outcome=NAME)"},
                             end.line);
+        else if (!reads)
+            builder_.ignore({Ignored::Kind::field, "result"}, end.line);
     }
     if (reads && result != nullptr && (is_given(result) || is_blank(end.value))) {
         end.value = *result;
@@ -230,6 +252,8 @@ Problem RecordReader::add(LoggedEvent& event) {
     if (!record_.ambiguity().empty()) return builder_.wrong(event, record_.ambiguity());
     if (event.type == EventType::invoke && event.f.empty())
         return builder_.wrong(event, record_.missing("op"));
+    if (event.type == EventType::invoke && is_put(event.f) && !event.has_value)
+        return builder_.wrong(event, record_.missing("value"));
     record_.add_unused(event.other_fields);
     return builder_.add(event);
 }

@@ -33,6 +33,7 @@ class LibraryLines {
 
     void take_etcd(ServerEvent event);
     void take_hashicorp(ServerEvent event);
+    void doubt_second_win(const ServerEvent& win);
     bool find_term_of_leader(ServerEvent& event);
     std::string_view renamed_field(std::string_view name) const;
     void add(ServerEvent event);

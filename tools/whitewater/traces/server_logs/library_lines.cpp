@@ -190,14 +190,20 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     if (role == "candidate" && event.term <= server.led) excuse_new_run();
     if (role == "leader" && !find_term_of_leader(event) && before != nullptr)
         file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
-    if (role == "leader" && event.follows_gap && event.term != raft::Term{} &&
-        event.term <= server.led)
-        file_.doubt(file_.this_line("unknown-winner",
-                                    "what may be another server without an address; give each its "
-                                    "own file, or add --field node=NAME"));
+    if (role == "leader" && event.term != raft::Term{}) doubt_second_win(event);
     server.candidacy = role == "candidate" ? event.term : raft::Term{};
     if (event.term == raft::Term{}) event.kind = LogKind::presence;
     add(event);
+}
+
+// Two servers on different machines both call themselves 127.0.0.1:8201, and both win term 2.
+void LibraryLines::doubt_second_win(const ServerEvent& win) {
+    const ServerInGroup server{win.server, win.group};
+    const bool is_repeated = !file_.logs.wins.emplace(server, win.term).second;
+    if (is_repeated || (win.follows_gap && win.term < servers_[server].led))
+        file_.doubt(file_.this_line("unknown-winner",
+                                    "what may be another server with the same address, or without "
+                                    "one; give each its own file, or add --field node=NAME"));
 }
 
 // "election won" has the term but no server, and "entering leader state" has the server but no

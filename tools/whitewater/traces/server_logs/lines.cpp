@@ -8,6 +8,7 @@
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/traces/server_logs/libraries.hpp"
 #include "tools/whitewater/traces/server_logs/names.hpp"
+#include "tools/whitewater/traces/server_logs/whole_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -71,12 +72,6 @@ bool is_of_other_format(std::string_view line) {
 }
 
 }  // namespace
-
-std::string_view take_log_line(std::string_view& text) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    return line;
-}
 
 // It also finds an event that is quoted in another one, or printed with single quotes.
 bool resembles_event(std::string_view text) {
@@ -142,8 +137,8 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
     };
     bool is_damaged = false;
     LineRecords records{renamings, take, [&is_damaged] { is_damaged = true; }};
-    while (!text.empty() && style != LogStyle::events) {
-        const std::string_view line = take_log_line(text);
+    for (WholeLines lines(text); lines.are_left() && style != LogStyle::events;) {
+        const std::string_view line = lines.take();
         if (may_have_event(line, renamings)) records.read(line);
         if (std::exchange(is_damaged, false) && resembles_event(line))
             note(LogStyle::misnamed_events);
@@ -161,8 +156,8 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
         return false;
     const std::string_view beginning = text.substr(0, 100);
     if (contains(beginning, "\"ClientId\"") && contains(beginning, "\"Input\"")) return false;
-    for (std::string_view rest = text; !rest.empty();)
-        if (const std::string_view line = take_log_line(rest);
+    for (WholeLines lines(text); lines.are_left();)
+        if (const std::string_view line = lines.take();
             contains(line, "voke") || contains(line, "whitewater-trace"))
             if (is_of_other_format(line)) return false;
     return style_of_log(text, renamings) != LogStyle::none;

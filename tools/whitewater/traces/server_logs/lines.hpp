@@ -1,4 +1,4 @@
-// Splits a server log into lines, and finds the records among the text of other loggers.
+// Finds the records of a server log among the text of other loggers.
 #pragma once
 
 #include <cctype>
@@ -27,9 +27,6 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
 
 // Returns false if the text can't have an event. This is quicker than reading it.
 bool may_have_event(std::string_view text, const linearizability::Renamings& renamings);
-
-// Removes the first line from `text`, and returns it without its newline.
-std::string_view take_log_line(std::string_view& text);
 
 // Returns true if text that can't be read as an event may once have been one.
 bool resembles_event(std::string_view text);

@@ -12,6 +12,7 @@
 #include "tools/whitewater/traces/server_logs/lines.hpp"
 #include "tools/whitewater/traces/server_logs/names.hpp"
 #include "tools/whitewater/traces/server_logs/unknown_fields.hpp"
+#include "tools/whitewater/traces/server_logs/whole_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -231,10 +232,14 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
     const std::size_t events_before = logs.events.size();
     EventLines events(file);
     LibraryLines library(file);
-    while (!text.empty()) {
-        const std::string_view line = take_log_line(text);
-        ++file.line;
-        file.may_be_cut_off = text.empty() && !has_last_newline;
+    for (WholeLines lines(text); lines.are_left();) {
+        const std::string_view line = lines.take();
+        file.line = lines.number();
+        file.may_be_cut_off = !lines.are_left() && (!has_last_newline || lines.is_partial());
+        if (lines.is_partial() && !file.may_be_cut_off) {
+            file.doubt_damage();
+            continue;
+        }
         if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
         const bool is_read = is_of_library ? library.take(line) : events.take(line);
         if (events.problem()) return events.problem();

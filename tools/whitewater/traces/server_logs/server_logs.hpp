@@ -109,6 +109,7 @@ struct ServerLogs {
     std::uint64_t index_shift = 0;  // 1 if the logs count from 0, because the events count from 1
 
     // The reader remembers these from one file to the next.
+    std::set<std::pair<ServerInGroup, raft::Term>> wins;  // in the logs of hashicorp/raft
     std::map<std::string, FieldInLogs, std::less<>> unknown;
     std::map<ServerInGroup, FlaggedVote> votes;  // the latest
     std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> terms_of_files;

@@ -1,0 +1,35 @@
+// Splits a log into the lines that its program wrote, even if a container or a journal has
+// changed them.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace whitewater::tools {
+
+// Docker and CRI cut a long line into several, and `journalctl -o json` writes a line with colors
+// as a list of bytes. The text must outlive this object.
+class WholeLines {
+  public:
+    explicit WholeLines(std::string_view text) : text_(text) {}
+
+    bool are_left() const { return !text_.empty(); }
+    // Returns the next line without its newline. It is valid until the next call.
+    std::string_view take();
+    // Returns where the line that take() has returned begins in the file, counted from 1.
+    int number() const { return number_; }
+    // Returns true if the rest of that line is missing, or another stream's line is in between.
+    bool is_partial() const { return is_partial_; }
+
+  private:
+    std::string_view take_from_file();
+    std::string_view joined_with_rest(std::string_view line);
+
+    std::string_view text_;  // that is left
+    std::string restored_;
+    int taken_ = 0;  // lines of the file
+    int number_ = 0;
+    bool is_partial_ = false;
+};
+
+}  // namespace whitewater::tools
