@@ -89,9 +89,20 @@ void RecoveryClients::finish(Worker& worker) {
 
 // Each retry is another entry. If they come faster than a slow Raft commits, every answer is too
 // late. So a client waits twice as long after each failed operation, up to eight times as long.
+//
+// That may not suffice. Twelve clients retry after 8 ms, and a follower of KRaft idles for two
+// election timeouts whenever a fetch is lost. So they go on doubling until they wait for that long
+// (Cases.test_hasty_clients).
 std::int64_t RecoveryClients::patience_of(const Worker& worker) const {
     if (patience_ == Patience::usual) return 1;
-    return std::int64_t{1} << std::min<std::uint64_t>(worker.attempt - 1, 3);
+    const kv::ClusterSettings& settings = cluster_.settings();
+    std::int64_t patience = 1;
+    for (std::uint64_t failed = 1; failed < worker.attempt; ++failed) {
+        const bool is_hasty = settings.client.attempt * patience < settings.raft.election_max * 2;
+        if (patience >= 8 && !is_hasty) break;
+        patience *= 2;
+    }
+    return patience;
 }
 
 }  // namespace whitewater::scenarios

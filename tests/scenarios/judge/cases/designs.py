@@ -153,6 +153,19 @@ class Modest(Server):
         return (role, leader, term, 0 if is_new else commit, *rest)
 
 
+class Sluggish(Server):
+    """Correct. A leader commits at most one entry for each heartbeat."""
+
+    committed_at = 0
+
+    def commit(self, index):
+        if self.role != LEADER:
+            super().commit(index)
+        elif self.now >= self.committed_at + 1000 * self.settings.heartbeat_interval:
+            self.committed_at = self.now
+            super().commit(min(index, self.commit_index + 1))
+
+
 class Boastful(Server):
     """BROKEN. Its messages call the whole log committed."""
 
