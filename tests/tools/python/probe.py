@@ -123,6 +123,12 @@ async def clean_up(server):
         print("finally")
 
 
+async def lock_twice(server):
+    lock = threading.Lock()
+    with lock, lock:  # stuck here
+        pass
+
+
 async def call_others(server):
     print([await ww.call(2, EMPTY) for _ in range(3)])
     await asyncio.sleep(20)
@@ -153,6 +159,7 @@ CASES = {name: case for name, case in globals().items() if asyncio.iscoroutinefu
     "nested": lambda s: asyncio.run(poll(s)),  # nested says: async def run(self)
     "logged": lambda s: library.swallow(ValueError("odd")),  # logged finds: ValueError: odd
     "library": lambda s: library.add_to_none(),  # library finds: TypeError
+    "gap": lambda s: s.disk.save(first_index=9, entries=[ww.Entry(1, b"x")]),  # gap finds: a gap
     "fail": lambda s: ww.fail("no way on"),  # fail finds: no way on
     "role": change_status(role="leader"),
     "minus": change_status(commit_index=-1),

@@ -139,7 +139,8 @@ class Disk:
              keys: Mapping[str, bytes] | None = None, wait: bool = True) -> Save:
         """Writes all of the given parts or none. Saves become durable in order.
 
-        entries: replace the log from `first_index` on. Without entries, that truncates it.
+        entries: replace the log from `first_index` on. Without entries, that truncates it. A gap
+            before them raises IndexError, unless a snapshot covers it.
         snapshot: removes the entries that it covers, or all if the log lacks its last one. With
             `keeps_log`, it removes none.
         compact_index: removes the entries up to and including this one.
@@ -152,6 +153,9 @@ class Disk:
         entries, keys = checked.several("entries", entries), keys or {}
         if entries and first_index is None:
             mistake("these entries have no index; to append, pass first_index=disk.last_index + 1")
+        end = max(self.last_index, compact_index, (snapshot or self._snapshot).index)
+        if entries and isinstance(first_index, int) and first_index > end + 1:
+            raise IndexError(f"entry {first_index} would leave a gap: the log ends at {end}")
         self._term = self._term if isinstance(term, EllipsisType) else term
         self._vote = self._vote if isinstance(voted_for, EllipsisType) else voted_for
         self._saves += 1

@@ -18,6 +18,7 @@ from ._node import Node
 from ._pipe import Fields, pipe, text
 from ._server import Server, check_methods
 from ._status import members_from
+from ._watchdog import Watchdog
 
 EVENTS_PER_COLLECTION = 10_000
 
@@ -58,7 +59,9 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     # A crashed server stays in here. Freeing it would run the `finally` blocks of its tasks.
     nodes: dict[int, Node] = {}
     letter = b"B"
+    watchdog = Watchdog()
     for count in itertools.count(1):
+        watchdog.event = count
         if letter == b"E":
             nodes[fields.number()].step(Event(fields))
         elif letter == b"B":

@@ -1,0 +1,30 @@
+"""Names the line at which an event is stuck, before Whitewater kills the program for that."""
+import os
+import signal
+import traceback
+from types import FrameType
+
+from . import _running
+from ._mistakes import is_users, place
+
+SECONDS = 1.0  # between two looks
+MOST_LINES = 3
+
+
+class Watchdog:
+    """Only writes to standard error, so a slow machine can't change a run."""
+
+    def __init__(self) -> None:
+        self.event = 0  # counts the frames from Whitewater
+        self.seen = self.told = -1
+        signal.signal(signal.SIGALRM, self.look)
+        signal.setitimer(signal.ITIMER_REAL, SECONDS, SECONDS)
+
+    def look(self, number: int, frame: FrameType | None) -> None:
+        if _running.node and self.event == self.seen != self.told:
+            self.told = self.event
+            lines = [place(each.f_code.co_filename, line)
+                     for each, line in traceback.walk_stack(frame) if is_users(each)]
+            os.write(2, f"the server is stuck at {', called by '.join(lines[:MOST_LINES])}; look "
+                     "for an endless loop, or for a lock that it already holds\n".encode())
+        self.seen = self.event
