@@ -31,6 +31,10 @@ final class Mistakes {
     LoggerFactory.getLogger("raft").error("{} failed", "it", new IllegalStateException("no term"));
   }
 
+  static void printsFailure(Host host) {
+    new IllegalStateException("no vote").printStackTrace();
+  }
+
   static void swallowsFault(Host host) {
     CompletableFuture.completedFuture(new int[0]).thenApply(numbers -> numbers[3]);
   }

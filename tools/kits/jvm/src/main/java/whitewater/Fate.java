@@ -1,5 +1,6 @@
 package whitewater;
 
+import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -140,7 +141,7 @@ final class Fate {
     if (hasEnded()) {
       return;
     }
-    thrown.printStackTrace();
+    thrown.printStackTrace(new PrintWriter(System.err, true)); // or it would be a suspect again
     Throwable cause = thrown;
     for (int depth = 0; cause.getCause() != null && depth < MOST_CAUSES; depth++) {
       cause = cause.getCause();

@@ -129,6 +129,22 @@ public final class Logging implements InvocationHandler {
 
   static void captureStandardOutput() {
     System.setOut(new PrintStream(LINES, false, StandardCharsets.UTF_8));
+    System.setErr(new Errors());
+  }
+
+  /** Takes printStackTrace for logging an error. That method begins with println(this). */
+  private static final class Errors extends PrintStream {
+    Errors() {
+      super(System.err, true, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void println(Object printed) {
+      super.println(printed);
+      if (printed instanceof Throwable thrown && Hooks.isSimulating()) {
+        Hooks.simulation().swallowed(thrown);
+      }
+    }
   }
 
   /** Ends the running server's last line, which would otherwise go to the next server. */
