@@ -22,7 +22,7 @@ struct ContainerLine {
 std::optional<ContainerLine> container_line(std::string_view line) {
     constexpr std::string_view opening = R"({"log":")";
     constexpr std::string_view closing = R"(","stream":")";
-    constexpr std::size_t longest_part = 16 * 1024;  // other programs write no \n at all
+    constexpr std::size_t longest_part = 16'384;  // other programs write no \n at all
     if (line.starts_with(opening)) {
         const std::size_t end = line.rfind(closing);
         if (end == std::string_view::npos || end < opening.size()) return std::nullopt;
