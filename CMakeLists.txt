@@ -24,15 +24,15 @@ include(tools/cmake/moved_headers.cmake)
 include(tools/cmake/openings.cmake)
 
 # Adds the static library whitewater::NAME. It contains every source in FOLDER and below, except
-# those in the folders WITHOUT, which belong to other layers.
+# those in the folders WITHOUT, which belong to other layers. It also has the sources GENERATED.
 function(whitewater_layer name)
-  cmake_parse_arguments(ARG "" "" "FOLDER;WITHOUT;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "FOLDER;WITHOUT;GENERATED;LINKS" ${ARGN})
   list(TRANSFORM ARG_FOLDER APPEND /*.cpp)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${ARG_FOLDER})
   foreach(folder ${ARG_WITHOUT})
     list(FILTER sources EXCLUDE REGEX "^${folder}/")
   endforeach()
-  add_library(whitewater_${name} STATIC ${sources})
+  add_library(whitewater_${name} STATIC ${sources} ${ARG_GENERATED})
   add_library(whitewater::${name} ALIAS whitewater_${name})
   target_compile_features(whitewater_${name} PUBLIC cxx_std_20)
   target_include_directories(whitewater_${name} PUBLIC
@@ -69,8 +69,9 @@ whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS w
 whitewater_layer(scenarios FOLDER scenarios/runner scenarios/judge
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
 whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
-whitewater_layer(swarm FOLDER scenarios/swarm LINKS whitewater::language)
-whitewater_add_openings(whitewater_swarm)
+set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
+whitewater_write_openings(${openings})
+whitewater_layer(swarm FOLDER scenarios/swarm GENERATED ${openings} LINKS whitewater::language)
 whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
 whitewater_layer(failure FOLDER scenarios/failure scenarios/cause scenarios/project
   WITHOUT scenarios/project/toml

@@ -1,8 +1,7 @@
 # The test programs, one for each layer. Without optimization, they compile faster. The code that
 # they test is still optimized.
 function(whitewater_test_code target)
-  target_compile_definitions(${target} PRIVATE
-    WHITEWATER_VERSION="${PROJECT_VERSION}" WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_compile_definitions(${target} PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
   target_compile_options(${target} PRIVATE -O0)
   target_link_libraries(${target} PRIVATE
     ${ARGN} whitewater::base whitewater::warnings rapidcheck GTest::gtest)
@@ -12,8 +11,12 @@ function(whitewater_test_code target)
   whitewater_unite(${target})
 endfunction()
 
-add_library(test_support STATIC support/project_file.cpp support/transcript.cpp)
+add_library(test_support STATIC support/transcript.cpp)
 whitewater_test_code(test_support)
+# Only this source gets the checkout's path, so a compiler cache has all others in any checkout.
+target_sources(test_support PRIVATE support/project_file.cpp)
+set_source_files_properties(support/project_file.cpp PROPERTIES
+  SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS WHITEWATER_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 if(WHITEWATER_FROM_SCRATCH)
   target_precompile_headers(test_support PRIVATE <algorithm> <filesystem> <map> <set> <string>
     <variant> <vector> <fmt/format.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
@@ -33,9 +36,12 @@ whitewater_test_library(random_history LINKS whitewater::linearizability
   SOURCES kv/linearizability/random_history.cpp)
 
 # Adds the program NAME_tests and labels its tests NAME, which is the last part of FOLDER. It has
-# every source in FOLDER and below that no earlier target has. The suite SLOW is in the tier `ci`.
+# every source in FOLDER and below that no earlier target has. The tests that match one of the
+# patterns SLOW are in the tier `ci`.
+#
+# Each program takes ten seconds to compile before its first test, so prefer one that exists.
 function(whitewater_test folder)
-  cmake_parse_arguments(ARG "" "SLOW" "WITHOUT;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "SLOW;WITHOUT;LINKS" ${ARGN})
   cmake_path(GET folder FILENAME name)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cpp)
   list(REMOVE_ITEM sources ${shared_sources})
@@ -47,17 +53,21 @@ function(whitewater_test folder)
   whitewater_test_code(${name}_tests ${ARG_LINKS} test_support GTest::gtest_main)
   set(filter "")
   if(ARG_SLOW AND NOT ci IN_LIST running_tiers)
-    set(filter TEST_FILTER "-${ARG_SLOW}.*")
-    whitewater_left_to(ci ${ARG_SLOW} ${name})
+    list(JOIN ARG_SLOW : patterns)
+    set(filter TEST_FILTER -${patterns})
+    foreach(pattern ${ARG_SLOW})
+      whitewater_left_to(ci ${pattern} ${name})
+    endforeach()
   endif()
   gtest_discover_tests(${name}_tests ${filter} PROPERTIES LABELS ${name} DISCOVERY_TIMEOUT 60)
 endfunction()
 
 set(bugs whitewater::planted_bugs)
 whitewater_test(source)
+# These tests read every source of the project, so optimizing them saves more time than it takes.
+target_compile_options(source_tests PRIVATE -O1)
+set_target_properties(source_tests PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 whitewater_test(stored LINKS whitewater::language)
-whitewater_test(sim/base)
-whitewater_test(sim/trace LINKS whitewater::trace)
 whitewater_test(sim LINKS world_harness whitewater::sim whitewater::trace)
 whitewater_test(raft/guest WITHOUT hostile LINKS ${bugs} whitewater::scenarios)
 whitewater_test(raft WITHOUT guest LINKS raft_harness whitewater::raft)
@@ -66,13 +76,12 @@ whitewater_test(kv LINKS ${bugs} whitewater::kv whitewater::trace)
 whitewater_test(scenarios/bugs LINKS ${bugs} raft_harness)
 whitewater_test(scenarios/checkers LINKS ${bugs} whitewater::scenarios)
 whitewater_test(scenarios/language LINKS whitewater::language)
-whitewater_test(scenarios/shrink SLOW Shrinker/StoryOfABug LINKS ${bugs} whitewater::shrink)
-whitewater_test(scenarios/swarm LINKS ${bugs} whitewater::failure)
-whitewater_test(scenarios/budgets LINKS whitewater::budgets whitewater::swarm)
-whitewater_test(scenarios/testing LINKS ${bugs} whitewater::testing)
-whitewater_test(scenarios WITHOUT fingerprint LINKS ${bugs} whitewater::failure)
-whitewater_test(tools WITHOUT server replay LINKS ${bugs} whitewater::tools)
-if(TARGET whitewater-server)
+whitewater_test(scenarios WITHOUT fingerprint SLOW Shrinker/StoryOfABug.* Swarm/FindsAPlantedBug.*
+  LINKS ${bugs} whitewater::testing whitewater::budgets)
+whitewater_test(tools WITHOUT server replay
+  SLOW Explore.PassesACorrectRaft* Explore.ShowsTheHarm* Folders.KeepAnEditedScenario*
+  LINKS ${bugs} whitewater::tools)
+if(TARGET whitewater-server AND ci IN_LIST running_tiers)
   whitewater_test(tools/server LINKS world_harness whitewater::server)
 endif()
 
@@ -85,7 +94,6 @@ endif()
 add_library(hostile_adapter MODULE raft/guest/hostile/adapter.cpp)
 target_link_libraries(hostile_adapter PRIVATE whitewater::warnings)
 target_include_directories(hostile_adapter PRIVATE ${PROJECT_SOURCE_DIR})
-target_compile_definitions(tools_tests PRIVATE HOSTILE_ADAPTER="$<TARGET_FILE:hostile_adapter>")
 add_dependencies(tools_tests hostile_adapter)
 
 # The golden fingerprints. These programs are separate because other presets build them, too: all

@@ -20,17 +20,15 @@ target_link_options(whitewater_tools INTERFACE
 # made them. They are checked in, so this build needs neither npm nor emscripten.
 function(whitewater_embed file function)
   set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  configure_file(cmake/embedded.cpp.in ${function}.cpp @ONLY)
   set(output ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
-  set(script ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake)
-  add_custom_command(OUTPUT ${output} DEPENDS ${input} ${script}
-    COMMAND ${CMAKE_COMMAND} -DINPUT=${input} -DOUTPUT=${output} -DNAME=tools/${file}
-      -DFUNCTION=${function} -P ${script})
+  set_source_files_properties(${output} PROPERTIES OBJECT_DEPENDS ${input})
   target_sources(whitewater_tools PRIVATE ${output})
 endfunction()
-whitewater_embed(replay/page.html replay_template_parts)
-whitewater_embed(live/whitewater.wasm.gz simulator_module_parts)
+whitewater_embed(replay/page.html replay_template)
+whitewater_embed(live/whitewater.wasm.gz simulator_module)
 # `whitewater explain` reads the tables of exit codes and exemptions.
-whitewater_embed(docs/checks.md page_of_checks_parts)
+whitewater_embed(docs/checks.md page_of_checks)
 
 # The hash that guards a campaign. It covers every source of the program, so it changes whenever
 # runs do.
@@ -57,6 +55,7 @@ target_link_libraries(whitewater_main PRIVATE whitewater::tools whitewater::warn
 add_executable(whitewater)
 add_executable(whitewater::whitewater ALIAS whitewater)
 target_link_libraries(whitewater PRIVATE whitewater_main whitewater::planted_bugs whitewater::tools)
+whitewater_link_fastest_first(whitewater)
 set_target_properties(whitewater PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 
 # The program looks for scenarios and adapters in ../share, where they are after an installation.

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <sstream>
 
 #include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/failure/saved_json.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
@@ -54,8 +54,7 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
 
 std::string verdict_text(const Scenario& scenario, const RunResult& result, const Finder& finder,
                          const std::string& folder) {
-    auto json =
-        nlohmann::ordered_json::parse(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
+    Json json = parse_json(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
     json["format"] = folder_format_version;
     json["options"] = json_of(finder.options);
     if (!finder.raft_flags.empty()) json["raft_flags"] = finder.raft_flags;

@@ -38,6 +38,10 @@ std::vector<Diagnostic> read_json(std::string_view text, Place place,
     }
 }
 
+Json parse_json(std::string_view text) {
+    return Json::parse(text);
+}
+
 std::uint64_t count_in(const Json& json) {
     if (!json.is_number_unsigned()) throw std::invalid_argument("expected a whole number");
     return json.get<std::uint64_t>();

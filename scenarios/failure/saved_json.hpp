@@ -17,6 +17,10 @@ using Json = nlohmann::ordered_json;
 std::vector<Diagnostic> read_json(std::string_view text, Place place,
                                   const std::function<void(const Json&)>& read);
 
+// Returns the value that the text holds, or throws if it isn't JSON. Each unit that calls the
+// library's parser itself takes seconds longer to compile.
+Json parse_json(std::string_view text);
+
 // Returns the value, or throws if it isn't a whole number from 0 on.
 std::uint64_t count_in(const Json& json);
 

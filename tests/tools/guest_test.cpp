@@ -19,7 +19,7 @@ CommandResult run_with(const Words& raft) {
 
 CommandResult run_hostile(const char* how) {
     ::setenv("HOSTILE", how, 1);
-    CommandResult result = run_with({"--raft", HOSTILE_ADAPTER});
+    CommandResult result = run_with({"--raft", hostile_adapter()});
     ::unsetenv("HOSTILE");
     return result;
 }
@@ -64,7 +64,7 @@ TEST(HostileGuest, IsRefusedIfItsHeaderIsNewer) {
 TEST(HostileGuest, MustBeASharedObjectWithAnAdapter) {
     EXPECT_EQ(run_with({"--raft", "/no/such/file.so"}).code, 2);
     EXPECT_EQ(run_with({"--raft", testing::project_file("README.md")}).code, 2);
-    EXPECT_EQ(run_with({"--raft", HOSTILE_ADAPTER, "--raft-command", "true"}).code, 2);
+    EXPECT_EQ(run_with({"--raft", hostile_adapter(), "--raft-command", "true"}).code, 2);
 }
 
 TEST(HostileProgram, IsRefusedIfItDoesNotSayHello) {

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <fstream>
 #include <string>
 
@@ -18,6 +19,11 @@ inline sim::Trace trace_of_run(const std::string& scenario, std::uint64_t seed =
     sim::Trace trace = scenarios::TracedRun(scenario, seed).trace;
     trace.version = WHITEWATER_VERSION;
     return trace;
+}
+
+// Returns the path of tests/raft/guest/hostile, which the build puts beside this program.
+inline std::string hostile_adapter() {
+    return std::filesystem::canonical("/proc/self/exe").replace_filename("libhostile_adapter.so");
 }
 
 // Returns the name of a temporary file that no other test uses.

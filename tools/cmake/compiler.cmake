@@ -20,4 +20,7 @@ target_compile_options(whitewater_warnings INTERFACE
     -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-maybe-uninitialized>
   $<$<BOOL:${WHITEWATER_WARNINGS_AS_ERRORS}>:-Werror>)
 
+# Objects don't contain the checkout's path, so a compiler cache can reuse them in another checkout.
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)

@@ -1,5 +1,6 @@
 # Puts scenarios of the library into the swarm, which varies them (scenarios/swarm/openings.hpp).
-function(whitewater_add_openings target)
+# Writes them to the source file OUTPUT.
+function(whitewater_write_openings output)
   set(library ${PROJECT_SOURCE_DIR}/scenarios/library)
   file(GLOB files CONFIGURE_DEPENDS RELATIVE ${library} ${library}/*/*.scenario)
   list(FILTER files EXCLUDE REGEX "^(bug[a-z_]*|chaos|demos|mit|network)/")
@@ -10,7 +11,7 @@ function(whitewater_add_openings target)
     string(REGEX REPLACE "\\.scenario$" "" name ${file})
     string(APPEND rows "        {\"${name}\", R\"scenario(${text})scenario\"},\n")
   endforeach()
-  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/opening_texts.cpp @ONLY CONTENT
+  file(CONFIGURE OUTPUT ${output} @ONLY CONTENT
 "// Made by tools/cmake/openings.cmake.
 #include \"scenarios/swarm/openings.hpp\"
 
@@ -20,7 +21,4 @@ std::span<const whitewater::scenarios::Opening> whitewater::scenarios::openings(
     return all;
 }
 ")
-  target_sources(${target} PRIVATE ${PROJECT_BINARY_DIR}/opening_texts.cpp)
-  set_source_files_properties(${PROJECT_BINARY_DIR}/opening_texts.cpp
-    PROPERTIES UNITY_GROUP scenarios_swarm)
 endfunction()

@@ -4,18 +4,58 @@
 # Optimizing again at link time would make runs about 7% faster. But it would add an eighth to the
 # demo's build, and half a minute to each build after a change.
 
+# Each event passes through these groups, and each operation of a history.
+set(whitewater_hot_groups sim sim_trace raft raft_checks kv kv_replica kv_linearizability)
+# These run once for a command, a seed, or a failure. Together they take less than 1% of a search.
+set(whitewater_cold_groups scenarios_shrink scenarios_swarm scenarios_testing tools_commands)
+
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release AND WHITEWATER_FROM_SCRATCH)
+  set(whitewater_optimizes_by_group ON)
+endif()
+
 # Sets OPTIONS to the compiler's options for a group.
 function(whitewater_optimization_of group options)
-  if(NOT (PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release) OR group STREQUAL tests)
-    set(chosen "")
-  elseif(group MATCHES "^(sim|raft|raft_safety|raft_guest|kv|kv_replica)$")
-    # Each event passes through these. SLP vectorization merges the stores of two fields into one of
-    # 16 bytes, and a load that soon follows then has to wait.
-    set(chosen -O2 -fno-tree-slp-vectorize)
-  elseif(group MATCHES "^(sim_trace|raft_audit|kv_linearizability|scenarios_runner|tools_guest)$")
-    set(chosen -O2)
-  else()
-    set(chosen -O1)  # -Og would slow down runs, because the linker may take its inline functions
+  if(NOT whitewater_optimizes_by_group OR group STREQUAL tests)
+    set(${options} "" PARENT_SCOPE)
+    return()
   endif()
-  set(${options} ${chosen} PARENT_SCOPE)
+  if(group IN_LIST whitewater_hot_groups)
+    # SLP vectorization merges the stores of two fields into one of 16 bytes, and a load that soon
+    # follows then has to wait.
+    set(chosen -O2 -fno-tree-slp-vectorize)
+    set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2)  # they gain nothing here
+  elseif(group IN_LIST whitewater_cold_groups)
+    set(chosen -Og)  # it compiles a quarter faster than -O1 or -O0
+  else()
+    set(chosen -O1)
+    if(group STREQUAL scenarios_runner)
+      set(for_gcc -finline-small-functions)  # its loop asks many short questions for each event
+    endif()
+  endif()
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    list(APPEND chosen ${for_gcc})
+  endif()
+  # This turns off fmt's check of format strings. Each other preset, and clang-tidy, still has it.
+  set(${options} ${chosen} -DFMT_CONSTEVAL= PARENT_SCOPE)
+endfunction()
+
+# Puts the units on a program's link line in the order of their optimization.
+#
+# Each unit has its own copy of the inline functions that it calls, and the linker keeps the first
+# one. It would begin with the commands, so the whole simulation would get their slow std::vector.
+# REQUIRES: the program links whitewater::tools.
+function(whitewater_link_fastest_first program)
+  if(NOT whitewater_optimizes_by_group)
+    return()
+  endif()
+  foreach(layer base sim trace raft kv linearizability language scenarios budgets failure tools)
+    list(APPEND objects $<TARGET_OBJECTS:whitewater_${layer}>)
+  endforeach()
+  list(JOIN whitewater_hot_groups "|" hot)
+  list(JOIN whitewater_cold_groups "|" cold)
+  set(replaced "raft|kv_replica")  # a program may have their copies with planted bugs
+  set(objects "$<FILTER:${objects},EXCLUDE,[.](${replaced}|${cold})[.]cxx>")
+  target_link_libraries(${program} PRIVATE
+    "$<FILTER:${objects},INCLUDE,[.](${hot})[.]cxx>"
+    "$<FILTER:${objects},EXCLUDE,[.](${hot})[.]cxx>")
 endfunction()

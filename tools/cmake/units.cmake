@@ -1,5 +1,5 @@
-# Compiles several sources as one unit, with CMake's UNITY_BUILD. They then share the work on
-# headers and templates, and the compiler can inline across them.
+# Compiles several sources as one unit. They then share the work on headers and templates, and the
+# compiler can inline across them.
 #
 # A source sees the private names of the sources before it in its unit. So if the compiler reports a
 # redefinition, share the definition or rename one of the two. The preset `dev` compiles each source
@@ -13,22 +13,22 @@ function(whitewater_group_of path group)
   # scenarios/bugs/weave can replace only whole units: `kv_replica`, `no_bugs`, and `raft`.
   if(path MATCHES "^kv/(store|replica.*)\\.cpp$")
     set(name kv_replica)
-  elseif(path MATCHES "^raft/judge/")
-    set(name raft_safety)
-  elseif(path MATCHES "^scenarios/judge/")
-    set(name scenarios_runner)
   elseif(path STREQUAL scenarios/bugs/none.cpp)
     set(name no_bugs)
-  elseif(path MATCHES "^tools/whitewater/(histories|traces)/")
+  elseif(path MATCHES "^raft/(audit|guest|judge|safety)/")
+    set(name raft_checks)
+  elseif(path MATCHES "^scenarios/(judge|runner)/")
+    set(name scenarios_runner)
+  elseif(path MATCHES "^scenarios/(cause|failure|project)/")
+    set(name scenarios_failure)
+  elseif(path MATCHES "^tools/whitewater/(histories|inputs|traces)/")
     set(name tools_traces)
-  elseif(path MATCHES "^tools/whitewater/(project/|commands/(init|keep|test))")
-    set(name tools_project)
-  elseif(path MATCHES "^tools/whitewater/(guest|libraries)/")
-    set(name tools_guest)
+  elseif(path MATCHES "^tools/whitewater/(commands|glossary|libraries|project|report)/"
+      OR path MATCHES "^tools/whitewater/campaign/(failure/|page/|summary)")
+    set(name tools_commands)
   else()
     # These folders are groups of their own. Any other source belongs to its top folder.
-    string(JOIN "|" apart sim/trace raft/audit raft/guest raft/safety kv/explanation
-      kv/linearizability scenarios/[a-z]+)
+    string(JOIN "|" apart sim/trace kv/explanation kv/linearizability scenarios/[a-z]+)
     string(REGEX MATCH "^(${apart}|[a-z]+)/" folder ${path})
     string(REPLACE / _ name ${CMAKE_MATCH_1})
   endif()
@@ -36,25 +36,37 @@ function(whitewater_group_of path group)
 endfunction()
 
 # Compiles the sources that TARGET has so far in units. A source that is added later stays alone.
+#
+# CMake's UNITY_BUILD would include the sources by their absolute paths. Then a compiler cache
+# couldn't tell that another checkout has the same unit without preprocessing it.
 function(whitewater_unite target)
   if(NOT WHITEWATER_FROM_SCRATCH)
     return()
   endif()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-  target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   get_filename_component(root ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../.. ABSOLUTE)
   get_target_property(sources ${target} SOURCES)
+  set_source_files_properties(${sources} PROPERTIES HEADER_FILE_ONLY ON)
+  set(groups "")
   foreach(source ${sources})
-    # A copy with planted bugs belongs to the group of its original.
     cmake_path(ABSOLUTE_PATH source NORMALIZE OUTPUT_VARIABLE path)
-    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/woven/" "" path ${path})
+    string(REPLACE "${CMAKE_CURRENT_BINARY_DIR}/" "" path ${path})
     string(REPLACE "${root}/" "" path ${path})
-    whitewater_group_of(${path} group)
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+    # A copy with planted bugs belongs to the group of its original.
+    string(REGEX REPLACE "^woven/" "" place ${path})
+    whitewater_group_of(${place} group)
+    list(APPEND groups ${group})
+    string(APPEND includes_of_${group} "#include \"${path}\"\n")
+  endforeach()
 
-    # CMake leaves a source with options of its own out of its unit, so the unit's file gets them.
+  list(REMOVE_DUPLICATES groups)
+  foreach(group ${groups})
+    set(unit ${CMAKE_CURRENT_BINARY_DIR}/${target}.${group}.cxx)
+    file(CONFIGURE OUTPUT ${unit} CONTENT "${includes_of_${group}}")
+    target_sources(${target} PRIVATE ${unit})
     whitewater_optimization_of(${group} options)
-    set(unit ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/Unity/unity_${group}_cxx.cxx)
     set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${options}")
   endforeach()
+  # GCC spends 7% of its time on collecting garbage. With this, it starts at 2 GB, not at 256 MB.
+  target_compile_options(${target} PRIVATE
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage --param=ggc-min-heapsize=1048576>)
 endfunction()

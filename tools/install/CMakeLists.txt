@@ -95,6 +95,7 @@ if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL 
     -Wno-ignored-optimization-argument)  # clang-tidy lacks the first
   target_link_libraries(whitewater_portable PRIVATE
     whitewater_main whitewater::planted_bugs whitewater::tools)
+  whitewater_link_fastest_first(whitewater_portable)
   # The linker reads these before the shared libraries, which nothing needs then.
   target_link_options(whitewater_portable PRIVATE -static-libstdc++ -static-libgcc
     LINKER:--as-needed,--gc-sections

@@ -38,5 +38,6 @@ file(GLOB sources CONFIGURE_DEPENDS commands/*.cpp)
 add_executable(whitewater-server ${sources})
 target_link_libraries(whitewater-server PRIVATE whitewater::server whitewater::warnings)
 whitewater_unite(whitewater-server)
+whitewater_link_fastest_first(whitewater-server)
 set_target_properties(whitewater-server PROPERTIES
   RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tools)

@@ -14,9 +14,12 @@ function(whitewater_woven_copy target)
   find_planted_bugs(${PROJECT_SOURCE_DIR} bugs changed ${ARGN})
   list(TRANSFORM changed PREPEND ${copy}/ OUTPUT_VARIABLE woven)
   list(TRANSFORM changed PREPEND ${PROJECT_SOURCE_DIR}/ OUTPUT_VARIABLE originals)
+  # The copy names these files. Without the checkout's path, a compiler cache can recognize it.
+  string(REPLACE "${PROJECT_SOURCE_DIR}/" "" names "${bugs}")
   add_custom_command(OUTPUT ${woven} ${copy}/planted_bugs.cpp
     DEPENDS whitewater_weave ${bugs} ${originals}
-    COMMAND whitewater_weave ${PROJECT_SOURCE_DIR} ${copy} ${bugs}
+    COMMAND whitewater_weave . ${copy} ${names}
+    WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     COMMENT "Planting bugs" VERBATIM)
 
   # The linker can replace only whole units. So the copy also has the neighbors of these sources.

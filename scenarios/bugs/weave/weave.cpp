@@ -316,7 +316,7 @@ void weave_all(const fs::path& project, const fs::path& output, std::vector<fs::
             }
         }
         if (outdated.empty())
-            write(output / path, Weaver(source, (project / path).string()).weave(edits));
+            write(output / path, Weaver(source, (project / path).lexically_normal()).weave(edits));
     }
     if (!outdated.empty())
         throw std::runtime_error(outdated + "Change these diffs so that they match the sources.");

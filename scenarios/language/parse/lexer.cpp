@@ -25,7 +25,8 @@ constexpr std::array<std::string_view, 12> symbols = {
 
 std::string_view symbol_at(std::string_view text) {
     for (const std::string_view symbol : symbols) {
-        if (text.starts_with(symbol)) return symbol;
+        // The first test saves a call of memcmp, which would run 12 times for each letter.
+        if (text.starts_with(symbol.front()) && text.starts_with(symbol)) return symbol;
     }
     return {};
 }

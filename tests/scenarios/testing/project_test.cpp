@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "scenarios/testing/scenario_test.hpp"
+#include "tests/support/project_file.hpp"
 
 namespace whitewater::testing::project_test {
 namespace {
@@ -17,8 +18,7 @@ class ProjectOfTests : public ::testing::Test {
   protected:
     void SetUp() override {
         fs::remove_all(folder);
-        fs::copy(WHITEWATER_SOURCE_DIR "/tests/stored/project", folder,
-                 fs::copy_options::recursive);
+        fs::copy(project_file("tests/stored/project"), folder, fs::copy_options::recursive);
         ::setenv("WHITEWATER_PROJECT", file.c_str(), 1);
         ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
     }

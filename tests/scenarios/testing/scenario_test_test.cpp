@@ -12,8 +12,11 @@
 namespace whitewater::testing::scenario_test_test {
 namespace {
 
-// These two register themselves.
-WHITEWATER_SCENARIO("../../../scenarios/library/election/a_leader_emerges.scenario");
+// These two register themselves. The first can't use the macro, because our build makes __FILE__
+// relative. tests/outside has that case.
+const std::string this_file = project_file("tests/scenarios/testing/scenario_test_test.cpp");
+[[maybe_unused]] const bool is_registered = register_scenario(
+    "../../../scenarios/library/election/a_leader_emerges.scenario", this_file.c_str(), __LINE__);
 WHITEWATER_SCENARIO(R"(
     nodes 3
     await leader as old within 5s

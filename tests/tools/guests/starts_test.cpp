@@ -6,9 +6,9 @@ namespace {
 
 std::size_t starts_of(int (*command)(const Words&), Words words, int code) {
     const std::string log = file_of("starts", "");
-    words.insert(words.end(), {"--raft-command", "echo >> " + log +
-                                                     "; exec python3 -B '" WHITEWATER_SOURCE_DIR
-                                                     "/tools/guests/python/raft.py'"});
+    const std::string raft = testing::project_file("tools/guests/python/raft.py");
+    words.insert(words.end(),
+                 {"--raft-command", "echo >> " + log + "; exec python3 -B '" + raft + "'"});
     const CommandResult result = result_of(command, words);
     EXPECT_EQ(result.code, code) << result.out << result.err;
     return testing::read_file(log).size();

@@ -18,7 +18,7 @@ inline std::string short_scenario(const std::string& setup = "") {
 // `how` is a way in which tests/raft/guest/hostile goes wrong.
 inline CommandResult with_hostile(const char* how, int (*command)(const Words&), Words words) {
     ::setenv("HOSTILE", how, 1);
-    words.insert(words.end(), {"--raft", HOSTILE_ADAPTER});
+    words.insert(words.end(), {"--raft", hostile_adapter()});
     CommandResult result = result_of(command, words);
     ::unsetenv("HOSTILE");
     return result;

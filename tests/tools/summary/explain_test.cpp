@@ -20,7 +20,7 @@ bool is_explained(std::string_view word, std::string_view kind = "") {
 }
 
 TEST(Explain, KnowsEveryIdCheckAndCommonName) {
-    std::ifstream ids(WHITEWATER_SOURCE_DIR "/tests/stored/ids.txt");
+    std::ifstream ids(testing::project_file("tests/stored/ids.txt"));
     int count = 0;
     for (std::string id; std::getline(ids, id); ++count)
         EXPECT_TRUE(id.starts_with('#') || is_explained(id)) << id;
@@ -42,9 +42,9 @@ TEST(Explain, KnowsEveryExemption) {
     const std::regex whole(R"re("([a-z_]+\.[a-z_-]*)["{])re");
     const std::regex of_recovery(R"re((?:add|allow|extend|extension)\(\s*"([a-z_]+)",)re");
     std::set<std::string> ids;
-    for (const char* folder : {"/scenarios/runner", "/scenarios/judge"})
-        for (const auto& file : std::filesystem::recursive_directory_iterator(
-                 WHITEWATER_SOURCE_DIR + std::string(folder))) {
+    for (const char* folder : {"scenarios/runner", "scenarios/judge"})
+        for (const auto& file :
+             std::filesystem::recursive_directory_iterator(testing::project_file(folder))) {
             // That code names packages of Go and Java.
             if (file.is_directory() || file.path().stem().string().starts_with("crash")) continue;
             std::ifstream source(file.path());

@@ -243,7 +243,7 @@ class Runner {
                                          should_explain ? &explanation : nullptr);
         progress_.clear();
         if (summary_.total().runs > 0 || plan_.left_out.empty()) return print_json_lines(line);
-        Json first = Json::parse(line);
+        Json first = scenarios::parse_json(line);
         first["not_applicable"] = exemptions_json(plan_.left_out);
         print_json_lines(json_line(first));
     }

@@ -60,7 +60,7 @@ std::string weight_of(raft::Gravity gravity) {
 
 // Returns the cells of the table in checks.md that has this first line, with links as plain text.
 std::vector<Words> manual_table(std::string_view header) {
-    std::string page = fmt::format("{}", fmt::join(page_of_checks_parts(), ""));
+    std::string page(page_of_checks());
     page.erase(0, page.find(header));
     page.resize(std::min(page.find("\n\n"), page.size()));
     for (std::size_t at = 0; (at = page.find("](")) != std::string::npos;)

@@ -28,7 +28,7 @@ std::vector<GlossaryEntry> entries_for(const std::string& word);
 // Returns a few words that are spelled almost like this one, or that contain it.
 std::vector<std::string> similar_words(const std::string& word);
 
-// Returns the manual's page checks.md, in parts. The build generates this function.
-std::vector<std::string_view> page_of_checks_parts();
+// Returns the manual's page checks.md. The build generates this function.
+std::string_view page_of_checks();
 
 }  // namespace whitewater::tools

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/failure/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
@@ -62,7 +63,7 @@ Result<Manifest> manifest_of(const std::string& raft) {
     if (text.value().size() > largest_manifest) return about(file, "it has more than 64 KiB");
     std::string place;  // the field that is being read
     try {
-        const auto json = nlohmann::ordered_json::parse(as_text(ByteView(text.value())));
+        const auto json = scenarios::parse_json(as_text(ByteView(text.value())));
         const auto field = [&](const char* key) -> const auto& {
             place = fmt::format("\"{}\": ", key);
             return json.at(key);

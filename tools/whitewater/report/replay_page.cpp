@@ -7,9 +7,9 @@
 
 namespace whitewater::tools {
 
-// Defined in the source files that tools/cmake/embed.cmake generates.
-std::vector<std::string_view> replay_template_parts();
-std::vector<std::string_view> simulator_module_parts();
+// Defined in the source files that the build makes from tools/cmake/embedded.cpp.in.
+std::string_view replay_template();
+std::string_view simulator_module();
 
 namespace {
 
@@ -17,12 +17,6 @@ namespace {
 constexpr std::string_view module_mark = "{{whitewater module}}";
 constexpr std::string_view trace_mark = "{{whitewater trace}}";
 constexpr std::string_view report_mark = "{{whitewater story}}";
-
-std::string joined(const std::vector<std::string_view>& parts) {
-    std::string text;
-    for (const std::string_view part : parts) text += part;
-    return text;
-}
 
 void fill(std::string& page, std::string_view mark, std::string_view with) {
     const std::size_t at = page.find(mark);
@@ -50,10 +44,10 @@ std::string base64(std::string_view bytes) {
 }
 
 std::string replay_page(ByteView trace, const ReplayReport& report) {
-    std::string page = joined(replay_template_parts());
+    std::string page(replay_template());
     // The report comes last because it may contain the text of a placeholder.
     fill(page, trace_mark, base64(as_text(trace)));
-    fill(page, module_mark, base64(joined(simulator_module_parts())));
+    fill(page, module_mark, base64(simulator_module()));
     fill(page, report_mark, report_json(report));
     return page;
 }

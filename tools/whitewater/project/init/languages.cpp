@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/failure/saved_json.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 
@@ -30,7 +31,7 @@ Result<std::vector<Language>> read_languages() {
     const Result<Bytes> text = read_file(file);
     if (!text) return text.errors();
     try {
-        const auto table = nlohmann::ordered_json::parse(as_text(ByteView(text.value())));
+        const auto table = scenarios::parse_json(as_text(ByteView(text.value())));
         std::vector<Language> languages;
         for (const auto& item : table.items()) {
             const nlohmann::ordered_json& row = item.value();
