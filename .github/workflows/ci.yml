@@ -36,6 +36,17 @@ jobs:
         with:
           go-version: '1.26'
           cache: false
+      - if: github.ref_type != 'tag'  # a release is built from its sources alone
+        uses: actions/cache@v4
+        with:
+          key: ci-${{ github.sha }}
+          restore-keys: ci-
+          path: |
+            ~/.cache
+            ~/.cargo/registry
+            ~/.npm
+            ~/go/pkg/mod
+            /root/.m2
       - run: .ci/run
         timeout-minutes: 90  # below the job's limit, so that the logs of a hang are uploaded
       - if: failure()
