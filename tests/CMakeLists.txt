@@ -39,30 +39,37 @@ whitewater_script(manual/site_browser manual TIER ci COMMAND tools/replay/test/r
 set_tests_properties(manual/site_browser PROPERTIES FIXTURES_REQUIRED "site;page_packages")
 
 # What earlier versions stored or printed
-whitewater_script(stored/files stored
+whitewater_script(stored/files stored TIER ci
   COMMAND ${tests}/stored/check ${whitewater} ${PROJECT_SOURCE_DIR} PROPERTIES RESOURCE_LOCK ports)
 set(check COMMAND ${tests}/stored/5f5205e2/check ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(stored/5f5205e2 stored ${check} PROPERTIES RESOURCE_LOCK ports)
-whitewater_script(stored/5f5205e2/go stored TIER ci ${check} --go)
+whitewater_script(stored/5f5205e2 stored TIER ci ${check} PROPERTIES RESOURCE_LOCK ports)
+whitewater_script(stored/5f5205e2/go stored TIER ci ${check} go_module)
+set(check ${tests}/stored/ad55aacd/check ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(stored/ad55aacd stored TIER ci COMMAND ${check})
+whitewater_script(stored/ad55aacd/go stored TIER ci COMMAND ${check} go_kit)
+whitewater_script(stored/ad55aacd/jvm stored TIER ci COMMAND ${with_jvm} ${check} jvm_kit)
+whitewater_script(stored/ad55aacd/python stored TIER ci COMMAND ${check} python_kit)
+whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${check} rust_kit)
 foreach(version version_5 version_6 version_7)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()
+whitewater_script(stored/libraries stored COMMAND ${tests}/stored/libraries/check)
 whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
-whitewater_script(stored/signatures stored
+whitewater_script(stored/signatures stored TIER ci
   COMMAND ${tests}/stored/check_signatures ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/signatures_of_limits stored TIER all
   COMMAND ${tests}/stored/check_signatures --slow ${whitewater} ${PROJECT_SOURCE_DIR})
 
 # The real server: real processes with the clients of etcd.
-if(TARGET whitewater-server)
+if(NOT ci IN_LIST running_tiers)
+  whitewater_left_to(ci server server)
+elseif(TARGET whitewater-server)
   set(properties PROPERTIES RESOURCE_LOCK ports ENVIRONMENT WHITEWATER=${whitewater})
-  foreach(part commands durability hostile tls)
+  foreach(part commands durability hostile tls beside_etcd)
     whitewater_script(cluster/${part} server
       COMMAND ${tests}/tools/cluster/${part}.py ${properties})
   endforeach()
-  whitewater_script(cluster/beside_etcd server TIER ci
-    COMMAND ${tests}/tools/cluster/beside_etcd.py ${properties})
 else()
   whitewater_skipped(server server
     "the libraries of the real server are missing: run tools/setup --server")
@@ -74,7 +81,8 @@ set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
 whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
 whitewater_script(guests/real_folders guests
   COMMAND ${tests}/raft/guest/real_folders ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(guests/own_state guests COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
+whitewater_script(guests/own_state guests TIER ci
+  COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
 foreach(name etcd etcd_server hashicorp hashicorp_files libraft)
   whitewater_script(libraries/${name} guests TIER ci
     COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
@@ -121,7 +129,8 @@ foreach(part Examples Simulation Protocol Errors Projects)
 endforeach()
 
 # What `init` writes passes `test`, also in the workflows for GitHub.
-whitewater_script(init/files tools COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
+whitewater_script(init/files tools TIER ci
+  COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
 whitewater_script(init/go kits TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)
 whitewater_script(github tools TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
 
@@ -134,18 +143,19 @@ whitewater_script(memory tools
   COMMAND ${tests}/tools/output/memory ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/memory)
 
 # A campaign survives signals, and GNU parallel can spread it.
-whitewater_script(explore tools
+whitewater_script(explore tools TIER ci
   COMMAND ${tests}/tools/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
 
 # Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
 whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater})
 
 # On a terminal, the commands have colors and fit its width.
-whitewater_script(terminal tools COMMAND ${tests}/tools/terminal/check ${whitewater})
+whitewater_script(terminal tools TIER ci
+  COMMAND ${tests}/tools/terminal/check ${whitewater})
 
 # A project keeps its failures, and knows them by their causes.
 foreach(part File Memory Search)
-  whitewater_script(project/${part} tools
+  whitewater_script(project/${part} tools TIER ci
     COMMAND ${tests}/tools/project/check ${whitewater} ${part})
 endforeach()
 
@@ -161,21 +171,23 @@ whitewater_script(inputs/real_etcd tools TIER ci
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 
 # Correct Rafts of other families pass, and the bugs that look like them fail.
-whitewater_script(judge tools COMMAND ${tests}/scenarios/judge/cases/check ${whitewater})
+whitewater_script(judge tools TIER ci
+  COMMAND ${tests}/scenarios/judge/cases/check ${whitewater})
 
 # The explanations of stalls and panics name the wrong decision.
-whitewater_script(decisions tools COMMAND ${tests}/kv/decisions/check ${whitewater})
+whitewater_script(decisions tools TIER ci
+  COMMAND ${tests}/kv/decisions/check ${whitewater})
 
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
 foreach(part Folder Debugger Sanitizers)
-  whitewater_script(failure/${part} tools
+  whitewater_script(failure/${part} tools TIER ci
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()
 whitewater_script(failure/files tools
   COMMAND ${tests}/tools/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(failure/own_state tools
   COMMAND ${tests}/tools/failure/own_state ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(failure/reports tools
+whitewater_script(failure/reports tools TIER ci
   COMMAND ${tests}/tools/failure/reports ${whitewater} OurRaft Guest)
 whitewater_script(failure/reports_of_libraft guests TIER ci
   COMMAND ${tests}/tools/failure/reports ${whitewater} Libraft)
@@ -184,7 +196,8 @@ whitewater_script(failure/reports_of_libraft guests TIER ci
 whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_page ${whitewater})
 
 # The program itself has the golden fingerprints, too, with whatever options it was built.
-whitewater_script(golden library COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
+whitewater_script(golden library TIER ci
+  COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 
 # One test for each file of the scenario library.
 set(library ${PROJECT_SOURCE_DIR}/scenarios/library)

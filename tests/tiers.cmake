@@ -17,13 +17,18 @@ function(whitewater_script name label)
     whitewater_left_to(${ARG_TIER} ${name} ${label})
     return()
   endif()
+  # ctest begins with the highest cost. A long test that began last would leave a processor idle.
   set(seconds 600)
-  if(ARG_TIER STREQUAL all)
+  set(cost 1)
+  if(ARG_TIER STREQUAL ci)
+    set(cost 2)
+  elseif(ARG_TIER STREQUAL all)
     set(seconds 3600)
+    set(cost 3)
   endif()
   add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES
-    LABELS "${label}" SKIP_RETURN_CODE 77 TIMEOUT ${seconds} ${ARG_PROPERTIES})
+    LABELS "${label}" SKIP_RETURN_CODE 77 TIMEOUT ${seconds} COST ${cost} ${ARG_PROPERTIES})
 endfunction()
 
 # Adds a test that only says why some tests don't run.

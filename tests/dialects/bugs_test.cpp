@@ -11,9 +11,11 @@
 #include <vector>
 
 #include "scenarios/bugs/planted.hpp"
+#include "sim/base/hash.hpp"
 #include "tests/dialects/exceptions.hpp"
 #include "tests/dialects/runs.hpp"
 #include "tests/support/project_file.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::dialects::bugs_test {
 namespace {
@@ -74,7 +76,9 @@ TEST_P(PlantedBugs, AreFoundInEachDialect) {
     const std::string bug(GetParam());
     const std::string check = scenarios::parse(scenario_of(bug), bug).value().setup.must->property;
     int mistakes = 0;
+    std::uint64_t number = hash_text(bug) % 1'000;  // so that each bug samples other dialects
     for (const Dialect dialect : all_dialects()) {
+        if (!testing::is_sampled(number++)) continue;
         speak(dialect);
         const std::vector<Scenario> all = planted(bug);
         if (all.empty() && lacks_a_feature(dialect)) continue;

@@ -1,6 +1,7 @@
 // `whitewater explore`, `merge`, and `replay`, as people use them.
 #include <filesystem>
 
+#include "tests/support/scale.hpp"
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/campaign/saved/records.hpp"
@@ -146,7 +147,7 @@ TEST(Explore, ReportsAPlannedFailureAndGoesOn) {
 TEST(Explore, NamesTheSeedOfACrash) {
     ::setenv("HOSTILE", "crash", 1);
     const std::string out = new_folder();
-    expect_result(explore({"--swarm", "--seeds", "7..9", "--raft", HOSTILE_ADAPTER},
+    expect_result(explore({"--swarm", "--seeds", "7..9", "--raft", hostile_adapter()},
                           {"--no-shrink", "--verbose", "--out", out}),
                   1, "first with seed 7\n       the process crashed");
     ::unsetenv("HOSTILE");
@@ -324,10 +325,12 @@ TEST(Folders, KeepAnEditedScenarioWhenTheyAreShrunkAgain) {
 TEST(Merge, SurvivesDamageToEveryByte) {
     const std::string out = new_folder();
     explore({"--swarm", "--seeds", "3", "--planned-failure", "--for", "1h", "--out", out});
+    std::uint64_t damages = 0;
     for (const std::string& file : {out + "/campaign.json", out + "/results.jsonl"}) {
         const std::string text = contents(file);
         for (std::size_t at = 0; at < text.size(); ++at) {
             for (const char other : {'0', '9', '-', '"', '[', '\n', '\x1b'}) {
+                if (!testing::is_sampled(damages++)) continue;
                 write_bytes(file, as_bytes(std::string(text).replace(at, 1, 1, other)));
                 const CommandResult result = result_of(merge_command, {out});
                 ASSERT_TRUE(result.code == 5 || (result.code == 2 && result.err.starts_with(out)))

@@ -8,9 +8,12 @@
 #include "sim/base/hash.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::agreement_test {
 namespace {
+
+using testing::scaled;
 
 std::string listing(const History& history) {
     std::string text;
@@ -75,18 +78,18 @@ Shape varied(std::uint64_t seed) {
 
 TEST(Checker, AgreesWithTheDefinitionOnSmallHistories) {
     Tally tally;
-    for (std::uint64_t seed = 0; seed < 16'384 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(16'384); ++seed) {
         compare(varied(seed), tally);
         if (HasFatalFailure()) return;
     }
-    EXPECT_GT(tally.ok, 4'000u);  // both verdicts occur often
-    EXPECT_GT(tally.bad, 2'000u);
+    EXPECT_GT(tally.ok, scaled(4'000));  // both verdicts occur often
+    EXPECT_GT(tally.bad, scaled(2'000));
 }
 
 // Every text is written once, and nothing is removed twice. Blocks can decide such histories.
 TEST(Checker, AgreesWithTheDefinitionWhereValuesAreUnique) {
     Tally tally;
-    for (std::uint64_t seed = 0; seed < 16'384 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(16'384); ++seed) {
         Shape shape = varied(mix(seed));
         shape.seed = seed;
         shape.values = 0;
@@ -97,15 +100,15 @@ TEST(Checker, AgreesWithTheDefinitionWhereValuesAreUnique) {
         compare(shape, tally);
         if (HasFatalFailure()) return;
     }
-    EXPECT_GT(tally.ok_by_blocks, 6'000u);
-    EXPECT_GT(tally.bad_by_blocks, 2'000u);
+    EXPECT_GT(tally.ok_by_blocks, scaled(6'000));
+    EXPECT_GT(tally.bad_by_blocks, scaled(2'000));
 }
 
 // Texts are built from other texts. They can be decomposed in one way, in several, or in one of
 // several that was possible in time.
 TEST(Checker, AgreesWithTheDefinitionWhereAppendsAndCasMeet) {
     Tally tally;
-    for (std::uint64_t seed = 0; seed < 16'384 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(16'384); ++seed) {
         Shape shape = varied(mix(seed));
         shape.seed = seed;
         shape.keys = 1;
@@ -118,15 +121,15 @@ TEST(Checker, AgreesWithTheDefinitionWhereAppendsAndCasMeet) {
         compare(shape, tally);
         if (HasFatalFailure()) return;
     }
-    EXPECT_GT(tally.ok, 8'000u);
-    EXPECT_GT(tally.ok_by_blocks, 3'000u);
-    EXPECT_GT(tally.bad_by_blocks, 1'000u);
+    EXPECT_GT(tally.ok, scaled(8'000));
+    EXPECT_GT(tally.ok_by_blocks, scaled(3'000));
+    EXPECT_GT(tally.bad_by_blocks, scaled(1'000));
 }
 
 // In larger histories, configurations recur and operations stay open for long.
 TEST(Checker, AgreesWithTheDefinitionOnMediumHistories) {
     Tally tally;
-    for (std::uint64_t seed = 0; seed < 1'500 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(1'500); ++seed) {
         Shape shape = varied(mix(seed));
         shape.seed = seed;
         shape.operations = 14 + static_cast<std::uint32_t>(seed % 9);
@@ -137,8 +140,8 @@ TEST(Checker, AgreesWithTheDefinitionOnMediumHistories) {
         compare(shape, tally);
         if (HasFatalFailure()) return;
     }
-    EXPECT_GT(tally.ok, 500u);
-    EXPECT_GT(tally.bad, 150u);
+    EXPECT_GT(tally.ok, scaled(500));
+    EXPECT_GT(tally.bad, scaled(150));
 }
 
 }  // namespace

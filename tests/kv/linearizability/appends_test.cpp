@@ -13,9 +13,12 @@
 #include "tests/kv/linearizability/core_by_blocks.hpp"
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::appends_test {
 namespace {
+
+using testing::scaled;
 
 using Finding = BlocksResult::Finding;
 
@@ -95,7 +98,7 @@ TEST(Appends, CanBeCombinedWithFailedCas) {
 // Forgets all answers outside the core. There still must be no order.
 TEST(Appends, LeadToACoreThatContradictsItself) {
     std::uint64_t bad = 0;
-    for (std::uint64_t seed = 0; seed < 8'000 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(8'000); ++seed) {
         Shape shape{.seed = seed, .operations = 9, .clients = 3, .lost = Ratio::percent(10)};
         shape.values = static_cast<std::uint32_t>(seed % 4);
         shape.lengths = 1 + static_cast<std::uint32_t>(seed / 4 % 3);
@@ -108,7 +111,7 @@ TEST(Appends, LeadToACoreThatContradictsItself) {
         ++bad;
         EXPECT_FALSE(BruteForce(with_answers_only_to(history, *core)).finds_an_order()) << seed;
     }
-    EXPECT_GT(bad, 500u);
+    EXPECT_GT(bad, scaled(500));
 }
 
 TEST(Appends, AreDecomposedOnlyWithinTheBudget) {

@@ -10,9 +10,12 @@
 #include "tests/kv/linearizability/core_by_blocks.hpp"
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::blocks_test {
 namespace {
+
+using testing::scaled;
 
 using Finding = BlocksResult::Finding;
 
@@ -163,7 +166,7 @@ TEST(Blocks, BeginWithTheInitialValue) {
 // Forgets all answers outside the core. There still must be no order.
 TEST(Blocks, LeadToACoreThatContradictsItself) {
     std::uint64_t bad = 0;
-    for (std::uint64_t seed = 0; seed < 4'000 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(4'000); ++seed) {
         Shape shape{.seed = seed, .operations = 9, .clients = 3, .lost = Ratio::percent(10)};
         shape.lies = Ratio::percent(20);
         shape.stale = Ratio::percent(80);
@@ -174,14 +177,14 @@ TEST(Blocks, LeadToACoreThatContradictsItself) {
         ++bad;
         EXPECT_FALSE(BruteForce(with_answers_only_to(history, *core)).finds_an_order()) << seed;
     }
-    EXPECT_GT(bad, 500u);
+    EXPECT_GT(bad, scaled(500));
 }
 
 // These histories are large enough to show a mistake in the proof that blocks can be sorted.
 // (Sometimes a failed cas fits into no gap of the order, and the search decides.)
 TEST(Blocks, LeadToOrdersThatAreLinearizations) {
     std::uint64_t by_blocks = 0;
-    for (std::uint64_t seed = 0; seed < 20 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(20); ++seed) {
         const RandomHistory drawn = random_history({.seed = seed,
                                                     .operations = 5'000,
                                                     .clients = 20,
@@ -194,7 +197,7 @@ TEST(Blocks, LeadToOrdersThatAreLinearizations) {
         EXPECT_FALSE(verify_order(drawn.history, verdict.order));
         by_blocks += verdict.path == Path::blocks ? 1 : 0;
     }
-    EXPECT_GE(by_blocks, 10u);
+    EXPECT_GE(by_blocks, scaled(10));
 }
 
 }  // namespace

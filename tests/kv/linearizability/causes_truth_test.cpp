@@ -9,9 +9,12 @@
 #include "kv/linearizability/models/models.hpp"
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::causes_truth_test {
 namespace {
+
+using testing::scaled;
 
 using CauseOf = Cause (*)(const Log&, const Core&, const ShouldStop&);
 
@@ -123,7 +126,7 @@ std::string act_as_lock(std::vector<std::string>& held, const std::string& f, co
 
 TEST(Causes, AreNeverFoundInAGoodHistory) {
     Tally queues, stacks, locks;
-    for (std::uint64_t seed = 0; seed < 4'000 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(4'000); ++seed) {
         SCOPED_TRACE(seed);
         expect_true<Queue>(Drawing(seed, "enqueue", "dequeue").draw(act_as_queue), queue_cause,
                            queues);
@@ -133,8 +136,8 @@ TEST(Causes, AreNeverFoundInAGoodHistory) {
         if (HasFailure()) return;
     }
     for (const Tally& tally : {queues, stacks, locks}) {
-        EXPECT_GT(tally.good, 500U);
-        EXPECT_GT(tally.bad, 100U);
+        EXPECT_GT(tally.good, scaled(500));
+        EXPECT_GT(tally.bad, scaled(100));
         EXPECT_GT(tally.with_cause * 10, tally.bad * 5);
     }
 }
@@ -182,12 +185,12 @@ Log drawn_transactions(std::uint64_t seed) {
 
 TEST(Causes, OfTransactionsAreNeverFoundInAGoodHistory) {
     Tally tally;
-    for (std::uint64_t seed = 0; seed < 4'000 * test_scale() && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(4'000) && !HasFailure(); ++seed) {
         SCOPED_TRACE(seed);
         expect_true<MultiRegister>(drawn_transactions(seed), registers_cause, tally);
     }
-    EXPECT_GT(tally.good, 500U);
-    EXPECT_GT(tally.bad, 100U);
+    EXPECT_GT(tally.good, scaled(500));
+    EXPECT_GT(tally.bad, scaled(100));
     EXPECT_GT(tally.with_cause * 10, tally.bad * 5);
 }
 
@@ -235,12 +238,12 @@ Log drawn_appends(std::uint64_t seed) {
 
 TEST(Causes, OfListsAreNeverFoundInAGoodHistoryButInMostBadOnes) {
     Tally tally;
-    for (std::uint64_t seed = 0; seed < 4'000 * test_scale() && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(4'000) && !HasFailure(); ++seed) {
         SCOPED_TRACE(seed);
         expect_true<MultiRegister>(drawn_appends(seed), registers_cause, tally);
     }
-    EXPECT_GT(tally.good, 500U);
-    EXPECT_GT(tally.bad, 500U);
+    EXPECT_GT(tally.good, scaled(500));
+    EXPECT_GT(tally.bad, scaled(500));
     EXPECT_GT(tally.with_cause * 10, tally.bad * 8);
 }
 

@@ -8,9 +8,12 @@
 #include "kv/linearizability/models/models.hpp"
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::containers_test {
 namespace {
+
+using testing::scaled;
 
 // The same objects without ranks.
 struct PlainQueue {
@@ -92,14 +95,14 @@ template <class Model, class Plain>
 void expect_the_same_verdicts(const Names& names) {
     std::uint64_t ok = 0;
     std::uint64_t bad = 0;
-    for (std::uint64_t seed = 0; seed < 2'500 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(2'500); ++seed) {
         const auto verdict = check_model<Model>(drawn<Model>(seed, names));
         const auto plain = check_model<Plain>(drawn<Plain>(seed, names));
         ASSERT_EQ(verdict.judgement, plain.judgement) << seed;
         (plain.judgement == Judgement::ok ? ok : bad) += 1;
     }
-    EXPECT_GT(ok, 250u);
-    EXPECT_GT(bad, 75u);
+    EXPECT_GT(ok, scaled(250));
+    EXPECT_GT(bad, scaled(75));
 }
 
 TEST(Containers, QueueHasTheSameVerdictWithAndWithoutRanks) {

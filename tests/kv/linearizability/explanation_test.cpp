@@ -5,9 +5,12 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::explanation_test {
 namespace {
+
+using testing::scaled;
 
 Violation violation_of(const std::vector<Interval>& intervals, Value initial = {}) {
     const Verdict verdict = check(history_of(intervals, std::move(initial)));
@@ -248,7 +251,7 @@ TEST(Explanation, ListsContradictingAnswersIfNothingSimplerIsTrue) {
 // The checker itself verifies everything that a violation claims by its lists.
 TEST(Explanation, HasAMinimalCoreAndALinearizablePrefix) {
     std::uint64_t bad = 0;
-    for (std::uint64_t seed = 0; seed < 400 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(400); ++seed) {
         Shape shape{.seed = seed, .operations = 30, .clients = 4, .lost = Ratio::percent(5)};
         shape.lies = Ratio::percent(5);
         shape.values = static_cast<std::uint32_t>(seed % 3) * 3;
@@ -269,7 +272,7 @@ TEST(Explanation, HasAMinimalCoreAndALinearizablePrefix) {
                                   verdict.violation->prefix))
             << seed;
     }
-    EXPECT_GT(bad, 100u);
+    EXPECT_GT(bad, scaled(100));
 }
 
 }  // namespace

@@ -7,9 +7,12 @@
 #include "kv/linearizability/checker.hpp"
 #include "tests/kv/linearizability/long_history.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::long_history_test {
 namespace {
+
+using testing::scaled;
 
 void expect_ok(const Shape& shape) {
     const RandomHistory drawn = random_history(shape);
@@ -84,7 +87,7 @@ void expect_right_verdicts(const LongShape& shape) {
 // Each history has 100,000 operations if WHITEWATER_TEST_SCALE is 20.
 TEST(LongHistories, OfManyShapesGetTheCorrectVerdict) {
     const auto operations =
-        static_cast<std::uint32_t>(std::min<std::uint64_t>(100'000, 5'000 * test_scale()));
+        static_cast<std::uint32_t>(std::clamp<std::uint64_t>(scaled(5'000), 5'000, 100'000));
     for (const Form form : {Form::busy, Form::swapping, Form::few_values})
         for (const std::uint32_t clients : {5U, 10U, 30U, 100U})
             for (const std::uint32_t unknown : {0U, 1U, 5U}) {
@@ -109,7 +112,7 @@ TEST(LongHistories, WithManyOpenWritesGetTheCorrectVerdict) {
 }
 
 TEST(LongHistories, WithOneStaleReadAreRejectedAndTheReadIsNamed) {
-    for (std::uint64_t seed = 0; seed < 5 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(5); ++seed) {
         const History history =
             long_history({.seed = seed, .operations = 5'000, .clients = 8, .keys = 2});
         const std::optional<History> bad = with_lie(history, Lie::stale_read);

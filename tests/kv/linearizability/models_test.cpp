@@ -9,9 +9,12 @@
 #include "sim/base/hash.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::models_test {
 namespace {
+
+using testing::scaled;
 
 template <class Model>
 ModelVerdict judged(std::string_view text) {
@@ -200,7 +203,7 @@ bool has_an_order(const Increments& increments) {
 TEST(Models, AgreeWithTheDefinition) {
     std::uint64_t good = 0;
     std::uint64_t wrong = 0;
-    for (std::uint64_t seed = 0; seed < 1'000 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(1'000); ++seed) {
         constexpr Position count = 6;
         Increments increments;
         int counts[2] = {0, 0};
@@ -215,8 +218,8 @@ TEST(Models, AgreeWithTheDefinition) {
         ASSERT_EQ(verdict.judgement, has_an_order(increments) ? ok : bad) << seed;
         (verdict.judgement == ok ? good : wrong) += 1;
     }
-    EXPECT_GT(good, 50u);
-    EXPECT_GT(wrong, 50u);
+    EXPECT_GT(good, scaled(50));
+    EXPECT_GT(wrong, scaled(50));
 }
 
 }  // namespace

@@ -7,9 +7,12 @@
 
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::plain_event_test {
 namespace {
+
+using testing::scaled;
 
 std::string text_of(const Log& log) {
     std::string text;
@@ -77,7 +80,7 @@ TEST(PlainEvent, AgreesWithTheGeneralReader) {
         R"("v":-3)"};
     std::uint64_t plain = 0;
     std::uint64_t read = 0;
-    for (std::uint64_t seed = 0; seed < 20'000 * test_scale() && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(20'000) && !HasFailure(); ++seed) {
         std::uint64_t draws = 0;
         const auto below = [&](std::size_t limit) {
             return static_cast<std::size_t>(uniform(Key(seed).with(++draws), 0, limit - 1));
@@ -97,8 +100,8 @@ TEST(PlainEvent, AgreesWithTheGeneralReader) {
         EXPECT_EQ(result, result_of(unusual)) << usual;
         read += result.find('\n') != std::string::npos ? 1 : 0;
     }
-    EXPECT_GT(plain, 3'000U);
-    EXPECT_GT(read, 2'000U);
+    EXPECT_GT(plain, scaled(3'000));
+    EXPECT_GT(read, scaled(2'000));
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include "tests/kv/linearizability/random_history.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <string>
 
@@ -215,11 +214,6 @@ History with_answers_only_to(const History& history, const std::vector<Operation
             rest.complete(operation.id, operation.response);
     }
     return rest;
-}
-
-std::uint64_t test_scale() {
-    const char* scale = std::getenv("WHITEWATER_TEST_SCALE");
-    return scale == nullptr ? 1 : std::max(1ULL, std::strtoull(scale, nullptr, 10));
 }
 
 }  // namespace whitewater::linearizability

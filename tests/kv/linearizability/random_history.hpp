@@ -36,8 +36,4 @@ RandomHistory random_history(const Shape& shape);
 // Those that certainly had no effect are omitted.
 History with_answers_only_to(const History& history, const std::vector<OperationId>& known);
 
-// Returns how many times more to test than by default: WHITEWATER_TEST_SCALE from the environment,
-// or 1.
-std::uint64_t test_scale();
-
 }  // namespace whitewater::linearizability

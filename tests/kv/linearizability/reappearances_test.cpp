@@ -9,9 +9,12 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::reappearances_test {
 namespace {
+
+using testing::scaled;
 
 std::string sentence(const std::vector<Interval>& intervals) {
     const Verdict verdict = check(history_of(intervals));
@@ -133,7 +136,7 @@ std::string said_of(const History& history, std::uint32_t culprit) {
 // what is certain.
 TEST(Reappearances, AreNeverReportedForALinearizableHistory) {
     std::uint64_t answers = 0;
-    for (std::uint64_t seed = 0; seed < 4'000 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(4'000); ++seed) {
         const History history = random_history(with_few_values(seed)).history;
         for (std::uint32_t i = 0; i < history.size(); ++i) {
             if (!shows_value(history.operations()[i])) continue;
@@ -141,7 +144,7 @@ TEST(Reappearances, AreNeverReportedForALinearizableHistory) {
             EXPECT_EQ(said_of(history, i), "") << seed;
         }
     }
-    EXPECT_GT(answers, 10'000u);
+    EXPECT_GT(answers, scaled(10'000));
 }
 
 TEST(Reappearances, ExplainManyViolations) {

@@ -5,9 +5,12 @@
 #include "tests/kv/linearizability/intervals.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::linearizability::verify_order_test {
 namespace {
+
+using testing::scaled;
 
 History overlapping_puts_and_a_get() {
     return history_of({{1, put("1"), done(), 0, 10},  // 1
@@ -97,7 +100,7 @@ TEST(VerifyOrder, RejectsACasThatShouldHaveFailed) {
 // leaving out an answered operation.
 TEST(VerifyOrder, RejectsACorrectOrderAfterDamage) {
     std::uint64_t swapped = 0;
-    for (std::uint64_t seed = 0; seed < 20 * test_scale(); ++seed) {
+    for (std::uint64_t seed = 0; seed < scaled(20); ++seed) {
         const RandomHistory drawn = random_history({.seed = seed, .operations = 60, .clients = 3});
         ASSERT_FALSE(verify_order(drawn.history, drawn.effects));
         for (std::size_t i = 0; i + 1 < drawn.effects.size(); ++i) {
@@ -114,7 +117,7 @@ TEST(VerifyOrder, RejectsACorrectOrderAfterDamage) {
             ++swapped;
         }
     }
-    EXPECT_GT(swapped, 100u);
+    EXPECT_GT(swapped, scaled(100));
 }
 
 }  // namespace

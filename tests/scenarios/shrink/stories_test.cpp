@@ -12,7 +12,9 @@
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
+#include "sim/base/hash.hpp"
 #include "tests/scenarios/play.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::scenarios::stories_test {
 namespace {
@@ -104,6 +106,8 @@ class StoryOfABug : public ::testing::TestWithParam<std::string> {};
 
 // Shrinking is expensive, so this one test has all demands on its result.
 TEST_P(StoryOfABug, IsComplete) {
+    if (!testing::is_sampled(hash_text(GetParam()) % 1'000))
+        GTEST_SKIP() << "only tools/test --all runs these";
     const Scenario search = in_library("bugs/" + GetParam());
     const Story story(with_first_seed(search, [&](const RunResult& result) {
         return judge_must(search, result) == MustResult::expected;

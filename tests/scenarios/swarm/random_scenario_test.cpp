@@ -7,6 +7,7 @@
 
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::scenarios::random_scenario_test {
 namespace {
@@ -24,9 +25,7 @@ std::optional<Scenario> first_failure(std::uint64_t last, const std::string& mut
 }
 
 TEST(Swarm, FindsNoBugInACorrectRaft) {
-    const char* scale = std::getenv("WHITEWATER_TEST_SCALE");
-    const std::uint64_t seeds = 1'000 * (scale == nullptr ? 1 : std::strtoull(scale, nullptr, 10));
-    const std::optional<Scenario> failing = first_failure(seeds);
+    const std::optional<Scenario> failing = first_failure(testing::scaled(1'000));
     EXPECT_FALSE(failing) << print(*failing) << run_here(*failing, {}).findings.front().sentence;
 }
 

@@ -13,6 +13,7 @@
 #include "sim/trace/json.hpp"
 #include "sim/trace/parts.hpp"
 #include "tests/sim/trace/samples.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::sim::damaged_test {
 namespace {
@@ -73,7 +74,8 @@ TEST(DamagedTrace, SaysThatAWholeFileWithAWrongHeaderLengthIsDamaged) {
 TEST(DamagedTrace, RefusesAFileWithAnyBitFlipped) {
     Bytes bytes = to_binary(small_trace(), 4);
     for (std::size_t i = 0; i < bytes.size(); ++i) {
-        for (int bit = 0; bit < 8; ++bit) {
+        for (unsigned bit = 0; bit < 8; ++bit) {
+            if (!testing::is_sampled(i + bit)) continue;
             bytes[i] = static_cast<std::uint8_t>(bytes[i] ^ (1 << bit));
             ASSERT_NE(error_reading(bytes), "no error") << "bit " << bit << " of byte " << i;
             bytes[i] = static_cast<std::uint8_t>(bytes[i] ^ (1 << bit));

@@ -14,7 +14,7 @@ if not shutil.which("etcd"):
     print("skipped: etcd-server is not installed")
     sys.exit(77)
 
-COUNT = 3_000 * int(os.environ.get("WHITEWATER_TEST_SCALE", 1))
+COUNT = int(3_000 * float(os.environ.get("WHITEWATER_TEST_SCALE", 1)))
 KEYS = [b"a", b"aa", b"ab", b"b", b"c", b"d", b"e", b"\xFF", b"\xFF\xFF", b"\0", b"a\0"]
 KEYS += [b"k%d" % number for number in range(12)]  # with fewer, etcd's sort happens to be stable
 SORTED_BY = ["key", "version", "create_revision", "mod_revision", "value"]

@@ -10,18 +10,18 @@ set(programs WHITEWATER=$<TARGET_FILE:whitewater> LIVE_STATES=$<TARGET_FILE:live
 add_test(NAME page/packages COMMAND ${replay}/test/prepare)
 set_tests_properties(page/packages PROPERTIES
   LABELS page FIXTURES_SETUP page_packages TIMEOUT 300 SKIP_RETURN_CODE 77)
-set(slow_parts session damaged panels layout watch_panels places campaign tour)
+set(quick_parts states stage details start)
 foreach(part
     template engine states module content words stage session damaged page panels layout investigate
     watch watch_panels places pictures membership links details recording campaign
     start captions messages cause tour)
-  if(part IN_LIST slow_parts AND NOT ci IN_LIST running_tiers)
+  if(NOT (part IN_LIST quick_parts OR ci IN_LIST running_tiers))
     whitewater_left_to(ci page/${part} page)
     continue()
   endif()
   add_test(NAME page/${part} COMMAND ${replay}/test/run ${part})
   set_tests_properties(page/${part} PROPERTIES
-    LABELS page FIXTURES_REQUIRED page_packages TIMEOUT 600 SKIP_RETURN_CODE 77
+    LABELS page FIXTURES_REQUIRED page_packages TIMEOUT 600 COST 2 SKIP_RETURN_CODE 77
     ENVIRONMENT "${programs};PAGE_OUT=${CMAKE_BINARY_DIR}/page")
 endforeach()
 # At most two browsers run at once, or they would be too slow for the timeouts in these tests.

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { themes } from './scale.mjs';
 import { axeFindings, browser, canonical, draws, liveRun, millionPage, open, out, pageAround, pageOf, pageOfRun, root, settled, startPage, tenRuns, view, whitewater } from './support.mjs';
 
 let chrome;
@@ -187,7 +188,7 @@ test('the page shows runs with no event, one event, or unknown kinds of events',
   }
 });
 
-for (const scheme of ['light', 'dark'])
+for (const scheme of themes)
   test(`axe finds no accessibility problems in the ${scheme} theme`, async () => {
     const { page, close } = await open(chrome, pageOfRun('lost_write'), { scheme });
     const views = ['timeline', 'explain', 'event', 'why', 'node', 'notes'].flatMap((tab) => [[tab, 'logs'], [tab, 'table']]);

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { scaled } from './scale.mjs';
 import {
   browser, canonical, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled, whitewater,
 } from './support.mjs';
@@ -384,7 +385,10 @@ test('a read shows its answer and what the server did not know', async () => {
 });
 
 test('a long search runs in the background, finds all matches, and wraps around', async () => {
-  const file = pageOf(join(root, 'scenarios/library/chaos/rough_weather.scenario'), 1);
+  const scenario = join(out, 'long_search.scenario');
+  const text = readFileSync(join(root, 'scenarios/library/chaos/rough_weather.scenario'), 'utf8');
+  writeFileSync(scenario, text.replaceAll('for 60s', `for ${Math.min(60, scaled(60))}s`));
+  const file = pageOf(scenario, 1);
   const { page, close } = await open(chrome, file, { hash: 'e=9' });
   const [first, second] = await page.evaluate(() => ['put x', 'get z'].map((query) => {
     const { model } = window.whitewater.app;

@@ -1,6 +1,7 @@
 // Tests that the start page, Watch, and the museum of bugs are accessible and fit their screens.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { themes } from './scale.mjs';
 import { axeFindings, browser, open, settled, startPage } from './support.mjs';
 
 let chromium;
@@ -47,7 +48,7 @@ const onPhones = ['the start page', 'the museum', ...onlyWatch, 'the menu of a s
 for (const [screen, look] of Object.entries(screens))
   test(`${screen}: axe finds nothing, and nothing is cut off`, async () => {
     // The colors are the same on every screen.
-    const schemes = screen === 'desktop' ? ['light', 'dark'] : ['light'];
+    const schemes = screen === 'desktop' ? themes : ['light'];
     const names = { desktop: Object.keys(places), phone: onPhones }[screen] ?? onlyWatch;
     for (const name of names) {
       const [hash, act = () => {}] = places[name];

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { engine } from './engine.mjs';
 import { simulator as loadSimulator } from './simulator.mjs';
+import { scaled } from './scale.mjs';
 import { draws, out, root, whitewater } from './support.mjs';
 
 const live = await engine(['live/script', 'live/gesture', 'live/session']);
@@ -151,8 +152,8 @@ function commandLine(text, name) {
   return JSON.parse(stdout.split('\n')[0]);
 }
 
-test('the command line repeats what 100 random sequences of gestures saved', async () => {
-  for (let seed = 1; seed <= 100; ++seed) {
+test('the command line repeats what random sequences of gestures saved', async () => {
+  for (let seed = 1; seed <= scaled(100); ++seed) {
     const random = chance(seed);
     const session = await begin(random.one(Object.values(scripts)), String(seed));
     let time = 0;

@@ -6,6 +6,7 @@ import { after, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { packedModule } from './engine.mjs';
+import { themes } from './scale.mjs';
 import { axeFindings, browser, converted, draws, out, settled } from './support.mjs';
 import { borrowTab } from './tabs.mjs';
 
@@ -357,7 +358,7 @@ test('leaders that overlap are stacked, and later ones stay unknown', async () =
   await close();
 });
 
-for (const scheme of ['light', 'dark'])
+for (const scheme of themes)
   test(`axe finds no problems in the panels in the ${scheme} theme`, async () => {
     for (const size of [{ width: 1440 }, { width: 390, hasTouch: true }, { width: 720, height: 420, columns: 4 }]) {
       const { page, show, close } = await open('crashed_leader', { scheme, rows: sixSteps, ...size });
