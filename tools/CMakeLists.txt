@@ -20,10 +20,11 @@ target_link_options(whitewater_tools INTERFACE
 # made them. They are checked in, so this build needs neither npm nor emscripten.
 function(whitewater_embed file function)
   set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  # ccache doesn't see what the assembler reads, so the source has to change with the file.
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${input})
+  file(SHA256 ${input} hash)
   configure_file(cmake/embedded.cpp.in ${function}.cpp @ONLY)
-  set(output ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
-  set_source_files_properties(${output} PROPERTIES OBJECT_DEPENDS ${input})
-  target_sources(whitewater_tools PRIVATE ${output})
+  target_sources(whitewater_tools PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
 endfunction()
 whitewater_embed(replay/page.html replay_template)
 whitewater_embed(live/whitewater.wasm.gz simulator_module)
