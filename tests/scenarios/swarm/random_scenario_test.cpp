@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"

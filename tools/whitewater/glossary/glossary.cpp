@@ -1,8 +1,6 @@
 // Builds the glossary from the tables of checks, budgets, common names, the judge, and the manual.
 #include "tools/whitewater/glossary/glossary.hpp"
 
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cctype>
 #include <map>
