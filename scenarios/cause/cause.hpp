@@ -5,7 +5,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <set>
 #include <string>
 
@@ -16,28 +15,19 @@
 namespace whitewater::scenarios {
 
 struct Cause {
-    std::set<std::string> symptoms{};
-    std::set<std::string> companions{};  // IDs that came with them, and may also come alone
-    Ingredients needs{};                 // each of its runs had them, and so had the shrunk one
-    Rate rate{};                         // in the search that found it
-    // How many of its runs had each feature or circumstance that it doesn't need.
-    std::map<std::string, std::uint64_t> extras{};
+    std::set<std::string> symptoms{};  // several only in a file of version 0.3
+    Ingredients needs{};               // each of its runs had them, and so had the shrunk one
+    Rate rate{};                       // in the search that found it
     friend bool operator==(const Cause&, const Cause&) = default;
 };
 
-enum class Likeness : std::uint8_t {
-    same,       // the run has a symptom of the cause, and all that it needs
-    similar,    // it differs, but no more than the runs of one bug sometimes do
-    different,  // it has the symptom, but lacks something without which the bug can't happen
-    unrelated,
-};
-Likeness likeness_of(const Signs& run, const Cause& cause);
-
-// Returns what the cause needs, and the run lacks.
+// Returns the features and options that the cause needs, and the run lacks. Circumstances don't
+// count, because the runs of one bug differ in them: 234 of 236 stale reads of hashicorp/raft came
+// from a leader, and two from a server that had just stepped down.
 Ingredients lacking(const Signs& run, const Cause& cause);
 
-// Returns the features and circumstances of the run that the cause doesn't need.
-Ingredients extras_of(const Signs& run, const Cause& cause);
+// Returns true if the failure has the symptom of the cause, and lacks nothing.
+bool has_cause(const Signs& run, const Cause& cause);
 
 // Returns the cause as far as a single shrunk run shows it.
 Cause cause_of(const Signs& shrunk);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,35 +12,49 @@
 
 namespace whitewater::scenarios {
 
+// One failure of a run. A run may have several; see separation.hpp.
 struct FailedRun {
     RunId run{};
-    Finding finding{};  // that sets the verdict
+    Finding finding{};  // the worst of those that belong to it
     Signs signs{};
-    bool is_drawn = true;     // by the swarm alone
-    std::string folder{};     // that it has, or would have as an example; may be empty
-    std::uint64_t count = 1;  // of the runs that it stands for
+    std::set<std::string> behind{};  // with these IDs known, `finding` sets the run's verdict
+    bool is_drawn = true;            // by the swarm alone
+    bool is_kept = false;            // a project's folder already has an example of it
+    std::string command{};           // that repeats it
+    std::string folder{};            // that it has, or would have as an example; may be empty
+    std::uint64_t count = 1;         // of the runs that it stands for
 };
 
+// Returns RunOptions or SavedOptions with these IDs as further known findings.
+template <class Options>
+Options knowing(Options options, const std::set<std::string>& ids) {
+    options.known.insert(ids.begin(), ids.end());
+    return options;
+}
+
+// Returns the IDs of all findings that belong to the failure.
+inline std::set<std::string> ids_of(const FailedRun& failed) {
+    std::set<std::string> ids = failed.signs.later;
+    ids.insert({failed.finding.id, id_in(failed.signs.symptom)});
+    return ids;
+}
+
 // Keeps the first runs of each sort, and only counts the others. Runs are of one sort if they agree
-// in their scenario, ID, symptom, features, and the `relevant` ingredients.
+// in their scenario, IDs, and features.
 class FailedRuns {
   public:
-    explicit FailedRuns(Ingredients relevant = {}) : relevant_(std::move(relevant)) {}
-
-    // Returns false if it has only counted the run.
-    bool add(FailedRun failed) {
+    void add(FailedRun failed) {
         constexpr std::size_t enough = 200;
         std::string sort = failed.finding.id + ' ' + failed.signs.symptom;
+        for (const std::string& id : failed.signs.later) sort += ' ' + id;
         for (const std::string& name : failed.signs.ingredients)
-            if (relevant_.contains(name) || kind_of_ingredient(name) == IngredientKind::feature)
-                sort += ' ' + name;
+            if (kind_of_ingredient(name) == IngredientKind::feature) sort += ' ' + name;
         const RunId run = failed.run;
         Sort& alike = sorts_[{run.scenario, sort}];
         ++alike.count;
         alike.first.emplace(run, std::move(failed));
         // The runs of shards come in any order.
         if (alike.first.size() > enough) alike.first.erase(std::prev(alike.first.end()));
-        return alike.first.contains(run);
     }
 
     // Returns the kept runs, of which each stands for an equal part of its sort.
@@ -62,7 +77,6 @@ class FailedRuns {
         std::uint64_t count = 0;
     };
 
-    Ingredients relevant_;
     std::map<std::pair<std::size_t, std::string>, Sort> sorts_;
 };
 
@@ -72,12 +86,6 @@ inline std::uint64_t count_of(const RunList& runs) {
     std::uint64_t count = 0;
     for (const FailedRun* each : runs) count += each->count;
     return count;
-}
-
-// Only these have a rate that another search can compare with its own.
-inline RunList drawn_among(RunList runs) {
-    std::erase_if(runs, [](const FailedRun* run) { return !run->is_drawn; });
-    return runs;
 }
 
 }  // namespace whitewater::scenarios

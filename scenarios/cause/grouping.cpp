@@ -1,4 +1,4 @@
-// Splits the runs of one symptom, and joins symptoms that belong together.
+// Splits the runs of one symptom by the features that their shrunk examples need.
 #include "scenarios/cause/grouping.hpp"
 
 #include <algorithm>
@@ -47,20 +47,9 @@ std::string core_of(const CauseGroup& group, const RunList& runs) {
     return core;
 }
 
-// Returns how much a run resembles a shrunk example. Features and options count double.
-int resemblance(const FailedRun* run, const CauseGroup& group) {
-    int score = 0;
-    for (const std::string& name : group.shrunk.value_or(Ingredients())) {
-        const int weight = kind_of_ingredient(name) == IngredientKind::circumstance ? 1 : 2;
-        score += has_ingredient(run, name) ? weight : -weight;
-    }
-    return score;
-}
-
 // Fills in the cause from the runs.
 void describe(CauseGroup& group) {
-    Cause cause{.needs = group.example->signs.ingredients,
-                .rate = {count_of(drawn_among(group.runs))}};
+    Cause& cause = group.cause = {{group.example->signs.symptom}, group.example->signs.ingredients};
     std::erase_if(cause.needs, [&group](const std::string& name) {
         if (kind_of_ingredient(name) == IngredientKind::default_option)
             return group.runs.size() < runs_to_trust_a_default;
@@ -68,23 +57,12 @@ void describe(CauseGroup& group) {
     });
     for (const FailedRun* run : group.runs) {
         std::erase_if(cause.needs, [run](const auto& name) { return !has_ingredient(run, name); });
-        cause.symptoms.insert(run->signs.symptom);
-        cause.companions.insert(run->signs.later.begin(), run->signs.later.end());
+        if (run->is_drawn) cause.rate.runs += run->count;
     }
     if (count_of_kind(cause.needs, IngredientKind::option) > most_needed_options)
         std::erase_if(cause.needs, [](const std::string& name) {
             return kind_of_ingredient(name) == IngredientKind::option;
         });
-    for (const FailedRun* run : drawn_among(group.runs))
-        for (const std::string& name : extras_of(run->signs, cause))
-            cause.extras[name] += run->count;
-    // Some advice is so frequent that it comes before a few runs of any bug.
-    for (const std::string& id : group.example->signs.earlier) {
-        const auto has_it = [&id](const FailedRun* run) { return run->signs.earlier.contains(id); };
-        if (group.runs.size() > 2 && std::all_of(group.runs.begin(), group.runs.end(), has_it))
-            cause.companions.insert(id);
-    }
-    group.cause = std::move(cause);
 }
 
 // REQUIRES: the runs have the same symptom.
@@ -98,70 +76,20 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
         return is_plain_breach(run->signs.ingredients);
     });
     std::vector<CauseGroup> groups;
-    std::vector<std::string> cores;
     for (RunList rest = runs; !rest.empty();) {
-        groups.push_back({.example = rest.front(), .shrunk = shrink(*rest.front())});
-        is_one |= is_plain_breach(groups.back().shrunk.value_or(Ingredients()));
+        CauseGroup& group = groups.emplace_back();
+        group = {.example = rest.front(), .shrunk = shrink(*rest.front())};
+        is_one |= is_plain_breach(group.shrunk.value_or(Ingredients()));
         if (is_one) {
             groups.front().runs = runs;
             return {groups.front()};
         }
-        const bool is_last = groups.size() == most_causes_per_symptom;
-        const std::string& core = cores.emplace_back(is_last ? "" : core_of(groups.back(), rest));
-        std::erase_if(rest, [&](auto* run) { return core.empty() || has_ingredient(run, core); });
-    }
-    for (const FailedRun* run : runs) {
-        const auto fit = [&](std::size_t i) {
-            return std::tuple(groups[i].example == run,
-                              cores[i].empty() || has_ingredient(run, cores[i]),
-                              resemblance(run, groups[i]));
-        };
-        std::size_t best = 0;
-        for (std::size_t i = 1; i < groups.size(); ++i)
-            if (fit(i) > fit(best)) best = i;
-        groups[best].runs.push_back(run);
+        const std::string core =
+            groups.size() == most_causes_per_symptom ? "" : core_of(group, rest);
+        for (const FailedRun* run : std::exchange(rest, {}))
+            (core.empty() || has_ingredient(run, core) ? group.runs : rest).push_back(run);
     }
     return groups;
-}
-
-// Returns true if these runs of another symptom are a rare form of the group's cause. The two
-// symptoms must come together about as often as the second one comes alone.
-bool belong_to(const RunList& runs, const CauseGroup& group) {
-    const std::string& symptom = runs.front()->signs.symptom;
-    std::size_t together = 0;
-    for (const FailedRun* run : runs) {
-        if (likeness_of(run->signs, group.cause) != Likeness::similar) return false;
-        together += run->signs.earlier.count(group.example->signs.symptom);
-    }
-    for (const FailedRun* run : group.runs)
-        together += run->signs.earlier.count(symptom) + run->signs.later.count(symptom);
-    return runs.size() <= 2 * together;
-}
-
-// Returns true if two broken rules lie in the same corner of the code: their shrunk runs need the
-// same feature with the same option, and one needs no more. With `log-store monotonic`,
-// hashicorp/raft removes its log for a snapshot, which shows as a truncation or as a gap.
-bool share_a_corner(const CauseGroup& first, const CauseGroup& second) {
-    const auto corner_of = [](const CauseGroup& group) {
-        const bool counts = group.shrunk && is_broken_rule(group.example->signs.symptom);
-        return counts ? separating(group.cause.needs, "") : Ingredients();
-    };
-    Ingredients corner = corner_of(first);
-    Ingredients wider = corner_of(second);
-    if (corner.size() > wider.size()) std::swap(corner, wider);
-    return count_of_kind(corner, IngredientKind::feature) > 0 &&
-           count_of_kind(corner, IngredientKind::option) > 0 &&
-           std::includes(wider.begin(), wider.end(), corner.begin(), corner.end());
-}
-
-// Adds the runs to the first group that fits. Returns false if none does.
-template <class Fits>
-bool join_any(std::vector<CauseGroup>& groups, const RunList& runs, const Fits& fits) {
-    const auto owner = std::find_if(groups.begin(), groups.end(), fits);
-    if (owner == groups.end()) return false;
-    owner->runs.insert(owner->runs.end(), runs.begin(), runs.end());
-    describe(*owner);
-    return true;
 }
 
 }  // namespace
@@ -173,18 +101,11 @@ std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredie
     for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), alike);
 
     std::vector<CauseGroup> groups;
-    for (const auto& each : by_size) {
-        const RunList& alike = each.second;
-        if (join_any(groups, alike, [&](const auto& group) { return belong_to(alike, group); }))
-            continue;
-        for (CauseGroup& found : split(alike, shrink)) {
+    for (const auto& each : by_size)
+        for (CauseGroup& found : split(each.second, shrink)) {
             describe(found);
-            const auto is_beside = [&found](const auto& group) {
-                return share_a_corner(found, group);
-            };
-            if (!join_any(groups, found.runs, is_beside)) groups.push_back(std::move(found));
+            groups.push_back(std::move(found));
         }
-    }
     return groups;
 }
 

@@ -50,27 +50,8 @@ constexpr auto ingredient_rows = [] {
         {"late_message", circumstance, "a held or delayed message"},
         {"conflict", circumstance, "removed entries"},
         {"second_leader", circumstance, "a second election"},
-        // The rest only tells causes apart.
-        {"command", circumstance, "a command"},
-        {"lost_message", circumstance, "a lost message"},
-        {"reordered_message", circumstance, "a reordered message"},
-        {"old_message", circumstance, "a message of an old term"},
-        {"on_old_message", circumstance, "a decision upon a message of an old term"},
-        {"by_leader", circumstance, "a decision of a leader"},
-        {"by_other", circumstance, "a decision of a server that doesn't lead"},
-        {"by_restarted", circumstance, "a decision of a restarted server"},
-        {"by_receiver_of_snapshot", circumstance, "a decision of a server that got a snapshot"},
-        {"in_old_term", circumstance, "a decision in an old term"},
-        {"in_latest_term", circumstance, "a decision in the latest term"},
-        {"stuck_with_elections", circumstance, "elections during the stall"},
-        {"stuck_without_elections", circumstance, "a stall that has no elections"},
-        {"stuck_in_rising_terms", circumstance, "rising terms during the stall"},
-        {"stuck_in_one_term", circumstance, "a stall in one term"},
-        {"stuck_with_snapshots", circumstance, "snapshots during the stall"},
-        {"stuck_without_snapshots", circumstance, "a stall that has no snapshots"},
     });
 }();
-constexpr std::string_view first_untold = "command";
 
 const IngredientRow* ingredient_row(std::string_view name) {
     for (const IngredientRow& row : ingredient_rows)
@@ -120,7 +101,6 @@ std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind
 std::string ingredient_words(std::string_view name) {
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
     if (name.starts_with(operation_prefix)) return fmt::format("'{}'", name);
-    if (name.starts_with("on ")) return fmt::format("a decision up{}", name);
     return fmt::format("'{}'", name.substr(name.find(' ') + 1));
 }
 
@@ -132,7 +112,6 @@ std::vector<std::string> telling_words(const Ingredients& ingredients) {
             words.push_back(ingredient_words(name));
     const auto has = [&](std::string_view name) { return ingredients.contains(std::string(name)); };
     for (const IngredientRow& row : ingredient_rows) {
-        if (row.name == first_untold) break;
         if (row.kind == IngredientKind::circumstance && words.size() >= enough) break;
         if (has(row.name) && !has(row.implied_by)) words.emplace_back(row.words);
     }

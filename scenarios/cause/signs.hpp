@@ -1,7 +1,8 @@
-// The signs of a failed run, by which its cause is recognized.
+// The signs of a failure, by which its cause is recognized.
 //
-// A run ends with a lost write. But earlier, n2 sent a vote that wasn't on its disk, which can lead
-// to that. So the unsaved vote is the run's symptom, as in all runs in which it did no harm.
+// A run ends with a lost write. But earlier, n2 sent a vote that wasn't on its disk, and the judge
+// says that the loss follows from it. So the unsaved vote is the symptom, as in all runs in which
+// it did no harm.
 #pragma once
 
 #include <set>
@@ -12,34 +13,30 @@
 namespace whitewater::scenarios {
 
 struct Signs {
-    std::string symptom{};
-    std::set<std::string> earlier{};  // the IDs of related advice before the first finding
-    std::set<std::string> later{};    // those of the hazards that followed from it
+    std::string symptom{};          // the ID of the finding with which the failure began
+    std::set<std::string> later{};  // the IDs of those that follow from it
     Ingredients ingredients{};
     std::uint64_t events = 0;  // of the run; a short one is quick to shrink
 };
 
-// Returns true if the first finding can be the reason for the second.
-bool may_lead_to(const Finding& cause, const Finding& effect);
-
-// Returns the earliest finding that can have led to the one that sets the verdict.
-// REQUIRES for this and signs_of(): the run has a finding.
-const Finding& first_finding(const RunResult& result);
-
-// Returns the ID, or one word for all IDs that only say who noticed a stall first.
-std::string symptom_of(const std::string& id);
 // Returns true if the symptom is a broken rule, which names the wrong decision itself.
 bool is_broken_rule(const std::string& symptom);
 
-Signs signs_of(const RunResult& result, Ingredients ingredients);
-// Does the same, with the ingredients of the trace and the setup. `guest` is null for our Raft.
-Signs signs_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
-               const GuestRaft* guest);
+// Returns the finding that came first. REQUIRES: the run has one.
+const Finding& earliest_finding(const RunResult& result);
+
+// Returns what the run had up to that finding, and its settings. `guest` is null for our Raft.
+Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
+                           const GuestRaft* guest);
 
 // Returns true if the finding is about what its scenario expects, and not about a check.
 bool is_about_steps(const Finding& finding);
-// `expect leaders = 1` has the same ID in each scenario, but means something else. So for such a
-// finding, this adds the scenario's steps to the symptom.
-Signs within(const Scenario& scenario, const RunResult& result, Signs signs);
+// `expect leaders = 1` has the same ID in each scenario, but means something else. So if the
+// failure began with such a finding, this adds the scenario's steps to the symptom.
+Signs within(const Scenario& scenario, const Finding& finding, Signs signs);
+// Returns the symptom without that addition.
+inline std::string id_in(const std::string& symptom) {
+    return symptom.substr(0, symptom.find(' '));
+}
 
 }  // namespace whitewater::scenarios

@@ -52,15 +52,18 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
     return json;
 }
 
-std::string verdict_text(const Scenario& scenario, const RunResult& result, const Finder& finder,
-                         const std::string& folder) {
+Json verdict_json(const Scenario& scenario, const RunResult& result, const Finder& finder,
+                  const std::string& folder) {
     Json json = parse_json(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
     json["format"] = folder_format_version;
     json["options"] = json_of(finder.options);
     if (!finder.raft_flags.empty()) json["raft_flags"] = finder.raft_flags;
     if (!finder.source.is_empty()) json["raft_source"] = source_json(finder.source, folder);
     if (!finder.test_command.empty()) json["test_command"] = finder.test_command;
-    return json_line(json);
+    if (finder.defaults.empty()) return json;
+    json["raft_defaults"] = json["raft_options"] = finder.defaults;
+    json["raft_options"].update(scenario.setup.options);
+    return json;
 }
 
 // Removes what tells of an earlier failure, apart from the files that are always replaced. Other
@@ -95,18 +98,31 @@ std::string FolderWriter::command_for(const std::string& file, std::uint64_t see
     return command;
 }
 
+// Writes the two files that a replay needs. A new folder has both or doesn't exist, whenever the
+// process is killed.
+bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenario,
+                         const std::string& verdict) {
+    namespace fs = std::filesystem;
+    const fs::path path = folder.path();
+    const FailureFolder place(
+        folder.has(".") ? path : path.parent_path() / ("." + path.filename().string() + ".new"));
+    std::error_code problem;
+    fs::create_directories(place.path(), problem);  // write() reports it
+    if (!write(place.file(failure_files::scenario), scenario)) return false;
+    remove_earlier_failure(place);
+    if (!write(place.file(failure_files::verdict), verdict)) return false;
+    fs::rename(place.path(), path, problem);
+    return !problem || write(folder.file(failure_files::verdict), verdict);  // which says why not
+}
+
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
-                        const RunResult& result) {
-    std::error_code reported_by_write;
-    std::filesystem::create_directories(folder.path(), reported_by_write);
+                        const RunResult& result, const std::string& symptom) {
     const std::string text = with_found_with(print(scenario), finder_.raft);
     // Line numbers must refer to the file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
-    if (!write(run.scenario.source.file, text)) return false;
-    remove_earlier_failure(folder);
-    if (!write(folder.file(failure_files::verdict),
-               verdict_text(scenario, result, finder_, folder.path())))
-        return false;
+    Json verdict = verdict_json(scenario, result, finder_, folder.path());
+    if (!symptom.empty()) verdict["symptom"] = symptom;
+    if (!begin(folder, text, json_line(verdict))) return false;
     if (!result.standard_error.empty())
         write(folder.file(failure_files::standard_error), result.standard_error);
     ReportContext context{failure_files::scenario, text};

@@ -25,6 +25,7 @@ struct Finder {
     // The command of a test program that repeats the failure; empty for the command line.
     std::string test_command{};
     bool needs_test = false;  // only that program has the Raft, or the property that failed
+    OptionValues defaults{};  // of the adapter's options
 };
 
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.
@@ -34,8 +35,10 @@ class FolderWriter {
     virtual ~FolderWriter() = default;
 
     // Creates the folder for a run that failed, and removes the files of an earlier failure there.
-    // Returns false if something could not be written.
-    bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result);
+    // `symptom` is the ID with which the failure began, if the judge has been asked. Returns false
+    // if something could not be written.
+    bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result,
+              const std::string& symptom = "");
     // Adds the shrunk run, of which the report, the page, and the command then speak. Returns false
     // if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const FailureFolder& folder, const Shrunk& shrunk);
@@ -66,6 +69,8 @@ class FolderWriter {
     // Copies an earlier shrunk scenario. A program that only adds to new folders has none.
     virtual bool keep(const std::string& /*earlier*/, const std::string& /*copy*/) { return true; }
 
+    bool begin(const FailureFolder& folder, const std::string& scenario,
+               const std::string& verdict);
     bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk);
     void save_plain_form(const FailureFolder& folder, const RecordedRun& run);
     // `context` says what a search for harm has found. `report` replaces the run's own, unless it

@@ -35,7 +35,19 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         example.options.strict = options.value("strict", false);
         example.options.fail_on = raft::gravity_named(options.value("fail_on", ""));
         example.raft = json.value("raft", "");
+        example.symptom = json.value("symptom", "");
+        example.defaults = json.value("raft_defaults", OptionValues());
     });
+}
+
+// Version 0.3 wrote one symptom for several IDs of a stall.
+void add_variants_of_stalls(Cause& cause) {
+    if (cause.symptoms.contains("recovery.no_leader"))
+        cause.symptoms.insert("recovery.no_leader_in_change");
+    if (!cause.symptoms.contains("recovery.no_service")) return;
+    for (const char* variant : {"no_convergence", "no_reads", "cannot_serve", "cannot_lead",
+                                "open_request", "uncommitted_write"})
+        cause.symptoms.insert(std::string("recovery.") + variant);
 }
 
 // Returns the sorted folders in `parent`, without hidden ones.
@@ -95,6 +107,7 @@ Result<KeptExample> read_example(const std::string& folder) {
     const Result<Cause> cause = parse_cause(files.text_of(cause_file), files.file(cause_file));
     if (!cause) return cause.errors();
     example.cause = cause.value();
+    if (example.symptom.empty()) add_variants_of_stalls(*example.cause);
     return example;
 }
 

@@ -10,7 +10,6 @@
 
 #include "scenarios/cause/cause.hpp"
 #include "scenarios/project/project.hpp"
-#include "scenarios/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 
@@ -24,6 +23,8 @@ struct KeptExample {
     std::vector<Scenario> forms{};  // the shortest first, with the options of the project
     std::optional<Cause> cause{};   // only a search can tell
     std::uint64_t patience = 1;     // multiplies the number of other seeds that it gets
+    std::string symptom{};          // empty if no judge has said what `finding` follows from
+    OptionValues defaults{};        // of its adapter, when it was found
 
     // Adds what the example needs to fail, to RunOptions or SavedOptions.
     template <class Options>
@@ -47,21 +48,5 @@ Result<std::vector<KeptFailure>> read_kept_failures(const Project& project);
 // null for ours.
 std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<KeptFailure>& kept,
                                     const GuestRaft* guest);
-
-// The run that says most about a kept example today.
-struct Retrial {
-    Scenario scenario{};
-    RunResult result{};
-    Signs signs{};                 // if it has failed, perhaps in another way
-    std::optional<Cause> cause{};  // nullopt: no run has failed as it did
-    bool has_passed = false;       // in any run; if not, another failure may hide the kept one
-};
-
-// Runs each form, and then the shortest with other seeds, until one fails as the example did. A
-// change of the code may only have moved the failure.
-Retrial try_again(const KeptExample& example, Executor& executor, const GuestRaft* guest);
-
-// Turns a failed run into one that the known failure has ended: it neither passes nor fails.
-void excuse_as_known(RunResult& result, const KeptFailure& known);
 
 }  // namespace whitewater::scenarios

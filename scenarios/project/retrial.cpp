@@ -1,9 +1,12 @@
-// Tries a kept failure with today's code.
+// Looks for a kept failure in its own scenarios, and notes whatever else goes wrong in them.
+#include "scenarios/project/retrial.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/cause/separation.hpp"
+#include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -16,86 +19,139 @@ constexpr std::uint64_t events_of_other_seeds = 200'000;
 
 class Retrier {
   public:
-    Retrier(const KeptExample& example, Executor& executor, const GuestRaft* guest)
-        : example_(example), executor_(executor), guest_(guest) {}
+    Retrier(const KeptExample& example, const Venue& venue) : example_(example), venue_(venue) {}
 
     Retrial run() {
-        const Scenario& shortest = example_.forms.front();
-        best_.scenario = shortest;
-        if (finds_it_in({shortest})) return best_;
-        std::vector<Scenario> others(example_.forms.begin() + 1, example_.forms.end());
-        const std::uint64_t seeds =
-            example_.patience * std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
-        for (std::uint64_t step = 1; step <= seeds; ++step)
-            others.emplace_back(shortest).setup.seed += step;
-        finds_it_in(others);
-        return best_;
+        std::vector<Scenario> others = example_.forms;
+        for (Scenario& form : others) keep_defaults(form, example_.defaults, venue_.guest);
+        const Scenario shortest = others.front();
+        others.erase(others.begin());
+        if (!finds_it_in({shortest})) {
+            const std::uint64_t seeds =
+                example_.patience *
+                std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
+            for (std::uint64_t step = 1; step <= seeds; ++step)
+                others.emplace_back(shortest).setup.seed += step;
+            venue_.announce_more(others.size());
+            if (!finds_it_in(others) && lookalike_) trial_.runs.push_back(*lookalike_);
+        }
+        if (trial_.runs.empty()) trial_.runs.push_back({shortest, first_pass_});
+        for (JudgedRun& each : trial_.runs) each.result.seed = each.scenario.setup.seed;
+        return trial_;
     }
 
   private:
     bool finds_it_in(const std::vector<Scenario>& forms) {
         std::size_t position = 0;
-        executor_.run(forms, {}, [&](const RunResult& result) {
+        venue_.executor({})->run(forms, {}, [&](const RunResult& result) {
             take(forms[position++], result);
-            return !best_.cause;
+            return !trial_.cause;
         });
-        return best_.cause.has_value();
+        return trial_.cause.has_value();
     }
 
     void take(const Scenario& form, const RunResult& result) {
         const bool is_first = std::exchange(events_, result.figures.records) == 0;
-        // The steps of a shrunk scenario only fit its own run. So it means nothing if one fails.
-        const bool is_real = !result.findings.empty() && !is_about_steps(result.findings.front());
-        if (!is_real && !hides_it(result)) best_.has_passed = true;
-        if (result.findings.empty()) {
-            if (is_first) best_.result = result;
-            return;
-        }
-        if (!has_symptom(result) && (!is_real || !best_.result.findings.empty())) return;
-        const Signs signs =
-            within(form, result, signs_of(result, executor_.record(form), form.setup, guest_));
-        best_ = {form, result, signs, std::nullopt, best_.has_passed};
-        const Cause cause = example_.cause.value_or(cause_of(signs));
-        if (has_symptom(result) && likeness_of(signs, cause) != Likeness::different)
-            best_.cause = cause;
+        if (is_first && result.findings.empty()) first_pass_ = result;
+        std::set<std::string> ids;
+        for (const Finding& each : result.findings)
+            if (counts(each)) ids.insert(each.id);
+        if (ids.empty() && !hides_it(result)) trial_.has_passed = true;
+        const bool may_be_it = std::any_of(result.findings.begin(), result.findings.end(),
+                                           [this](const auto& each) { return resembles(each); });
+        const bool is_another_way = !ids.empty() && ways_.insert(ids).second;
+        if (!may_be_it && !is_another_way) return;
+
+        JudgedRun run = venue_.judge(form, result);
+        std::erase_if(run.failures, [this](const auto& each) { return !counts(each.finding); });
+        for (const FailedRun& each : run.failures) recognize(each, result);
+        // Without a feature that its cause needs, the same symptom is new only if the cause is
+        // gone.
+        const bool is_lookalike = example_.cause && !trial_.cause && run.failures.size() == 1 &&
+                                  example_.cause->symptoms.contains(run.failures[0].signs.symptom);
+        if (is_lookalike && !lookalike_) lookalike_ = run;
+        if (trial_.cause || (is_another_way && !is_lookalike))
+            trial_.runs.push_back(std::move(run));
+    }
+
+    // The steps of a shrunk scenario only fit its own run. So it means nothing if one fails.
+    bool counts(const Finding& finding) const { return !is_about_steps(finding) || is_it(finding); }
+
+    bool is_it(const Finding& finding) const {
+        const std::string& id = example_.finding.id;
+        return finding.id == id || finding.signature == id || finding.was_called(id);
+    }
+
+    bool resembles(const Finding& finding) const {
+        return is_it(finding) || finding.id == example_.symptom ||
+               (example_.cause && example_.cause->symptoms.contains(finding.id));
+    }
+
+    // Notes the cause if this failure is the kept one. It has to begin as that did: the same harm
+    // after another broken rule is another bug.
+    void recognize(const FailedRun& failure, const RunResult& result) {
+        const Signs& signs = failure.signs;
+        const auto begins_it = [&](const Finding& each) {
+            if (each.id != id_in(signs.symptom)) return false;
+            if (!example_.symptom.empty()) return each.id == example_.symptom;
+            return resembles(each) || (!example_.cause && is_it(failure.finding));
+        };
+        if (std::none_of(result.findings.begin(), result.findings.end(), begins_it)) return;
+        Cause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(signs)));
+        cause.symptoms.insert(signs.symptom);
+        if (!has_cause(signs, cause)) return;
+        if (!trial_.cause) trial_.finding = failure.finding;
+        trial_.cause = cause;
     }
 
     // Returns true if a word of --known has ended the run, or has excused the kept finding.
     bool hides_it(const RunResult& result) const {
         return was_ended_by_known(result) ||
-               std::any_of(result.excused.begin(), result.excused.end(), [this](const auto& each) {
-                   return each.finding.id == example_.finding.id;
-               });
-    }
-
-    bool has_symptom(const RunResult& result) const {
-        if (example_.cause)
-            return example_.cause->symptoms.contains(symptom_of(first_finding(result).id));
-        const std::string& id = example_.finding.id;
-        return std::any_of(result.findings.begin(), result.findings.end(), [&id](const auto& each) {
-            return each.id == id || each.signature == id || each.was_called(id);
-        });
+               std::any_of(result.excused.begin(), result.excused.end(),
+                           [this](const auto& each) { return is_it(each.finding); });
     }
 
     const KeptExample& example_;
-    Executor& executor_;
-    const GuestRaft* guest_;
-    Retrial best_;
-    std::uint64_t events_ = 0;  // of the last run
+    const Venue& venue_;
+    Retrial trial_;
+    RunResult first_pass_;
+    std::optional<JudgedRun> lookalike_;
+    std::set<std::set<std::string>> ways_;  // the IDs of each run that has failed
+    std::uint64_t events_ = 0;              // of the last run
 };
 
 }  // namespace
 
-Retrial try_again(const KeptExample& example, Executor& executor, const GuestRaft* guest) {
-    Retrial trial = Retrier(example, executor, guest).run();
-    trial.result.seed = trial.scenario.setup.seed;
-    return trial;
+JudgedRun Venue::judge(const Scenario& scenario, const RunResult& result) const {
+    const auto observed = [&](const RunResult& run, Executor& its) -> ObservedRun {
+        if (run.findings.empty()) return {run};
+        return {run, ingredients_of(run, its.record(scenario), scenario.setup, guest)};
+    };
+    const Repetition repeat = [&](const std::set<std::string>& known) {
+        const std::unique_ptr<Executor> its = executor(known);
+        RunResult again;
+        its->run({scenario}, {}, [&again](const RunResult& run) {
+            again = run;
+            return false;
+        });
+        return observed(again, *its);
+    };
+    JudgedRun run{scenario, result,
+                  failures_in(observed(result, *executor({})), repeat, Reach::as_run)};
+    for (FailedRun& each : run.failures) each.signs = within(scenario, each.finding, each.signs);
+    return run;
 }
 
-void excuse_as_known(RunResult& result, const KeptFailure& known) {
+Retrial try_again(const KeptExample& example, const Venue& venue) {
+    return Retrier(example, venue).run();
+}
+
+Exemption exemption_for(const Finding& finding, const KeptFailure& known) {
+    return {"kept.known_cause", finding.id, "it has the cause of " + known.folder};
+}
+
+void end_by_known(RunResult& result, const KeptFailure& known) {
     const Finding worst = result.findings.front();
-    result.exemptions.push_back(
-        {"kept.known_cause", worst.id, "it has the cause of " + known.folder});
     result.verdict = Verdict::vacuous;
     result.findings = {make_finding(
         result.verdict, ended_by_known,

@@ -9,6 +9,7 @@
 
 #include "scenarios/failure/folder_writer.hpp"
 #include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "sim/trace/binary.hpp"
@@ -90,6 +91,7 @@ scenarios::Finder finder_of_test(const std::filesystem::path& folder, const RunR
         finder.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
     if (run.max_events != scenarios::default_max_events) finder.options.max_events = run.max_events;
     finder.raft = raft_under_test();
+    finder.defaults = defaults_of(run.guest);
     finder.test_command = command_of_test(folder);
     finder.needs_test =
         !finder.raft.empty() || result.findings.front().id == scenarios::failed_property;

@@ -61,6 +61,19 @@ std::string describe(const Scenario& scenario, const RunResult& result, const st
     return text + save_counterexample(scenario, result, name, executor);
 }
 
+// A known failure has set the verdict. So this repeats and shrinks the run with these IDs known.
+std::string describe_behind(const std::set<std::string>& ids, const Scenario& scenario,
+                            const std::string& name, const Property& property) {
+    const std::set<std::string> usual = run_options().known;
+    run_options().known.insert(ids.begin(), ids.end());
+    PropertyExecutor executor(property);
+    const RunResult result = run_here(scenario, run_options());
+    std::string text = result.findings.empty() ? "a failure doesn't repeat; the code keeps state\n"
+                                               : describe(scenario, result, name, executor);
+    run_options().known = usual;
+    return text;
+}
+
 std::uint64_t seeds_per_scenario() {
     const char* given = std::getenv("WHITEWATER_SEEDS");
     const std::uint64_t seeds = given == nullptr ? 0 : std::strtoull(given, nullptr, 10);
@@ -156,8 +169,9 @@ std::string first_real_failure(const Scenario& scenario, std::uint64_t first, st
         excuse_expected(scenario, result);
         // A random scenario need not have an effect.
         if (scenario.source.is_random) excuse_vacuous(result);
-        project.excuse(seeded, result);
+        const std::set<std::string> behind = project.excuse(seeded, result);
         recent_runs().add(result);
+        if (!behind.empty()) return describe_behind(behind, seeded, name, property);
         if (tally.add(result)) return describe(seeded, result, name, executor);
         if (tally.exemptions.contains(scenarios::expected_violation)) return {};
     }

@@ -26,6 +26,13 @@ std::string file_of_project() {
     return scenarios::find_project().value_or(project_of_sources());
 }
 
+scenarios::Venue venue_with(const scenarios::RunOptions& options) {
+    const auto executor = [options](const std::set<std::string>& known) {
+        return std::make_unique<scenarios::LocalExecutor>(knowing(options, known));
+    };
+    return {executor, options.guest};
+}
+
 }  // namespace
 
 bool has_project(const std::string& source_file) {
@@ -77,26 +84,34 @@ const scenarios::Retrial& TestProject::trial_of(const KeptExample& example) {
         return found->second;
     scenarios::RunOptions options = run_options();
     example.add_options_to(options);
-    scenarios::LocalExecutor executor(options);
-    return trials_[example.folder] = try_again(example, executor, options.guest);
+    return trials_[example.folder] = try_again(example, venue_with(options));
 }
 
-void TestProject::excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result) {
-    if (result.findings.empty() || kept_.empty()) return;
-    const sim::Trace trace = scenarios::LocalExecutor(run_options()).record(scenario);
-    const scenarios::Signs signs =
-        within(scenario, result, signs_of(result, trace, scenario.setup, run_options().guest));
-    const auto explains_it = [&signs](const std::optional<scenarios::Cause>& cause) {
-        return cause && likeness_of(signs, *cause) <= scenarios::Likeness::similar;
+const KeptFailure* TestProject::owner_of(const scenarios::FailedRun& failed) {
+    const auto explains_it = [&failed](const std::optional<scenarios::Cause>& cause) {
+        return cause && has_cause(failed.signs, *cause);
     };
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
             // A known crash would end this process, so only a failure that could fit is tried.
-            const bool may_fit = example.cause ? explains_it(example.cause)
-                                               : example.finding.id == result.findings[0].id;
-            if (kept.entry && may_fit && explains_it(trial_of(example).cause))
-                return excuse_as_known(result, kept);
+            const bool may_fit =
+                explains_it(example.cause) || ids_of(failed).contains(example.finding.id);
+            if (kept.entry && may_fit && explains_it(trial_of(example).cause)) return &kept;
         }
+    return nullptr;
+}
+
+std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
+                                          scenarios::RunResult& result) {
+    if (result.findings.empty() || kept_.empty()) return {};
+    const KeptFailure* owner = nullptr;
+    for (const auto& failed : venue_with(run_options()).judge(scenario, result).failures) {
+        owner = owner_of(failed);
+        if (owner == nullptr) return failed.behind;
+        result.exemptions.push_back(exemption_for(failed.finding, *owner));
+    }
+    if (owner != nullptr) end_by_known(result, *owner);
+    return {};
 }
 
 std::string TestProject::retry_kept() {
@@ -104,10 +119,16 @@ std::string TestProject::retry_kept() {
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
             if (kept.entry) continue;
-            scenarios::Retrial trial = trial_of(example);
-            if (!trial.cause) excuse(trial.scenario, trial.result);
-            if (!trial.result.findings.empty() && !was_ended_by_known(trial.result))
-                text += finding_text(trial.scenario, trial.result);
+            const scenarios::Retrial& trial = trial_of(example);
+            for (const scenarios::JudgedRun& run : trial.runs)
+                for (const scenarios::FailedRun& failed : run.failures) {
+                    const bool is_back = trial.cause && has_cause(failed.signs, *trial.cause);
+                    if (!is_back && owner_of(failed) != nullptr) continue;
+                    scenarios::RunResult alone = run.result;
+                    alone.verdict = failed.finding.verdict;
+                    alone.findings = {failed.finding};
+                    text += finding_text(run.scenario, alone);
+                }
         }
     return text;
 }

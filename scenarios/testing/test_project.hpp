@@ -2,10 +2,11 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/project/retrial.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 
 namespace whitewater::testing {
@@ -21,14 +22,16 @@ class TestProject {
     const scenarios::OptionValues& options() const { return options_; }
     void apply_settings(scenarios::Swarm& swarm) const;
 
-    // Lets a known failure end the run, if the run has its cause. A single run can't show that a
-    // cause has become more frequent, so only `whitewater test` finds that.
-    void excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result);
+    // Lets known failures end the run, if each of its failures has the cause of one. Otherwise,
+    // returns the IDs that must be known for a new one to set the verdict. A single run can't show
+    // that a cause has become more frequent, so only `whitewater test` finds that.
+    std::set<std::string> excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result);
     // See kept_failures().
     std::string retry_kept();
 
   private:
     std::vector<Diagnostic> read(const std::string& file);
+    const scenarios::KeptFailure* owner_of(const scenarios::FailedRun& failed);
     const scenarios::Retrial& trial_of(const scenarios::KeptExample& example);
 
     std::string mistakes_;

@@ -22,7 +22,7 @@ namespace {
 using Keys = std::vector<std::string_view>;
 
 const Keys top_keys = {"raft",      "command", "source",  "version", "build", "fail-on",
-                       "scenarios", "set",     "options", "profile", "known"};
+                       "scenarios", "set",     "options", "profile", "known", "format"};
 const Keys profile_keys = {"seeds", "search", "scenario-seeds"};
 const Keys known_keys = {"failure", "id", "reason", "link"};
 
@@ -124,6 +124,12 @@ class ProjectParser {
     }
 
     void read_top(const toml::table& top) {
+        // A later format may have other keys, so its number is the only mistake worth telling.
+        if (const toml::node* format = top.get("format");
+            format != nullptr && format->value_exact<std::int64_t>() != 1)
+            return refuse(
+                at(format->source()),
+                "this Whitewater reads only format = 1; a higher one needs a later version");
         check_keys(top, top_keys);
         read_raft(top);
         project_.fail_on = text_in(top.get("fail-on"), "advice");

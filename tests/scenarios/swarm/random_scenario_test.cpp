@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tests/support/scale.hpp"

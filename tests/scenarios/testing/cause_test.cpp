@@ -1,12 +1,12 @@
-// Failed runs are sorted by their causes, and a known cause hides no other one.
+// The findings of a run are separated into failures, and these are sorted by their causes.
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <deque>
 
-#include "scenarios/cause/attribution.hpp"
 #include "scenarios/cause/event_keeper.hpp"
 #include "scenarios/cause/grouping.hpp"
-#include "scenarios/cause/same_cause_executor.hpp"
+#include "scenarios/cause/separation.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 
@@ -16,17 +16,34 @@ namespace {
 const std::string stall = "recovery.no_service";
 const std::string unsaved = "persisted_before_sent.vote";
 
-Finding finding(const std::string& id, sim::Seq event, std::uint32_t server = 1) {
+const std::string lost = "durability.at_election";
+const std::string stale = "linearizability.no_order";
+
+Finding finding(const std::string& id, std::int64_t second) {
     Finding made = make_finding(Verdict::safety, id, "");
-    made.event = event;
-    made.servers = {node(server)};
+    made.at = Time{} + seconds(second);
     return made;
 }
 
-Signs signs_with(std::vector<Finding> findings) {
+RunResult result_with(std::vector<Finding> findings, std::vector<ExcusedFinding> excused = {}) {
     RunResult result;
+    result.verdict = findings.empty() ? Verdict::passed : Verdict::safety;
     result.findings = std::move(findings);
-    return signs_of(result, {});
+    result.excused = std::move(excused);
+    return result;
+}
+
+using Ids = std::set<std::string>;
+
+// Returns a line for each failure. `runs` has the result for each set of known IDs; a repetition
+// with any other set fails the test.
+std::string separated(const std::map<Ids, RunResult>& runs, Reach reach) {
+    const auto repeat = [&runs](const Ids& known) { return ObservedRun{runs.at(known)}; };
+    std::string text;
+    for (const FailedRun& each : failures_in(repeat({}), repeat, reach))
+        text += fmt::format("{} from {} behind [{}]\n", each.finding.id, each.signs.symptom,
+                            fmt::join(each.behind, " "));
+    return text;
 }
 
 Ingredients ingredients_in(const std::string& steps) {
@@ -38,7 +55,6 @@ Ingredients ingredients_in(const std::string& steps) {
 }
 
 TEST(Ingredients, AreWhatRaftWentThrough) {
-    EXPECT_EQ(ingredients_in("c1 put x 1 -> ok\n").count("command"), 1U);
     const std::string catch_up = "c1 put x 1 -> ok\nsnapshot n1\nwait 1s\n";
     for (const auto& [steps, name] : std::map<std::string, std::string>{
              {"crash n3 for 500ms\n" + catch_up, "sent_snapshot"},
@@ -58,17 +74,36 @@ TEST(Ingredients, AreToldWithoutWhatOthersImply) {
     EXPECT_EQ(telling_words({"members", "joint", "by_leader", "option votes atomic"}), words);
 }
 
-TEST(Symptom, IsTheEarliestFindingThatCanHaveLedToTheVerdict) {
-    const Finding lost = finding("durability.at_election", 9);
-    EXPECT_EQ(signs_with({lost, finding(unsaved, 5)}).symptom, unsaved);
-    EXPECT_EQ(signs_with({lost, finding(unsaved, 10)}).symptom, unsaved) << "at the same time";
-    EXPECT_EQ(signs_with({lost, finding("read_covers_writes.stale_index", 5)}).symptom, lost.id);
-    EXPECT_EQ(signs_with({finding("monotonic_term.decreased", 9),
-                          finding("read_covers_writes.stale_index", 4),
-                          finding("linearizability.no_order", 5)})
-                  .symptom,
-              "monotonic_term.decreased");
-    EXPECT_EQ(signs_with({finding("recovery.no_convergence", 9)}).symptom, stall);
+TEST(Symptom, IsTheEarliestFindingAndWithinAnInstantTheReasonOfTheOthers) {
+    const auto earliest = [](std::vector<Finding> findings) {
+        return earliest_finding(result_with(std::move(findings))).id;
+    };
+    EXPECT_EQ(earliest({finding(lost, 9), finding(stale, 5)}), stale);
+    EXPECT_EQ(earliest({finding(lost, 9), finding(unsaved, 9)}), unsaved);
+    EXPECT_EQ(earliest({finding("quorum_recount.votes", 9), finding(unsaved, 9)}), unsaved);
+    EXPECT_EQ(
+        earliest({finding("durable_state_recovered.entries", 9), finding("storage.lost_entry", 9)}),
+        "storage.lost_entry");
+}
+
+TEST(Separation, JoinsTwoFindingsOnlyIfTheJudgeExcusesTheSecond) {
+    const RunResult both = result_with({finding(lost, 9), finding(unsaved, 5)});
+    const RunResult follows = result_with({}, {{finding(lost, 9), unsaved, true}});
+    EXPECT_EQ(separated({{{}, both}, {{unsaved}, follows}}, Reach::as_run),
+              lost + " from " + unsaved + " behind []\n");
+    EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({finding(lost, 9)})}}, Reach::as_run),
+              unsaved + " from " + unsaved + " behind [" + lost + "]\n" +  //
+                  lost + " from " + lost + " behind []\n");
+}
+
+TEST(Separation, LooksBehindAFailureOnlyOnRequestAndNotBehindACrash) {
+    const std::string crash = "failure.panic";
+    const RunResult first = result_with({finding(stale, 5)});
+    EXPECT_EQ(separated({{{}, first}}, Reach::as_run), stale + " from " + stale + " behind []\n");
+    EXPECT_EQ(
+        separated({{{}, first}, {{stale}, result_with({finding(crash, 9)})}}, Reach::whole_run),
+        stale + " from " + stale + " behind []\n" +  //
+            crash + " from " + crash + " behind [" + stale + "]\n");
 }
 
 TEST(Rate, RisesOnlyBeyondChanceAndByTheFactor) {
@@ -94,109 +129,51 @@ class Causes : public ::testing::Test {
             return rest;
         });
     }
-    std::size_t new_runs(const std::vector<Cause>& known) const {
-        return runs.size() - attribute(runs, known, 1'000).size();
-    }
 
     std::deque<FailedRun> kept;
     RunList runs;
     int shrunk = 0;
-    const Cause snapshot_stall{
-        {stall}, {}, {"snapshot", "restart"}, {20, 1'000}, {{"transfer", 15}}};
 };
 
 TEST_F(Causes, WithOneSymptomAreSplitByTheirFeatures) {
-    add(2, {stall, {}, {}, {"snapshot", "learner", "restart"}});
-    add(3, {stall, {}, {}, {"transfer", "learner"}});
-    add(4, {stall, {}, {}, {"snapshot", "learner"}});
+    add(2, {stall, {}, {"snapshot", "learner", "restart"}});
+    add(3, {stall, {}, {"transfer", "learner"}});
+    add(4, {stall, {}, {"snapshot", "learner"}});
     const std::vector<CauseGroup> found = groups();
     ASSERT_EQ(found.size(), 2U);
-    EXPECT_EQ(found[0].cause,
-              (Cause{{stall}, {}, {"snapshot"}, {6}, {{"learner", 6}, {"restart", 2}}}));
-    EXPECT_EQ(found[1].cause, (Cause{{stall}, {}, {"transfer"}, {3}, {{"learner", 3}}}));
+    EXPECT_EQ(found[0].cause, (Cause{{stall}, {"snapshot"}, {6}}));
+    EXPECT_EQ(found[1].cause, (Cause{{stall}, {"transfer"}, {3}}));
     EXPECT_EQ(shrunk, 2);
 }
 
 TEST_F(Causes, OfARuleAreOneIfItAlsoBreaksWithoutAFeature) {
-    add(3, {unsaved, {}, {}, {"transfer"}});
-    add(3, {unsaved, {}, {}, {"option store-errors on"}});
+    add(3, {unsaved, {}, {"transfer"}});
+    add(3, {unsaved, {}, {"option store-errors on"}});
     EXPECT_EQ(groups().size(), 1U);
     EXPECT_EQ(shrunk, 1);
 }
 
-TEST_F(Causes, TakeInARareSymptomThatOftenFollowsThem) {
-    add(20, {"monotonic_term.decreased"});
-    add(2, {"monotonic_term.decreased", {}, {unsaved}});
-    add(4, {unsaved});
-    EXPECT_EQ(groups().size(), 1U);
-    add(1, {unsaved});
+TEST_F(Causes, NeverHaveTwoSymptoms) {
+    add(20, {"monotonic_term.decreased", {unsaved}, {"snapshot", "option store wal"}});
+    add(1, {unsaved, {}, {"snapshot", "option store wal"}});
     EXPECT_EQ(groups().size(), 2U);
 }
 
-TEST_F(Causes, OfTwoRulesAreOneIfTheyNeedTheSameFeatureWithTheSameOption) {
-    add(2, {"keeps_committed.removed", {}, {}, {"snapshot", "option store wal"}});
-    add(1, {"contiguous_log.gap", {}, {}, {"snapshot", "option store wal", "expiry"}});
-    EXPECT_EQ(groups().size(), 1U);
-    add(1, {unsaved, {}, {}, {"snapshot"}});
-    EXPECT_EQ(groups().size(), 2U);
-}
-
-TEST_F(Causes, ThatAreKnownDoNotHideOneRunWithoutTheirFeature) {
-    add(25, {stall, {}, {}, {"snapshot", "restart", "transfer"}});
-    add(1, {stall, {}, {}, {"restart"}});
-    add(1, {unsaved, {}, {}, {"snapshot", "restart"}});
-    EXPECT_EQ(new_runs({snapshot_stall}), 2U);
-}
-
-TEST_F(Causes, ThatAreKnownExplainOnlyAFewRunsInOtherCircumstances) {
-    add(20, {stall, {}, {}, {"snapshot", "restart"}});
-    add(2, {stall, {}, {}, {"snapshot"}});
-    EXPECT_EQ(new_runs({snapshot_stall}), 0U);
-    add(10, {stall, {}, {}, {"snapshot"}});
-    EXPECT_EQ(new_runs({snapshot_stall}), 12U);
-}
-
-TEST_F(Causes, ThatAreKnownDoNotExplainManyMoreRuns) {
-    add(80, {stall, {}, {}, {"snapshot", "restart"}});
-    EXPECT_EQ(new_runs({snapshot_stall}), 80U);
-    EXPECT_EQ(
-        new_runs({snapshot_stall, {{stall}, {}, {"snapshot"}, {80, 1'000}, {{"restart", 80}}}}),
-        0U);
-}
-
-TEST_F(Causes, ThatAreKnownDoNotExplainManyRunsWithAFeatureThatTheyNeverHad) {
-    add(15, {stall, {}, {}, {"snapshot", "restart", "transfer"}});
-    add(3, {stall, {}, {}, {"snapshot", "restart", "joint"}});
-    EXPECT_EQ(new_runs({snapshot_stall}), 0U);
-    add(17, {stall, {}, {}, {"snapshot", "restart", "joint"}});
-    EXPECT_EQ(new_runs({snapshot_stall}), 20U);
+TEST(Cause, CoversOnlyItsSymptomWithItsFeaturesButInAnyCircumstances) {
+    const Cause cause{{stall}, {"snapshot", "restart"}};
+    EXPECT_TRUE(has_cause({stall, {}, {"snapshot", "transfer"}}, cause));
+    EXPECT_FALSE(has_cause({stall, {}, {"restart"}}, cause));
+    EXPECT_FALSE(has_cause({"recovery.no_convergence", {}, {"snapshot", "restart"}}, cause));
 }
 
 TEST(FailedRuns, AreAllCountedButOnlyTheFirstOfEachSortAreKept) {
     FailedRuns failed;
     for (std::uint64_t seed = 5'000; seed > 0; --seed) failed.add({{seed}, {}, {stall}});
-    EXPECT_TRUE(failed.add({{6'000}, {}, {stall, {}, {}, {"joint"}}}));
-    EXPECT_FALSE(failed.add({{6'001}, {}, {stall, {}, {}, {"restart"}}}));
+    failed.add({{6'000}, {}, {stall, {}, {"joint"}}});
+    failed.add({{6'001}, {}, {stall, {}, {"restart"}}});
     EXPECT_EQ(count_of(failed.all()), 5'002U);
     EXPECT_EQ(failed.all().size(), 201U);
     EXPECT_EQ(failed.all().front()->run.seed, 1U);
-}
-
-TEST(SameCauseExecutor, LetsOtherSymptomsAndKnownCausesPass) {
-    const auto failing = [](const std::string& steps, const char* server = "n1") {
-        return parse("nodes 3\nelect n1\n" + steps + "expect " + server + " is down\n", "").value();
-    };
-    LocalExecutor inner;
-    const std::string id = run_here(failing(""), {}).findings.at(0).id;
-    SameCauseExecutor executor(inner, nullptr, {{{id}, {}, {"command"}}});
-    std::vector<bool> fails;
-    executor.run(
-        {failing(""), failing("", "n2"), failing("c1 put x 1 -> ok\n"), failing("wait 1s\n")}, {},
-        [&fails](const RunResult& result) {
-            fails.push_back(!result.findings.empty());
-            return true;
-        });
-    EXPECT_EQ(fails, (std::vector<bool>{true, false, false, true}));
 }
 
 }  // namespace

@@ -51,6 +51,20 @@ void pass_on_output(const Outcome& outcome, const Guest* guest) {
     if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
 }
 
+// The worker has taken the failures of its run with it, so this finds them again in other workers.
+ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Outcome& outcome,
+                                  const SimulationOptions& options, scenarios::Reach reach) {
+    const auto attempt = [&](const std::set<std::string>& known) {
+        const scenarios::RunOptions again = knowing(run_options(options), known);
+        ScenarioAnswer answer = answer_of(outcome);
+        answer.ingredients = judge_death(
+            scenario, again, {0, scenario.setup.seed, options.is_interrupted}, answer.result);
+        judge_for(again).conclude(answer.result);
+        return answer;
+    };
+    return with_failures(attempt, reach);
+}
+
 // Returns one worker for each 32 runs. A program that gets fewer may take longer to start than to
 // run them.
 unsigned workers_worth_starting(const std::vector<SeedRange>& work) {
@@ -77,7 +91,6 @@ Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
 
 void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
     Pool pool = pool_of(campaign, options);
-    const scenarios::Judge judge = judge_for(run_options(options));
     std::set<std::pair<std::size_t, std::string>> confirmed;  // scenarios and IDs
     for (Next next = Next::run; next != Next::nothing;) {
         const Stopwatch waited;
@@ -90,20 +103,25 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         pass_on_output(*outcome, options.guest.get());
         if (outcome->has_slept && !outcome->death)
             remark(campaign, run, "slept for seconds, but not when it was repeated");
-        ScenarioAnswer answer = answer_of(*outcome);
+        ScenarioAnswer answer;
+        if (outcome->death) {
+            scenarios::Scenario scenario = campaign.scenario_of(run);
+            scenario.setup.seed = run.seed;
+            answer = answer_up_to_death(scenario, *outcome, options, campaign.reach);
+        } else {
+            answer = answer_of(*outcome);
+        }
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;
         result.raft = options.raft();
-        if (outcome->death)
-            answer.ingredients = judge_death(campaign.scenario_of(run), run_options(options),
-                                             {0, run.seed, options.is_interrupted}, result);
-        judge.conclude(result);  // also if the worker died
         if (!result.findings.empty() && !is_inconclusive(result)) {
             if (!outcome->is_alone && !confirmed.contains({run.scenario, result.findings[0].id}))
                 confirm({campaign.scenario_of(run)}, {run_options(options), options.twice},
                         {0, run.seed, options.is_interrupted}, result);
             confirmed.emplace(run.scenario, result.findings[0].id);
         }
+        if (answer.failures.empty() || depends_on_earlier_runs(result))
+            answer.failures = failures_in({result, answer.ingredients}, nullptr, campaign.reach);
         if (options.is_interrupted()) blame_exit_on_interrupt(result);
         summary.add_time(run.scenario, waited.elapsed());
         next = campaign.take(run, std::move(answer));

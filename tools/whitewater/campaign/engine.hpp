@@ -1,4 +1,4 @@
-// The loop over runs that `run` and `explore` share. Runs happen only in worker processes.
+// The loop over runs that all commands share. Runs happen only in worker processes.
 #pragma once
 
 #include <chrono>
@@ -21,12 +21,14 @@ struct Campaign {
     std::function<void(const Activity&)> show_progress;
     // Returns the run for a seed and a scenario of `work`, in case that counts something else.
     std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
-    std::chrono::seconds patience{};  // a slow seed is named no sooner than this
+    std::chrono::seconds patience{};                    // a slow seed is named no sooner than this
+    scenarios::Reach reach = scenarios::Reach::as_run;  // that of `task`
 };
 
-// Passes on each run in the order of the work, without its known findings. A run whose worker was
-// killed gets another one. The first failure of each kind is repeated alone, to see that it doesn't
-// depend on earlier runs. The summary gets the time that the runs took.
+// Passes on each run in the order of the work, without its known findings, and with its separate
+// failures. A run whose worker was killed gets another one. The first failure of each kind is
+// repeated alone, to see that it doesn't depend on earlier runs. The summary gets the time that the
+// runs took.
 void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary);
 
 }  // namespace whitewater::tools

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/cause/failed_runs.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {
@@ -31,14 +32,16 @@ std::string command_to_replay(const SimulationOptions& options, const std::strin
                        words_of_raft(plan_of(options, {})));
 }
 
-std::string command_to_repeat(const Plan& plan, const RunId& run) {
+std::string command_to_repeat(const Plan& plan, const RunId& run,
+                              const std::set<std::string>& known) {
     const bool is_planned = plan.is_planned_failure(run);
     const ScenarioText& file = plan.scenarios[is_planned ? 0 : run.scenario];
     const bool is_drawn = plan.is_swarm || file.text.empty();
-    return fmt::format(
-        "whitewater {}{} --seed {}{}{}{}{}", is_drawn || is_planned ? "explore" : "run",
-        file.text.empty() ? "" : " " + shell_word(file.name), run.seed, is_drawn ? " --swarm" : "",
-        is_planned ? " --planned-failure" : "", option_words(plan.options), words_of_raft(plan));
+    return fmt::format("whitewater {}{} --seed {}{}{}{}{}",
+                       is_drawn || is_planned ? "explore" : "run",
+                       file.text.empty() ? "" : " " + shell_word(file.name), run.seed,
+                       is_drawn ? " --swarm" : "", is_planned ? " --planned-failure" : "",
+                       option_words(knowing(plan.options, known)), words_of_raft(plan));
 }
 
 std::string without_comment(const Plan& plan, std::string command) {

@@ -12,7 +12,9 @@ namespace whitewater::tools {
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds);
 // Returns the command for one run of a search. It needs nothing from the campaign's folder.
-std::string command_to_repeat(const Plan& plan, const RunId& run);
+// `known` has further words for --known.
+std::string command_to_repeat(const Plan& plan, const RunId& run,
+                              const std::set<std::string>& known = {});
 
 // Returns the command that repeats the run in a trace, which holds its scenario and its settings.
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace);

@@ -9,6 +9,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
@@ -40,6 +41,7 @@ class Runner {
         announce();
         if (!options_.scenarios.empty()) carry_out(campaign(), options_, summary_);
         flush_output();
+        while (pipeline_.unshrunk() > 0 && !options_.is_interrupted()) pipeline_.shrink_gravest();
         if (const std::string names = files_.unwritten(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
@@ -50,11 +52,29 @@ class Runner {
     }
 
   private:
-    // Adds the folders of the failures, and the next step for the one that people read first.
+    Handling handling() const {
+        const auto folder_for = [this](const scenarios::Finding& finding) {
+            const bool has_none =
+                options_.out_folder.empty() || finding.verdict == Verdict::vacuous;
+            return has_none ? "" : scenarios::failure_in(options_.out_folder, finding.id).path();
+        };
+        const auto scenario_of = [this](const RunId& run) {
+            Scenario seeded = options_.scenarios[run.scenario];
+            seeded.setup.seed = run.seed;
+            return seeded;
+        };
+        const auto command_for = [this](const scenarios::FailedRun& failed) {
+            return reproduction(failed.run.seed, failed.finding.id, failed.behind);
+        };
+        return {.command_for = command_for,
+                .folder_for = folder_for,
+                .scenario_of = scenario_of,
+                .options_of = [this](const RunId&) -> SimulationOptions { return options_; },
+                .has_causes = false};
+    }
+
+    // Adds the next step for the failure that people read first.
     Digest completed(Digest digest) const {
-        for (ListedFailure& each : digest.failures)
-            if (const auto found = folders_.find(each.finding.id); found != folders_.end())
-                each.folder = found->second;
         if (prints_runs()) digest.next = next_;
         if (is_crowded() && !options_.json && digest.failed > 0 &&
             !digest.failures.front().command.empty())
@@ -83,6 +103,7 @@ class Runner {
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};
         task.is_recorded = !is_many() && (files_.are_wanted() || options_.explain);
+        task.reach = scenarios::Reach::as_run;
         Campaign all{
             work, task_of(options_.scenarios, task), [this](const RunId&) { return scenario(); },
             [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
@@ -135,9 +156,9 @@ class Runner {
         if (is_recorded) files_.keep({result.seed, current_}, std::move(answer.trace));
         if (!is_many() && (is_recorded || !is_interrupted))
             write_files(result, RunFiles::Rank::the_only_one);
-        if (options_.json) print_json(result);
+        if (is_interrupted && options_.json) print_json(result);
         if (is_interrupted) return interrupt(result);
-        count(result);
+        count(answer);
         // Without --seeds, one run that finds the bug is enough for a 'must violate' scenario.
         if (result.seed != seeds().last && (!first_expected_ || options_.seeds)) {
             show_progress(name());
@@ -161,46 +182,33 @@ class Runner {
         return Next::nothing;
     }
 
-    void count(const RunResult& result) {
-        RunResult counted = result;
-        if (expects_violation()) excuse_expected(scenario(), counted);
-        const std::size_t ways = summary_.total().failures.size();
-        const bool is_new = summary_.add(current_, counted, {reproduction(result)});
+    void count(const ScenarioAnswer& answer) {
+        const RunResult& result = answer.result;
+        RunRecord record = record_of({result.seed, current_}, answer);
+        if (expects_violation()) excuse_expected(scenario(), record.result);
+        const bool is_new =
+            record.has_failed() && !tally().failures.contains(result.findings[0].id);
+        pipeline_.count(record);
+        for (const scenarios::FailedRun& each : pipeline_.save_new(&result)) {
+            // A run that is printed names all its findings.
+            if (is_crowded() || (!is_new && !options_.json)) pipeline_.announce(each);
+            if (const FailureFolder folder(each.folder); folder.is_complete())
+                print_err("wrote {}\n", folder.file(failure_files::report));
+        }
+        if (options_.json) print_json(result);
         if (!first_expected_ && tally().exemptions.contains(scenarios::expected_violation)) {
             first_expected_ = result;
             write_files(result, RunFiles::Rank::shows_the_bug);
         }
         if (!is_new) return;
         write_files(result, RunFiles::Rank::failed);
-        if (!options_.out_folder.empty()) leave_folder(result);
         if (next_.empty()) next_ = next_after(result);
         progress_.clear();
-        if (is_crowded() && summary_.total().failures.size() > ways)
-            print_err("seed {} of {} fails: {}\n", result.seed, name(), result.findings[0].id);
         if (!prints_runs()) return;
         const std::optional<sim::Trace> trace = trace_to_explain(result.seed);
         print_failure(scenario(), to_print(result), reproduction(result),
                       trace ? &*trace : nullptr);
         flush_output();  // before the next messages on standard error
-    }
-
-    // Two scenarios may fail in the same way, and the first one gets the folder. The folder of an
-    // earlier command stays as it is.
-    void leave_folder(const RunResult& result) {
-        const std::string& id = result.findings.front().id;
-        const std::string path = scenarios::failure_in(options_.out_folder, id).path();
-        if (result.verdict == Verdict::vacuous || !folders_.try_emplace(id).second) return;
-        FailureFolder folder(path);
-        for (int number = 2; folder.has("."); ++number)
-            folder = FailureFolder(fmt::format("{}-{}", path, number));
-        Scenario failed = scenario();
-        failed.setup.seed = result.seed;
-        WorkerFolderWriter writer(options_, progress_);
-        if (!writer.save(folder, failed, result)) return;
-        folders_[id] = folder.path();
-        if (can_shrink(result.verdict)) writer.shrink(folder, failed);
-        progress_.clear();
-        print_err("wrote {}\n", folder.file(failure_files::report));
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
@@ -242,7 +250,8 @@ class Runner {
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
         progress_.clear();
-        if (summary_.total().runs > 0 || plan_.left_out.empty()) return print_json_lines(line);
+        if (std::exchange(has_printed_json_, true) || plan_.left_out.empty())
+            return print_json_lines(line);
         Json first = scenarios::parse_json(line);
         first["not_applicable"] = exemptions_json(plan_.left_out);
         print_json_lines(json_line(first));
@@ -302,20 +311,25 @@ class Runner {
     }
 
     std::string reproduction(const RunResult& result) const {
-        const Seeds alone{result.seed, result.seed};
-        return command_to_run(options_, name(), depends_on_earlier_runs(result) ? seeds() : alone);
+        return reproduction(result.seed, result.findings.empty() ? "" : result.findings[0].id, {});
+    }
+    std::string reproduction(std::uint64_t seed, const std::string& id,
+                             const std::set<std::string>& known) const {
+        return command_to_run(scenarios::knowing<SimulationOptions>(options_, known), name(),
+                              id == keeps_state ? seeds() : Seeds{seed, seed});
     }
 
     const RunCommandOptions& options_;
     const Plan plan_ = plan_of(options_, options_.scenarios);
-    Summary summary_{plan_};
+    Pipeline pipeline_{plan_, handling()};
+    Summary& summary_ = pipeline_.summary();
+    ProgressLine& progress_ = pipeline_.line();
     RunFiles files_{options_};
-    std::map<std::string, std::string> folders_;  // by ID; empty if it could not be written
+    bool has_printed_json_ = false;
     std::size_t current_ = 0;
     std::optional<RunResult> first_expected_;  // of the current scenario
     std::string next_;                         // the suggestion after the first failure
     Stopwatch watch_;
-    ProgressLine progress_;
 };
 
 }  // namespace

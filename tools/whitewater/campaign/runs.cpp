@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "scenarios/budgets/run_meter.hpp"
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/checks/save_time.hpp"
@@ -31,8 +30,8 @@ expect planned_failure is down
 )";
 
 // Measuring the costs slows a run down, and a sample is enough for the budgets.
-bool is_measured(const RunId& run) {
-    return mix(run.seed) % 3 == 0;
+bool is_measured(std::uint64_t seed) {
+    return mix(seed) % 3 == 0;
 }
 
 // The settings that the file or the command line names stay as they are.
@@ -61,13 +60,34 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     return swarm;
 }
 
-// Returns whether the run ended because one of its steps did not get what it expects.
-bool has_failed_step(const RunResult& result) {
-    if (result.verdict != Verdict::expectation && result.verdict != Verdict::liveness) return false;
-    return result.findings.front().name != "recovery";
+// Returns whether one of the steps did not get what it expects.
+bool is_failed_step(const scenarios::Finding& finding) {
+    return (finding.verdict == Verdict::expectation || finding.verdict == Verdict::liveness) &&
+           finding.name != "recovery";
+}
+
+// After harm, a cluster may do anything.
+bool has_excused_harm(const RunResult& result) {
+    return std::any_of(result.excused.begin(), result.excused.end(), [](const auto& each) {
+        return each.finding.gravity == raft::Gravity::harm;
+    });
 }
 
 }  // namespace
+
+// The figures, the advice, and the exemptions are those of the run that got furthest.
+RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
+    RunRecord record;
+    record.run = run;
+    record.result = answer.has_gone_on ? answer.behind : answer.result;
+    record.passes_behind = answer.has_gone_on && answer.behind.verdict == Verdict::passed &&
+                           !has_excused_harm(answer.behind);
+    record.result.seed = run.seed;
+    record.result.verdict = answer.result.verdict;
+    record.result.findings = answer.result.findings;
+    record.failures = answer.failures;
+    return record;
+}
 
 Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
     Runs runs(plan, options);
@@ -98,54 +118,61 @@ Scenario Runs::scenario(const RunId& run) const {
     return scenario;
 }
 
+ScenarioAnswer Runs::attempt(const Scenario& scenario, const std::set<std::string>& known,
+                             const Assignment& assignment) const {
+    ScenarioTask task{.options = knowing(run_options(options_), known), .has_ingredients = true};
+    if (!is_measured(assignment.seed)) return simulate(scenario, task, assignment);
+    Scenario fitted = scenario;
+    if (options_.guest) options_.guest->raft().fit(fitted);
+    if (swarms_.front().has_files) fitted.setup = scenarios::with_slow_saves(fitted.setup);
+    scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
+                              judge_for(task.options).traits);
+    FeatureMeter features(meter);
+    task.options.recording = &features;
+    task.options.consensus = meter.watching(task.options.consensus);
+    ScenarioAnswer answer = simulate(scenario, task, assignment);
+    Writer writer(answer.trace);  // these values take the place of a trace
+    write_value(features.worked(), writer);
+    write_value(meter.counts(), writer);
+    return answer;
+}
+
 Task Runs::task() const {
     return [this](const Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
-        std::vector<Scenario> only;
-        only.push_back(scenario(run));
-        ScenarioTask task{.options = run_options(options_), .has_ingredients = true};
-        if (!is_measured(run)) return task_of(only, task)({0, run.seed, assignment.should_stop});
-        Scenario fitted = only.front();
-        if (options_.guest) options_.guest->raft().fit(fitted);
-        if (swarms_.front().has_files) fitted.setup = scenarios::with_slow_saves(fitted.setup);
-        scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
-                                  judge_for(task.options).traits);
-        FeatureMeter features(meter);
-        task.options.recording = &features;
-        task.options.consensus = meter.watching(task.options.consensus);
-        Bytes answer = task_of(only, task)({0, run.seed, assignment.should_stop});
-        Writer writer(answer);  // these values take the place of a trace
-        write_value(features.worked(), writer);
-        write_value(meter.counts(), writer);
-        return answer;
+        const Scenario drawn = scenario(run);
+        const auto with_known = [&](const std::set<std::string>& known) {
+            return attempt(drawn, known, {0, run.seed, assignment.should_stop});
+        };
+        return to_bytes(with_failures(with_known, reach));
     };
 }
 
 RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const {
-    const RunResult& result = answer.result;
-    RunRecord record;
-    record.run = run;
-    record.result = result;
+    RunRecord record = tools::record_of(run, answer);
+    record.is_of_search = true;
+    RunResult& result = record.result;
     // A saved finding has no time, so failures of the same rank are ordered by their seeds.
-    if (!result.findings.empty()) record.result.findings.front().at = {};
+    if (!result.findings.empty()) result.findings.front().at = {};
+    for (scenarios::FailedRun& each : record.failures) each.finding.at = {};
     // The author of a step didn't know the faults and timeouts that the swarm adds.
-    if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && has_failed_step(result))
-        record.result.verdict = Verdict::vacuous;
-    if (record.has_failed()) record.signs = signs_of(result, answer.ingredients);
+    if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && record.has_failed()) {
+        std::erase_if(record.failures,
+                      [](const auto& each) { return is_failed_step(each.finding); });
+        if (record.failures.empty()) result.verdict = Verdict::vacuous;
+    }
     for (const auto& fault : result.figures.fault_counts)
         record.faults.emplace_back(scenarios::word_for(fault.first));
     Reader reader(answer.trace);  // empty if the run wasn't measured, or the worker died
     const auto worked = read_value<std::set<std::string>>(reader);
-    record.is_watched = options_.guest == nullptr && is_measured(run);
+    record.is_watched = options_.guest == nullptr && is_measured(run.seed);
     if (record.is_watched) record.result.figures.worked = worked;
-    // After harm, a cluster may do anything. A guest's known hazards don't hide its waste.
+    // A guest's known hazards don't hide its waste.
     const bool has_only_hazards =
-        options_.guest != nullptr && !result.excused.empty() &&
-        std::none_of(result.excused.begin(), result.excused.end(),
-                     [](const auto& each) { return each.finding.gravity == raft::Gravity::harm; });
-    if (result.verdict != Verdict::passed || (!result.known.empty() && !has_only_hazards))
-        return record;
-    record.counts = read_value<scenarios::Counts>(reader);
+        options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
+    if ((result.verdict == Verdict::passed || record.passes_behind) &&
+        (result.known.empty() || has_only_hazards))
+        record.counts = read_value<scenarios::Counts>(reader);
     return record;
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/budgets/counts.hpp"
-#include "scenarios/cause/signs.hpp"
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -25,14 +25,21 @@ struct RunRecord {
         false;                // with this run, a budget was so far exceeded that the search ended
     bool is_watched = false;  // for the features that worked, although the Raft is ours
     std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
-    scenarios::Signs signs;           // if it has failed
+    std::vector<scenarios::FailedRun> failures;
+    bool passes_behind = false;  // if its failures are known, nothing else is wrong, or left out
+    bool is_of_search = false;
 
-    // A vacuous run is no failure, as long as other runs of its scenario test something.
+    // In a search, a vacuous run is no failure, as long as other runs of its scenario test
+    // something.
     bool has_failed() const {
         using scenarios::Verdict;
-        return result.verdict != Verdict::passed && result.verdict != Verdict::vacuous;
+        return result.verdict != Verdict::passed && !is_inconclusive(result) &&
+               (result.verdict != Verdict::vacuous || !is_of_search);
     }
 };
+
+// Returns the record of a run that belongs to no search.
+RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 class Runs {
   public:
@@ -40,6 +47,8 @@ class Runs {
     // must outlive the result.
     static Result<Runs> of(const Plan& plan, const SimulationOptions& options);
 
+    const Plan& plan() const { return plan_; }
+    const SimulationOptions& options() const { return options_; }
     // Returns the scenario with the run's seed.
     scenarios::Scenario scenario(const RunId& run) const;
 
@@ -47,7 +56,11 @@ class Runs {
     Task task() const;
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
+    scenarios::Reach reach = scenarios::Reach::as_run;
+
   private:
+    ScenarioAnswer attempt(const scenarios::Scenario& scenario, const std::set<std::string>& known,
+                           const Assignment& assignment) const;
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
     bool is_drawn(const RunId& run) const;
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/project/project.hpp"
 #include "scenarios/runner/adapters/options.hpp"
@@ -238,6 +239,8 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);
     if (options.guest == nullptr) return std::nullopt;
+    for (scenarios::Scenario& each : scenarios)
+        keep_defaults(each, options.saved_defaults, &options.guest->raft());
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program()) options.crew = std::make_shared<Crew>();
     return std::nullopt;

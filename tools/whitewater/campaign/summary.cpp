@@ -17,40 +17,34 @@ using scenarios::make_finding;
 using scenarios::RunResult;
 using scenarios::Verdict;
 
-bool Summary::add(std::size_t scenario, const RunResult& result, const Words& leads) {
-    simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
-    total_.add(result, scenario);
-    if (!tallies_[scenario].add(result, scenario)) return false;
-    leads_[{result.seed, scenario}] = leads;
-    return true;
-}
-
-void Summary::add(const RunRecord& record, const CampaignFolder& folder) {
-    if (!record.has_failed()) return add(record, Words());
-    const scenarios::Finding& finding = record.result.findings.front();
-    std::string path = folder.failure(finding.id).path();
-    add(record, Words{command_to_repeat(plan_, record.run), path});
-    // The folder of the ID belongs to the shard's first run with it.
-    if (!taken_folders_.insert(path).second)
-        path += fmt::format("-seed-{}", record.run.seed) +
-                (record.run.scenario == 0 ? "" : fmt::format("-{}", record.run.scenario));
-    failed_runs_.add(
-        {record.run, finding, record.signs, plan_.is_all_drawn(record.run.scenario), path});
-}
-
-void Summary::add(const RunRecord& record, const Words& leads) {
+void Summary::add(const RunRecord& record) {
     RunResult result = record.result;
-    excuse_vacuous(result);
-    add(record.run.scenario, result, leads);
+    if (record.is_of_search) excuse_vacuous(result);
+    simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
+    total_.add(result, record.run.scenario);
+    tallies_[record.run.scenario].add(result, record.run.scenario);
+    for (const scenarios::FailedRun& each : record.failures) add_failure(each);
     for (const std::string& fault : record.faults) ++faults_[fault];
-    is_search_ = true;
+    is_search_ |= record.is_of_search;
     if (record.is_watched) ++watched_;
     add_costs(record);
 }
 
-Result<ShardProgress> Summary::add_saved(CampaignFolder& folder, const Plan& shard) {
-    if (const auto errors = folder.add_times_to(times_); !errors.empty()) return errors;
-    return folder.read_results(shard, [&](const RunRecord& record) { add(record, folder); });
+// The runs of shards come in any order.
+void Summary::add_failure(const scenarios::FailedRun& failed) {
+    const RunId run = failed.run;
+    Problem& problem = failed_[{run.scenario, failed.finding.id}];
+    if (problem.runs++ == 0 || run.seed < problem.seed) {
+        problem = {failed.finding, run.scenario, {failed.command},
+                   problem.runs,   run.seed,     problem.ids};
+        if (!failed.folder.empty()) problem.leads.push_back(failed.folder);
+    }
+    problem.ids.merge(ids_of(failed));
+    if (failed.is_kept) return;
+    RunId& first =
+        first_runs_.try_emplace({failed.finding.id, failed.signs.symptom}, run).first->second;
+    first = std::min(first, run);
+    failed_runs_.add(failed);
 }
 
 void Summary::add_costs(const RunRecord& record) {
@@ -159,11 +153,9 @@ void Summary::judge_scenarios(std::vector<Problem>& problems) const {
 
 std::vector<Problem> Summary::problems() const {
     std::vector<Problem> problems;
-    for (const scenarios::Tally& tally : tallies_)
-        for (const auto& [id, group] : tally.failures)
-            problems.push_back({group.example, group.first.scenario, leads_.at(group.first),
-                                group.runs, group.first.seed});
-    std::sort(problems.begin(), problems.end(), [](const Problem& a, const Problem& b) {
+    problems.reserve(failed_.size());
+    for (const auto& each : failed_) problems.push_back(each.second);
+    std::stable_sort(problems.begin(), problems.end(), [](const Problem& a, const Problem& b) {
         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
     });
     problems.insert(problems.end(), others_.begin(), others_.end());

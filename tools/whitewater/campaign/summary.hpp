@@ -20,9 +20,10 @@ struct CampaignPage;
 struct Problem {
     scenarios::Finding finding;
     std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
-    Words leads{};           // the command that repeats it, and its folder if it has one
-    std::uint64_t runs = 0;  // 0: only all runs together show it
-    std::uint64_t seed = 0;  // of the first run
+    Words leads{};                // the command that repeats it, and its folder if it has one
+    std::uint64_t runs = 0;       // 0: only all runs together show it
+    std::uint64_t seed = 0;       // of the first run
+    std::set<std::string> ids{};  // of all findings that belong to it
 };
 
 class Summary {
@@ -30,13 +31,11 @@ class Summary {
     // `plan` must outlive the summary.
     explicit Summary(const Plan& plan) : plan_(plan) {}
 
-    // Counts a run. Returns true if it failed, and is the first of its scenario with that ID.
-    bool add(std::size_t scenario, const scenarios::RunResult& result, const Words& leads);
-    // Counts a run of a campaign with a folder, where a vacuous run is no failure.
-    void add(const RunRecord& record, const CampaignFolder& folder);
-    void add(const RunRecord& record, const Words& leads);
-    // Counts what the folder has saved. `shard` is the plan in it.
-    Result<ShardProgress> add_saved(CampaignFolder& folder, const Plan& shard);
+    // Counts a run, and lists each of its failures.
+    void add(const RunRecord& record);
+    std::vector<Diagnostic> add_times_of(const CampaignFolder& folder) {
+        return folder.add_times_to(times_);
+    }
     // Notes that no run of the scenario has broken what its `must` line names.
     void add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
                         const std::string& command);
@@ -50,8 +49,11 @@ class Summary {
     void list_causes(std::vector<ListedFailure> causes) { causes_ = std::move(causes); }
 
     const Plan& plan() const { return plan_; }
-    // Returns those that were added with their folder.
     scenarios::RunList failed_runs() { return failed_runs_.all(); }
+    // Returns true if no earlier run has a failure with this ID and this symptom.
+    bool is_first(const scenarios::FailedRun& failed) const {
+        return first_runs_.at({failed.finding.id, failed.signs.symptom}) == failed.run;
+    }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
     const std::vector<Duration>& times() const { return times_; }
@@ -68,7 +70,6 @@ class Summary {
     Digest digest_after_runs() const;
     // While a search is running, nobody knows what its runs will lack, so the page doesn't say.
     enum class Stage : std::uint8_t { running, ended };
-    // REQUIRES: all runs were added with their folder.
     CampaignPage page(Stage stage) const;
     // Writes JUnit XML, unless the name is empty. Returns the exit code of the worst verdict.
     int finish(const std::string& junit_file) const;
@@ -78,6 +79,7 @@ class Summary {
         RunId worst_run;
     };
 
+    void add_failure(const scenarios::FailedRun& failed);
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;
@@ -111,9 +113,9 @@ class Summary {
     // These two have an item for each scenario, and one for the planned failure.
     std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
-    std::map<RunId, Words> leads_;                                          // of the first failures
+    std::map<std::pair<std::size_t, std::string>, Problem> failed_;         // by scenario and ID
+    std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     scenarios::FailedRuns failed_runs_;
-    std::set<std::string> taken_folders_;
     std::optional<std::vector<ListedFailure>> causes_;
     std::vector<Problem> others_;
     std::optional<Problem> gap_;

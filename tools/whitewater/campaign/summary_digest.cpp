@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "raft/safety/findings.hpp"
+#include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -30,6 +31,7 @@ ListedFailure known_word(const scenarios::Tally& tally, const std::string& word)
     if (found == tally.consequences.end()) return known;
     for (const auto& [id, group] : found->second) {
         const std::string runs = counted(group.runs, "run");
+        if (id != scenarios::rest_of_run) known.other_ids.push_back(group.example.what);
         sentence += id == scenarios::rest_of_run
                         ? fmt::format(" It ended {}.", runs)
                         : fmt::format(" It led to {} in {}.", group.example.what, runs);
@@ -63,6 +65,7 @@ std::string title_of_plan(const Plan& plan) {
 
 ListedFailure Summary::listed(const Problem& problem) const {
     ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
+    add_others(problem.ids, {}, plan_, failure);
     if (problem.runs > 0)
         failure.first_run = run_name({problem.seed, *problem.scenario});
     else if (problem.scenario)
@@ -87,7 +90,7 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<Problem>& problems
         }
         ListedFailure& group = groups[position->second];
         group.runs += problem.runs;
-        group.other_scenarios.push_back(plan_.name_of_scenario(*problem.scenario));
+        add_others(problem.ids, {*problem.scenario}, plan_, group);
     }
     return groups;
 }

@@ -121,7 +121,9 @@ std::string Summary::details() const {
 }
 
 std::string Summary::figures() const {
-    const std::size_t ways = total_.failures.size();
+    std::set<std::string> ids;
+    for (const auto& each : failed_) ids.insert(each.first.second);
+    const std::size_t ways = ids.size();
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
                        ways > 1 ? fmt::format(" in {} ways", ways) : "", ended_runs(total_));

@@ -6,6 +6,7 @@
 namespace whitewater::tools {
 
 int test_command(const Words& words);
+bool is_option_of_test(const std::string& name);  // without its dashes
 int keep_command(const Words& words);
 int run_command(const Words& words);
 int explore_command(const Words& words);
@@ -22,6 +23,7 @@ int trace_command(const Words& words);
 int trace_merge_command(const Words& words);
 int diff_command(const Words& words);
 int view_command(const Words& words);
+int kit_command(const Words& words);
 // Replaces this program by whitewater-server. The first word is the name of the command.
 int server_command(const Words& words);
 

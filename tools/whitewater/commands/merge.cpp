@@ -3,9 +3,7 @@
 
 #include <filesystem>
 
-#include "tools/whitewater/campaign/failure/causes.hpp"
-#include "tools/whitewater/campaign/page/page_file.hpp"
-#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
@@ -75,7 +73,14 @@ Result<Words> shards_in(const Words& paths) {
 int merge_shards(const Words& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
-    Summary summary(first.value());
+    std::string shard;
+    Handling how = handling_of_campaign(first.value(), shard);
+    if (const std::string file = text_of(parsed, "html"); file.empty())
+        how.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
+    else
+        how.page.emplace(file, PageFile::Name::given);
+    Pipeline pipeline(first.value(), how);
+    Summary& summary = pipeline.summary();
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     for (const std::string& path : folders) {
         CampaignFolder folder(path);
@@ -86,7 +91,11 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
             return report_errors({about(path, "unlike the first one, this campaign has " + other)});
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
             return report_errors({about(path, "this is the same shard as " + same->second)});
-        const Result<ShardProgress> progress = summary.add_saved(folder, plan);
+        if (const auto errors = summary.add_times_of(folder); !errors.empty())
+            return report_errors(errors);
+        shard = path;
+        const Result<ShardProgress> progress =
+            folder.read_results(plan, [&](const RunRecord& record) { pipeline.count(record); });
         if (!progress) return report_errors(progress.errors());
         if (!progress.value().is_complete(plan))
             summary.add_gap(Verdict::undecided,
@@ -99,18 +108,8 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     if (!missing.empty())
         summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                         fmt::join(missing, ", "), count));
-    const auto folder_of = [](const auto& run) { return FailureFolder(run.folder); };
-    summary.list_causes(
-        listed_causes(find_causes(summary.failed_runs(), summary, folder_of), summary));
-    const std::string html_file = text_of(parsed, "html");
-    PageFile page = html_file.empty()
-                        ? PageFile("whitewater-out/index.html", PageFile::Name::by_default)
-                        : PageFile(html_file, PageFile::Name::given);
-    page.write(summary.page(Summary::Stage::ended));
-    page.announce();
-    const int code = summary.finish(text_of(parsed, "junit"));
-    publish(summary.digest(), digest_options_in(parsed));
-    return code;
+    summary.list_causes(listed_causes(pipeline.find_causes([] { return false; }), summary));
+    return pipeline.finish(summary.digest(), digest_options_in(parsed), text_of(parsed, "junit"));
 }
 
 }  // namespace

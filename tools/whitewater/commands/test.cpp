@@ -24,6 +24,7 @@ po::options_description test_options() {
     add("for", text("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
     add("save-baseline", "save how often each advice came, to report later what gets worse");
     add("out", text("DIR"), "write the results to this folder (default: whitewater-out/N)");
+    add("resume", text("DIR"), "go on with the test in this folder, or start it there");
     add("junit", text("FILE"), "write the results for a CI server, as JUnit XML");
     add("no-shrink", "save new failures without shrinking them");
     add_digest_options(options);
@@ -38,7 +39,7 @@ void enter(scenarios::Project& project, Parsed& parsed) {
         if (!path.empty() && !path.starts_with('@') && path != "-") path = fs::absolute(path);
     };
     for (std::string& file : parsed.files) fix(file);
-    for (const char* option : {"out", "junit", "markdown", "raft", "raft-source"})
+    for (const char* option : {"out", "resume", "junit", "markdown", "raft", "raft-source"})
         if (parsed.options.count(option) != 0) fix(parsed.options.at(option).as<std::string>());
     fs::current_path(project.path_of("."));
     project.file = scenarios::project_file;
@@ -69,7 +70,8 @@ bool has_foreign_files(const fs::path& folder) {
 }
 
 std::string folder_of_results(const Parsed& parsed) {
-    if (parsed.options.count("out") != 0) return text_of(parsed, "out");
+    for (const char* option : {"resume", "out"})
+        if (parsed.options.count(option) != 0) return text_of(parsed, option);
     const fs::path folder = CampaignFolder::create_numbered();
     const fs::path ignore = folder.parent_path() / ".gitignore";
     std::error_code none;
@@ -77,7 +79,27 @@ std::string folder_of_results(const Parsed& parsed) {
     return folder;
 }
 
+// Takes the seeds and the time from the folder's search, unless the command line chooses them.
+std::vector<Diagnostic> resume(const Parsed& parsed, const CampaignFolder& folder, TestPlan& plan) {
+    plan.is_resumed = true;
+    if (!plan.searches || !folder.has_plan()) return {};
+    const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
+    const bool is_chosen = is_given("seeds") || is_given("for") || is_given("profile");
+    if (!is_chosen) plan.search.lasting.reset();
+    if (!is_chosen || plan.has_fresh_seeds) plan.search.seeds.reset();
+    const VerdictOptions options = plan.search.options;
+    std::vector<Diagnostic> errors = folder.complete(plan.search);
+    if (errors.empty() && plan.search.options != options)
+        errors.push_back(about(folder.path(), "this test had further options; pass them again"));
+    plan.has_fresh_seeds = errors.empty() && plan.search.seeds.value_or(Seeds()).last == UINT64_MAX;
+    return errors;
+}
+
 }  // namespace
+
+bool is_option_of_test(const std::string& name) {
+    return test_options().find_nothrow(name, false) != nullptr;
+}
 
 int test_command(const Words& words) {
     const Help help{
@@ -89,6 +111,10 @@ int test_command(const Words& words) {
         .needs_file = false};
     Parsed parsed;
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
+    const bool resumes = parsed.options.count("resume") != 0;
+    if (resumes && parsed.options.count("out") != 0 &&
+        text_of(parsed, "out") != text_of(parsed, "resume"))
+        return report_errors({about("--out", "a test stays in the folder that --resume names")});
     Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
     const bool is_elsewhere = project.value().file != scenarios::project_file;
@@ -99,11 +125,16 @@ int test_command(const Words& words) {
     if (const auto code = complete(plan, parsed)) return *code;
     // The printed paths must work where the user is.
     const fs::path results = folder_of_results(parsed);
-    CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results);
-    if (folder.has_plan() || has_foreign_files(results))
+    CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results,
+                          CampaignFolder::Owner::test);
+    if (CampaignFolder(results).has_plan() || has_foreign_files(results))
         return report_errors({about(folder.path(), "this folder is in use; name a new one")});
     if (const auto error = folder.lock()) return report_errors({*error});
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
+        return report_errors(errors);
+    if (!resumes)
+        folder.forget_results();
+    else if (const auto errors = resume(parsed, folder, plan); !errors.empty())
         return report_errors(errors);
     catch_interrupts();
     return run_test(plan, folder);

@@ -86,12 +86,11 @@ bool write_folder(const fs::path& folder, const PortableFiles& files) {
 
 }  // namespace
 
-std::string free_folder(const std::string& parent, const scenarios::Finding& finding) {
+std::string folder_named_after(const scenarios::Finding& finding, const std::string& parent) {
     std::string name = common_name(finding);
     std::replace_if(
         name.begin(), name.end(), [](char c) { return c < 'a' || c > 'z'; }, '-');
-    const std::string path = (fs::path(parent) / name).lexically_normal();
-    return first_free(path, path + "-");
+    return (fs::path(parent) / name).lexically_normal();
 }
 
 std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
@@ -109,8 +108,9 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
     const KeptFailure* holder = holder_of(example.value(), all.value());
+    const std::string usual = folder_named_after(example.value().finding, parent);
     const std::string home = holder != nullptr      ? holder->folder
-                             : request.name.empty() ? free_folder(parent, example.value().finding)
+                             : request.name.empty() ? first_free(usual, usual + "-")
                                                     : parent + "/" + request.name;
     const auto earlier = std::find_if(all.value().begin(), all.value().end(),
                                       [&home](const auto& each) { return each.folder == home; });

@@ -18,7 +18,7 @@ struct KeepRequest {
 // Says what it has done. Returns the mistakes; then nothing has changed.
 std::vector<Diagnostic> keep_failure(const scenarios::Project& project, const KeepRequest& request);
 
-// Returns `parent`/stale-read or, if that exists, `parent`/stale-read-2, and so on.
-std::string free_folder(const std::string& parent, const scenarios::Finding& finding);
+// Returns a path such as `parent`/stale-read.
+std::string folder_named_after(const scenarios::Finding& finding, const std::string& parent);
 
 }  // namespace whitewater::tools

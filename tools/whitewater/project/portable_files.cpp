@@ -68,7 +68,8 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
     for (const char* name : {failure_files::scenario, failure_files::shrunk, scenarios::cause_file})
         if (folder.has(name)) files[name] = without_paths_in_comments(folder.text_of(name));
     const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
-        Json verdict = only(json, {"format", "version", "raft", "seed", "options", "raft_flags"});
+        Json verdict = only(json, {"format", "version", "raft", "seed", "options", "raft_flags",
+                                   "raft_options", "raft_defaults", "symptom"});
         verdict["findings"].push_back(
             only(json.at("findings").at(0),
                  {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));

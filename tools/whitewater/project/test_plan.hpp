@@ -24,6 +24,7 @@ struct TestPlan {
     SimulationOptions search_options;  // these also have the file's `set`
     Plan search;
     bool has_fresh_seeds = false;
+    bool is_resumed = false;
 };
 
 // Returns the project of the working directory, or what to do if there is none.

@@ -6,6 +6,6 @@
 namespace whitewater::tools {
 
 // Leaves the new failures in the folder, prints the result, and returns the exit code.
-int run_test(const TestPlan& plan, const CampaignFolder& folder);
+int run_test(const TestPlan& plan, CampaignFolder& folder);
 
 }  // namespace whitewater::tools

@@ -1,167 +1,141 @@
 // Runs the three parts of a test, one after the other.
 #include "tools/whitewater/project/test_runs.hpp"
 
-#include "scenarios/runner/findings.hpp"
+#include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/project/keep.hpp"
 
 namespace whitewater::tools {
 
+using scenarios::FailedRun;
 using scenarios::KeptExample;
 using scenarios::KeptFailure;
-using scenarios::RunResult;
+using scenarios::Reach;
 using scenarios::Scenario;
-using scenarios::Verdict;
 
 namespace {
 
 constexpr Duration time_between_log_lines = seconds(30);
 
-// A run ends soon after it breaks a rule. If each vote is sent before it is saved, no run gets
-// beyond its first election. So a second search ignores such rules, as --known does.
-std::map<std::string, const KeptFailure*> frequent_known_rules(const TestPlan& test) {
-    std::map<std::string, const KeptFailure*> rules;
-    for (const KeptFailure& kept : test.kept)
-        for (const KeptExample& example : kept.examples) {
-            if (!kept.entry || !example.cause) continue;
-            if (example.cause->rate.runs * 4 <= example.cause->rate.of) continue;
-            for (const std::string& symptom : example.cause->symptoms)
-                if (scenarios::is_broken_rule(symptom)) rules.emplace(symptom, &kept);
-        }
-    return rules;
-}
-
-// Returns the known failure whose ignored rule can have led to the run's failure, or null. --known
-// excuses less, because it also asks for the same term or entry.
-const KeptFailure* ignored_cause_of(const RunResult& failed, const TestPlan& test) {
-    for (const scenarios::ExcusedFinding& each : failed.excused)
-        for (const auto& [rule, kept] : frequent_known_rules(test))
-            if (each.finding.id == rule && may_lead_to(each.finding, first_finding(failed)))
-                return kept;
-    return nullptr;
-}
-
 Plan plan_of_test(const TestPlan& test) {
-    Plan plan = plan_of(test.options, test.scenarios);
+    Plan plan;
+    if (test.searches) plan.scenarios = test.search.scenarios;
+    plan = plan_of(test.options, test.scenarios, plan);
     plan.options = test.search.options;
     for (const KeptFailure& kept : test.kept)
         plan.scenarios.push_back({kept.folder, print(kept.examples.front().forms.front())});
-    if (!test.searches) return plan;
-    plan.scenarios.push_back(test.search.scenarios.front());
-    if (!frequent_known_rules(test).empty())
-        plan.scenarios.push_back({"the swarm behind known failures", ""});
     return plan;
 }
 
-scenarios::Ingredients needs_of_kept(const TestPlan& test) {
-    scenarios::Ingredients needs;
-    for (const KeptFailure& kept : test.kept)
-        for (const KeptExample& example : kept.examples)
-            if (example.cause)
-                needs.insert(example.cause->needs.begin(), example.cause->needs.end());
-    std::erase_if(needs, [](const std::string& name) {
-        return scenarios::kind_of_ingredient(name) == scenarios::IngredientKind::circumstance;
-    });
-    return needs;
+// A known failure must not hide what would have happened after it.
+Runs runs_of_search(const TestPlan& test) {
+    Runs runs = Runs::of(test.search, test.search_options).value();
+    runs.reach = Reach::whole_run;
+    return runs;
 }
 
-RunRecord record_with(RunId run, RunResult result, scenarios::Signs signs) {
-    RunRecord record;
-    record.run = run;
-    record.result = std::move(result);
-    record.signs = std::move(signs);
-    return record;
+SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
+    SimulationOptions options = static_cast<const SimulationOptions&>(test.options);
+    example.add_options_to(options);
+    // The workers of a crew keep these two from their start.
+    if (options.crew &&
+        (options.strict != test.options.strict || options.fail_on != test.options.fail_on))
+        options.crew = std::make_shared<Crew>();
+    return options;
 }
 
 double share(std::uint64_t part, std::uint64_t whole) {
     return static_cast<double>(part) / static_cast<double>(whole);
 }
 
-// Reports after each run how many of its batch are done.
-class CountingExecutor final : public PoolExecutor {
-  public:
-    using Report = std::function<void(std::size_t done, std::size_t all)>;
-
-    CountingExecutor(const SimulationOptions& options, Report report)
-        : PoolExecutor(options, [] {}), report_count_(std::move(report)) {}
-
-    void run(const std::vector<Scenario>& batch, const Bounds& bounds,
-             const std::function<bool(const RunResult&)>& next) override {
-        std::size_t done = 0;
-        PoolExecutor::run(batch, bounds, [&](const RunResult& result) {
-            report_count_(++done, batch.size());
-            return next(result);
-        });
-    }
-
-  private:
-    Report report_count_;
-};
-
 }  // namespace
 
-TestRuns::TestRuns(const TestPlan& plan)
-    : test_(plan),
-      plan_(plan_of_test(plan)),
-      failed_(needs_of_kept(plan)),
-      next_log_line_(time_between_log_lines) {}
+TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
+    : test_(plan), folder_(folder), search_(runs_of_search(plan)), plan_(plan_of_test(plan)) {}
 
-void TestRuns::run_all() {
-    const auto& is_interrupted = test_.options.is_interrupted;
-    for (std::size_t i = 0; i < test_.kept.size() && !is_interrupted(); ++i) {
-        show_progress(share(i, test_.kept.size()), test_.kept[i].folder);
-        retry(test_.kept[i], test_.scenarios.size() + i);
-    }
-    if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
-    std::optional<Duration> lasting = test_.search.lasting;
-    if (lasting && plan_.scenarios.size() > first_search_ + 1) lasting = *lasting / 2;
-    for (std::size_t i = first_search_; i < plan_.scenarios.size() && !is_interrupted(); ++i)
-        search(i, lasting);
-    if (is_interrupted()) summary_.add_gap(Verdict::interrupted, "the test was interrupted");
-    line_.clear();
+Handling TestRuns::handling() {
+    const auto command_for = [this](const FailedRun& failed) {
+        const RunId run = failed.run;
+        if (run.scenario < first_file_) return command_to_repeat(test_.search, run, failed.behind);
+        return command_to_run(knowing(options_of(run), failed.behind), scenario_of(run).source.file,
+                              {run.seed, run.seed});
+    };
+    return {.command_for = command_for,
+            .folder_for =
+                [this](const scenarios::Finding& finding) {
+                    return folder_named_after(finding, folder_.path() + "/failures");
+                },
+            .scenario_of = [this](const RunId& run) { return scenario_of(run); },
+            .options_of = [this](const RunId& run) { return options_of(run); },
+            .apply_known =
+                [this](RunRecord& record) {
+                    if (record.is_of_search) advice_.add(record);
+                    known_.apply_to(record);
+                },
+            .is_resumed = test_.is_resumed,
+            .shrinks = test_.options.shrinks,
+            .page = PageFile(folder_.page_file(), PageFile::Name::by_default)};
 }
 
-void TestRuns::retry(const KeptFailure& kept, std::size_t position) {
-    const Stopwatch watch;
-    bool is_gone = true;
-    for (const KeptExample& example : kept.examples) {
-        SimulationOptions options = options_of({0, position});
-        example.add_options_to(options);
-        // The workers of a crew keep these two from their start.
-        const bool differs =
-            options.strict != test_.options.strict || options.fail_on != test_.options.fail_on;
-        if (options.crew && differs) options.crew = std::make_shared<Crew>();
-        const std::uint64_t runs_before = count_;
-        CountingExecutor executor(options, [&](std::size_t done, std::size_t all) {
-            ++count_;
-            if (kept.entry && done == 1 && all > 1) {
-                line_.clear();
-                print_err(
-                    "{} didn't fail in its first run; trying up to {} more\n"
-                    "  if you have fixed it, remove its [[known]] entry to shorten this check\n",
-                    example.folder, all);
-            }
-            show_progress(share(done, all), kept.folder);
-        });
-        const scenarios::Retrial trial = try_again(example, executor, run_options(options).guest);
-        if (options.is_interrupted()) {
-            line_.clear();
-            return print_err("interrupted after {} of {}, which the summary doesn't count\n",
-                             counted(count_ - runs_before, "run"), example.folder);
+std::optional<int> TestRuns::run_all() {
+    const auto& is_interrupted = test_.options.is_interrupted;
+    Search search(search_, folder_, pipeline_, Search::Shrinking::afterwards);
+    retry_kept();
+    if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
+    if (test_.searches && !is_interrupted())
+        if (const auto code = search.run(search_.task())) return code;
+    pipeline_.line().clear();
+    if (is_interrupted())
+        pipeline_.summary().add_gap(scenarios::Verdict::interrupted, "the test was interrupted");
+    else if (test_.searches && !search.is_complete())
+        pipeline_.summary().add_gap(scenarios::Verdict::undecided, "go on with --resume");
+    return std::nullopt;
+}
+
+// The run of one kept failure may also have another. So all are tried before any run is counted.
+void TestRuns::retry_kept() {
+    std::vector<std::tuple<std::size_t, const KeptExample*, scenarios::JudgedRun>> runs;
+    for (std::size_t i = 0; i < test_.kept.size(); ++i) {
+        const KeptFailure& kept = test_.kept[i];
+        const Stopwatch watch;
+        for (const KeptExample& example : kept.examples) {
+            const scenarios::Retrial trial = retry(kept, example);
+            if (test_.options.is_interrupted()) return;
+            known_.add(kept, example, trial);
+            for (const auto& each : trial.runs) runs.emplace_back(first_kept_ + i, &example, each);
+            if (trial.cause && !kept.entry)
+                pipeline_.announce(
+                    {{trial.runs.back().result.seed, first_kept_ + i}, trial.finding});
         }
-        const RunRecord record =
-            record_with({trial.result.seed, position}, trial.result, trial.signs);
-        kept_forms_.insert_or_assign(record.run, trial.scenario);
-        is_gone &= trial.has_passed && !trial.cause;
-        if (trial.cause) living_.push_back({&kept, &example, *trial.cause});
-        if (record.has_failed() && !trial.cause)
-            hold(record);
-        else
-            count_in_summary(record, trial.cause ? &kept : nullptr);
+        pipeline_.summary().add_time(first_kept_ + i, watch.elapsed());
     }
-    if (is_gone) gone_.push_back(&kept);
-    summary_.add_time(position, watch.elapsed());
+    for (const auto& [position, example, judged] : runs) {
+        const RunId run{judged.result.seed, position};
+        kept_forms_.insert_or_assign(run, std::pair(judged.scenario, example));
+        take(run, {.result = judged.result, .failures = judged.failures});
+    }
+}
+
+scenarios::Retrial TestRuns::retry(const KeptFailure& kept, const KeptExample& example) {
+    const SimulationOptions options = options_of_example(test_, example);
+    const auto report = [&] {
+        show_progress(share(&kept - test_.kept.data(), test_.kept.size()), kept.folder);
+    };
+    report();
+    const auto executor = [&](const std::set<std::string>& known) {
+        return std::make_unique<PoolExecutor>(knowing(options, known), report);
+    };
+    const auto announce_more = [&](std::size_t runs) {
+        pipeline_.line().clear();
+        if (kept.entry && runs > 1)
+            print_err(
+                "{} didn't fail in its first run; trying up to {} more\n"
+                "  if you have fixed it, remove its [[known]] entry to shorten this check\n",
+                example.folder, runs);
+    };
+    return try_again(example, {executor, run_options(options).guest, announce_more});
 }
 
 // As with `run`, a vacuous run fails, and a `must violate` line has to come true.
@@ -173,124 +147,65 @@ void TestRuns::run_scenarios() {
         const Seeds seeds = all[i].setup.must ? own : test_.scenario_seeds.value_or(own);
         work.push_back({i, seeds.first, seeds.last});
     }
-    const auto take = [&](const RunId& run, ScenarioAnswer answer) {
-        const Scenario& scenario = all[run.scenario];
-        RunResult& result = answer.result;
-        if (was_interrupted(result)) return Next::nothing;
-        ++count_;
-        show_progress(share(run.scenario, all.size()), scenario.source.file);
-        excuse_expected(scenario, result);
-        if (result.findings.empty() || is_inconclusive(result))
-            summary_.add(run.scenario, result, {});
-        else
-            hold(record_with(run, result,
-                             within(scenario, result, signs_of(result, answer.ingredients))));
-        if (summary_.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
+    Summary& summary = pipeline_.summary();
+    const auto next_after = [&](const RunId& run, ScenarioAnswer answer) {
+        const Scenario& scenario = scenario_of(run);
+        if (was_interrupted(answer.result)) return Next::nothing;
+        show_progress(share(run.scenario - first_file_, all.size()), scenario.source.file);
+        excuse_expected(scenario, answer.result);
+        for (FailedRun& each : answer.failures)
+            each.signs = within(scenario, each.finding, each.signs);
+        take(run, answer);
+        if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return Next::scenario;
-        if (scenario.setup.must && run.seed == work[run.scenario].last)
-            summary_.add_unmet_must(
+        if (scenario.setup.must && run.seed == work[run.scenario - first_file_].last)
+            summary.add_unmet_must(
                 run.scenario, *scenario.setup.must,
                 command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
         return Next::run;
     };
-    const ScenarioTask task{.options = run_options(test_.options), .has_ingredients = true};
-    run_part({work, task_of(all, task), {}, take, {}}, test_.options);
+    const Campaign part{.work = work,
+                        .task = task_of(all, {.options = run_options(test_.options),
+                                              .has_ingredients = true,
+                                              .reach = Reach::whole_run}),
+                        .scenario_of = [this](const RunId& run) { return scenario_of(run); },
+                        .take = next_after,
+                        .show_progress = [](const Activity&) {},
+                        .run_of =
+                            [this](RunId run) {
+                                return RunId{run.seed, first_file_ + run.scenario};
+                            },
+                        .patience = std::chrono::minutes(1),
+                        .reach = Reach::whole_run};
+    carry_out(part, test_.options, summary);
 }
 
-void TestRuns::search(std::size_t position, std::optional<Duration> lasting) {
-    const Plan& plan = test_.search;
-    const SimulationOptions options = options_of({0, position});
-    const Runs runs = Runs::of(plan, options).value();
-    const Stopwatch watch;
-    const auto take = [&](const RunId& run, const ScenarioAnswer& answer) {
-        if (was_interrupted(answer.result)) return Next::nothing;
-        RunRecord record = runs.record_of({run.seed, 0}, answer);
-        record.run = run;
-        ++count_;
-        ++drawn_;
-        advice_.add(record);
-        if (!record.has_failed())
-            summary_.add(record, Words());
-        else if (const KeptFailure* known = ignored_cause_of(answer.result, test_))
-            count_in_summary(record, known);
-        else
-            hold(record);
-        const auto us = [](Duration time) { return static_cast<std::uint64_t>(time.us); };
-        const double of_time = lasting ? share(us(watch.elapsed()), us(*lasting)) : 0;
-        if (of_time >= 1 || options.is_interrupted()) return Next::nothing;
-        show_progress(std::max(of_time, share(run.seed - plan.seeds->first, plan.size())),
-                      plan_.name_of_scenario(position));
-        return Next::run;
-    };
-    const auto run_of = [&](RunId number) { return RunId{plan.at(number.seed).seed, position}; };
-    run_part({{{0, 0, plan.size() - 1}}, runs.task(), {}, take, {}, run_of}, options);
-}
-
-// Fills in what the parts have in common, and runs this one.
-void TestRuns::run_part(Campaign part, const SimulationOptions& options) {
-    part.scenario_of = [this](const RunId& run) { return scenario_of(run); };
-    part.show_progress = [](const Activity&) {};
-    part.patience = std::chrono::minutes(1);
-    carry_out(part, options, summary_);
-    if (options.crew) options.crew->set_task({});  // it refers to variables of the caller
-}
-
-void TestRuns::hold(const RunRecord& record) {
-    ++failures_;
-    const bool is_drawn = record.run.scenario >= first_search_;
-    if (!failed_.add({record.run, record.result.findings.front(), record.signs, is_drawn})) return;
-    RunRecord& waiting = records_[record.run] = record;
-    waiting.signs = {};
-    waiting.result.findings.resize(1);
-    std::string().swap(waiting.result.standard_error);  // these two can be large
-    std::string().swap(waiting.result.stacks);
-}
-
-void TestRuns::settle(const scenarios::FailedRun& failed, const KeptFailure* owner) {
-    for (std::uint64_t i = 0; i < failed.count; ++i)
-        count_in_summary(records_.at(failed.run), owner);
-}
-
-void TestRuns::count_in_summary(RunRecord record, const KeptFailure* owner) {
-    const RunId run = record.run;
-    if (owner != nullptr && owner->entry) excuse_as_known(record.result, *owner);
-    const Words leads{command_for(run)};
-    if (run.scenario >= first_search_)
-        summary_.add(record, leads);
-    else
-        summary_.add(run.scenario, record.result, leads);
-}
-
-std::string TestRuns::command_for(const RunId& run) const {
-    if (run.scenario < first_search_)
-        return command_to_run(test_.options, scenario_of(run).source.file, {run.seed, run.seed});
-    Plan search = test_.search;
-    search.options = options_of(run);
-    return command_to_repeat(search, {run.seed, 0});
+void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {
+    pipeline_.count(record_of(run, answer));
+    pipeline_.save_and_announce(&answer.result);
 }
 
 Scenario TestRuns::scenario_of(const RunId& run) const {
-    if (run.scenario >= first_search_)
-        return Runs::of(test_.search, test_.search_options).value().scenario({run.seed, 0});
-    if (run.scenario >= test_.scenarios.size()) return kept_forms_.at(run);
-    Scenario scenario = test_.scenarios[run.scenario];
+    if (run.scenario < first_file_) return search_.scenario(run);
+    if (run.scenario >= first_kept_) return kept_forms_.at(run).first;
+    Scenario scenario = test_.scenarios[run.scenario - first_file_];
     scenario.setup.seed = run.seed;
     return scenario;
 }
 
 SimulationOptions TestRuns::options_of(const RunId& run) const {
-    if (run.scenario < first_search_) return static_cast<const SimulationOptions&>(test_.options);
-    SimulationOptions options = test_.search_options;
-    if (run.scenario > first_search_)
-        for (const auto& rule : frequent_known_rules(test_)) options.known.insert(rule.first);
-    return options;
+    if (run.scenario < first_file_) return test_.search_options;
+    if (run.scenario >= first_kept_) return options_of_example(test_, *kept_forms_.at(run).second);
+    return static_cast<const SimulationOptions&>(test_.options);
 }
 
 void TestRuns::show_progress(double done, const std::string& part) {
-    line_.show({watch_.elapsed(), done, count_, failures_, part});
-    if (watch_.elapsed() < next_log_line_ || ProgressLine::is_visible()) return;
-    next_log_line_ = watch_.elapsed() + time_between_log_lines;
-    print_err("{} runs so far; {}, {:.0f}%\n", count_, part, 100 * done);
+    const scenarios::Tally& total = pipeline_.summary().total();
+    pipeline_.line().show({watch_.elapsed(), done, total.runs, total.failed, part});
+    if (watch_.elapsed() < last_log_line_ + time_between_log_lines || ProgressLine::is_visible())
+        return;
+    last_log_line_ = watch_.elapsed();
+    print_err("{} runs so far; {}, {:.0f}%\n", total.runs, part, 100 * done);
 }
 
 }  // namespace whitewater::tools

@@ -1,75 +1,52 @@
 // The runs of `whitewater test`: the kept failures, the scenarios, and the search.
-//
-// Only all runs together show which failures are known. So a failed run waits here, and reaches the
-// summary when its cause is settled.
 #pragma once
 
 #include <map>
-#include <vector>
+#include <optional>
 
-#include "scenarios/cause/failed_runs.hpp"
-#include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/campaign/pipeline.hpp"
+#include "tools/whitewater/project/known_causes.hpp"
 #include "tools/whitewater/project/test_plan.hpp"
-#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
 
-// A kept example that still fails as it did.
-struct LivingExample {
-    const scenarios::KeptFailure* kept = nullptr;
-    const scenarios::KeptExample* example = nullptr;
-    scenarios::Cause cause;
-};
-
 class TestRuns {
   public:
-    // The plan must outlive this object.
-    explicit TestRuns(const TestPlan& plan);
+    // Both must outlive this object. REQUIRES: the folder is locked.
+    TestRuns(const TestPlan& plan, CampaignFolder& folder);
 
-    // Ends early after Ctrl-C.
-    void run_all();
+    // Ends early after Ctrl-C. Returns an exit code if the folder can't be read or written.
+    std::optional<int> run_all();
 
-    Summary& summary() { return summary_; }
+    Pipeline& pipeline() { return pipeline_; }
+    const KnownCauses& known() const { return known_; }
     const Baseline& advice() const { return advice_; }
-    const std::vector<LivingExample>& living() const { return living_; }
-    const std::vector<const scenarios::KeptFailure*>& gone() const { return gone_; }
-    std::uint64_t drawn() const { return drawn_; }
-
-    scenarios::RunList waiting() { return failed_.all(); }
-    // Counts a waiting run. `owner` has its cause, and is null if that is new.
-    void settle(const scenarios::FailedRun& failed, const scenarios::KeptFailure* owner);
-
-    // These return how to repeat a waiting run.
-    scenarios::Scenario scenario_of(const RunId& run) const;
-    SimulationOptions options_of(const RunId& run) const;
-    std::string command_for(const RunId& run) const;
 
   private:
-    void retry(const scenarios::KeptFailure& kept, std::size_t position);
+    Handling handling();
+    void retry_kept();
+    scenarios::Retrial retry(const scenarios::KeptFailure& kept,
+                             const scenarios::KeptExample& example);
     void run_scenarios();
-    void search(std::size_t position, std::optional<Duration> lasting);
-    void run_part(Campaign part, const SimulationOptions& options);
-    void hold(const RunRecord& record);
-    void count_in_summary(RunRecord record, const scenarios::KeptFailure* owner);
+    void take(const RunId& run, const ScenarioAnswer& answer);
+    scenarios::Scenario scenario_of(const RunId& run) const;
+    SimulationOptions options_of(const RunId& run) const;
     void show_progress(double done, const std::string& part);
 
     const TestPlan& test_;
-    // Its scenarios are the files, the kept failures, and the search.
-    Plan plan_;
-    std::size_t first_search_ = test_.scenarios.size() + test_.kept.size();
-    Summary summary_{plan_};
+    CampaignFolder& folder_;
+    const Runs search_;
+    // Its scenarios are the search if there is one, the files, and the kept failures.
+    const Plan plan_;
+    const std::size_t first_file_ = test_.searches ? 1 : 0;
+    const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
+    KnownCauses known_{plan_};
+    Pipeline pipeline_{plan_, handling()};
     Baseline advice_;
-    std::vector<LivingExample> living_;
-    std::vector<const scenarios::KeptFailure*> gone_;
-    scenarios::FailedRuns failed_;
-    std::map<RunId, RunRecord> records_;               // of the waiting runs
-    std::map<RunId, scenarios::Scenario> kept_forms_;  // that have failed
-    std::uint64_t count_ = 0;
-    std::uint64_t drawn_ = 0;  // by the swarm
-    std::uint64_t failures_ = 0;
+    // The latest run of a kept example with each seed, and the example.
+    std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_forms_;
     Stopwatch watch_;
-    Duration next_log_line_;
-    ProgressLine line_;
+    Duration last_log_line_;
 };
 
 }  // namespace whitewater::tools

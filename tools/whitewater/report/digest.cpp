@@ -126,7 +126,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? point_of_harm(failure.harm) : failure.harm);
-    add("Also as: ", failure.other_ids, length);
+    add("Also as: ", failure.other_ids, Length::complete);  // a client may have seen any
     add("Also in: ", failure.other_scenarios, length);
     add("Advice on the same rule: ", failure.advice, length);
     return facts;

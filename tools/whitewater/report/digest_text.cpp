@@ -94,6 +94,8 @@ class DigestText {
         const std::string& why = failure.reason.empty() ? failure.finding.id : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
         add(cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
+        for (const std::string& fact : facts_about({.other_ids = failure.other_ids}, length_))
+            add(fact);
         for (const std::string& note : failure.notes) add(note);
     }
 

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 
@@ -14,10 +13,6 @@ using scenarios::Ingredients;
 
 namespace {
 
-bool is_first_with_its_id(const FailedRun& run, const Summary& summary) {
-    return summary.total().failures.at(run.finding.id).first == run.run;
-}
-
 // Returns nullopt if the folder has no shrunk run with this symptom.
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
@@ -26,7 +21,7 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
     if (!trace) return std::nullopt;
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
     for (const sim::TraceFinding& each : trace.value().findings) {
-        if (!scenario || scenarios::symptom_of(each.id) != symptom) continue;
+        if (!scenario || each.id != symptom) continue;
         scenarios::Finding first;
         first.verdict = scenarios::verdict_named(each.verdict).value_or(first.verdict);
         first.at = each.at;
@@ -41,12 +36,12 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
 
 }  // namespace
 
-std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summary,
-                                    const ExampleFolder& folder_of) {
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of) {
+    scenarios::RunList runs = summary.failed_runs();
     const auto rank = [&summary](const FailedRun* run) {
         const bool is_saved = !run->folder.empty() && FailureFolder(run->folder).has(".");
         // Each shard has saved its own first run. A single machine would have only this one.
-        const bool is_first = is_saved && is_first_with_its_id(*run, summary);
+        const bool is_first = is_saved && summary.is_first(*run);
         return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,
                           run->run);
     };
@@ -73,18 +68,12 @@ void save_cause(const FoundCause& found) {
         write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
 }
 
-void add_runs(const scenarios::RunList& runs, const Plan& plan, ListedFailure& entry) {
-    std::set<std::string> ids;
-    std::set<std::size_t> positions;
-    for (const FailedRun* run : runs) {
-        ids.insert(run->finding.id);
-        if (scenarios::is_broken_rule(run->signs.symptom)) ids.insert(run->signs.symptom);
-        positions.insert(run->run.scenario);
-    }
+void add_others(std::set<std::string> ids, const std::set<std::size_t>& scenarios, const Plan& plan,
+                ListedFailure& entry) {
+    ids.insert(entry.other_ids.begin(), entry.other_ids.end());
     ids.erase(entry.finding.id);
-    entry.runs += count_of(runs);
     entry.other_ids.assign(ids.begin(), ids.end());
-    for (const std::size_t i : positions) entry.other_scenarios.push_back(plan.name_of_scenario(i));
+    for (const std::size_t i : scenarios) entry.other_scenarios.push_back(plan.name_of_scenario(i));
 }
 
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
@@ -93,15 +82,21 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
     for (const FoundCause& found : causes) {
         const RunId run = found.example->run;
         ListedFailure entry{.finding = found.example->finding,
+                            .runs = count_of(found.runs),
                             .first_run = summary.run_name(run),
-                            .command = command_to_repeat(summary.plan(), run),
+                            .command = found.example->command,
                             .harm = found.folder.harm_note()};
         // If shards have chosen other examples for a further cause, this run never had a folder.
-        if (found.folder.has(".") || is_first_with_its_id(*found.example, summary))
+        if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
         if (found.shrunk) entry.needs = scenarios::telling_words(found.cause.needs);
-        add_runs(found.runs, summary.plan(), entry);
-        std::erase(entry.other_scenarios, summary.plan().name_of_scenario(run.scenario));
+        std::set<std::string> ids;
+        std::set<std::size_t> scenarios;
+        for (const FailedRun* each : found.runs) {
+            ids.merge(ids_of(*each));
+            if (each->run.scenario != run.scenario) scenarios.insert(each->run.scenario);
+        }
+        add_others(ids, scenarios, summary.plan(), entry);
         entries.push_back(std::move(entry));
     }
     return entries;

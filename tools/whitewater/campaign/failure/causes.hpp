@@ -16,10 +16,8 @@ struct FoundCause : scenarios::CauseGroup {
 // Returns the folder of a run that is to be an example, after saving and shrinking it if possible.
 using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
 
-// Takes the gravest runs as examples, and of those the shortest. A run with
-// a folder goes first.
-std::vector<FoundCause> find_causes(scenarios::RunList runs, const Summary& summary,
-                                    const ExampleFolder& folder_of);
+// Takes the gravest runs as examples, and of those the shortest. A run with a folder goes first.
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of);
 
 // Saves the cause in its folder, from where `keep` takes it.
 void save_cause(const FoundCause& found);
@@ -27,7 +25,8 @@ void save_cause(const FoundCause& found);
 // Returns the entries for a digest.
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary);
-// Adds the count of these runs to an entry, and their other IDs and scenarios.
-void add_runs(const scenarios::RunList& runs, const Plan& plan, ListedFailure& entry);
+// Adds these IDs to an entry, except for its own, and the names of these scenarios.
+void add_others(std::set<std::string> ids, const std::set<std::size_t>& scenarios, const Plan& plan,
+                ListedFailure& entry);
 
 }  // namespace whitewater::tools

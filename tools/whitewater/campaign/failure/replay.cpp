@@ -58,7 +58,11 @@ class Replay {
                                             ? command_to_replay(options_, failure_.trace_file)
                                             : command_to_run(options_, shown.source.file, seed);
             show(shown, result, command);
-            summary.add(0, result, {command});
+            RunRecord record = record_of({result.seed}, {result});
+            if (record.has_failed())
+                record.failures = {
+                    {.run = record.run, .finding = result.findings[0], .command = command}};
+            summary.add(record);
         }
         Digest digest = summary.digest_after_runs();
         digest.next = next_;

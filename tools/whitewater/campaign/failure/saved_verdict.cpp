@@ -48,6 +48,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         saved.raft = json.value("raft", "");
         if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
         saved.test_command = json.value("test_command", "");
+        saved.defaults = json.value("raft_defaults", scenarios::OptionValues());
         saved.terms = terms_in(json);
         saved.options = verdict_options_in(json.at("options"));
     });

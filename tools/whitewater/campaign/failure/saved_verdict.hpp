@@ -30,6 +30,7 @@ struct SavedVerdict {
     std::string test_command;  // if a test program found it
     Guest::Terms terms;
     VerdictOptions options;
+    scenarios::OptionValues defaults;  // of its adapter
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {

@@ -3,8 +3,8 @@
 
 #include <chrono>
 
-#include "scenarios/cause/same_cause_executor.hpp"
 #include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
@@ -52,7 +52,9 @@ scenarios::Finder finder_of(const SimulationOptions& options) {
     scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
     std::erase_if(saved.settings, [](const std::string& s) { return !s.starts_with("inert="); });
     if (options.guest == nullptr) return {saved};
-    return {saved, options.raft(), options.guest->source(), options.terms.flags()};
+    scenarios::Finder finder{saved, options.raft(), options.guest->source(), options.terms.flags()};
+    finder.defaults = defaults_of(&options.guest->raft());
+    return finder;
 }
 
 }  // namespace
@@ -60,18 +62,11 @@ scenarios::Finder finder_of(const SimulationOptions& options) {
 WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress)
     : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
 
-bool WorkerFolderWriter::repeat_and_save(const FailureFolder& folder, const Scenario& scenario) {
-    const std::optional<RunResult> result = result_of(scenario);
-    return result && !result->findings.empty() && save(folder, scenario, *result);
-}
-
 std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
-                                                 const Scenario& scenario,
-                                                 const std::vector<scenarios::Cause>& known) {
+                                                 const Scenario& scenario) {
     std::string line = "shrinking";
     PoolExecutor executor(options_, stage_reporter(line, progress_), limits_for(options_));
-    scenarios::SameCauseExecutor faithful(executor, run_options(options_).guest, known);
-    scenarios::Shrinker shrinker(faithful, [&](const Shrunk& best) {
+    scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });

@@ -2,7 +2,6 @@
 // crash.
 #pragma once
 
-#include "scenarios/cause/cause.hpp"
 #include "scenarios/failure/folder_writer.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/support/progress.hpp"
@@ -14,13 +13,10 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Both must outlive this object.
     WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
 
-    // Runs the scenario, and saves its failure. Returns false if there is none, and after Ctrl-C.
-    bool repeat_and_save(const FailureFolder& folder, const scenarios::Scenario& scenario);
     // Shrinks the failure within limits, adds the result, and returns it. Returns nullopt
-    // if that fails, and after Ctrl-C. The result keeps its cause, and takes on none of `known`.
+    // if that fails, and after Ctrl-C.
     std::optional<scenarios::Shrunk> shrink(const FailureFolder& folder,
-                                            const scenarios::Scenario& scenario,
-                                            const std::vector<scenarios::Cause>& known = {});
+                                            const scenarios::Scenario& scenario);
     // Adds the shrunk run of a broken rule, but first searches its futures.
     // `found` is the failure before it was shrunk. After Ctrl-C, it changes nothing.
     bool add_with_harm(const FailureFolder& folder, const scenarios::Scenario& found,

@@ -48,8 +48,12 @@ std::string CampaignFolder::file(const char* name) const {
     return fs::path(path_) / name;
 }
 
+std::string CampaignFolder::counters_folder() const {
+    return fs::absolute(file("counters"));
+}
+
 Words CampaignFolder::own_files() const {
-    return {file(plan_name), file(log_name), file(times_name), report_file(), coverage_file()};
+    return {file(plan_name_), file(log_name_), file(times_name), report_file(), coverage_file()};
 }
 
 bool CampaignFolder::has(const char* name) const {
@@ -59,8 +63,8 @@ bool CampaignFolder::has(const char* name) const {
 
 Result<Plan> CampaignFolder::read_plan() const {
     if (!has_plan())
-        return about(path_, fmt::format("this is no campaign's folder: it has no {}", plan_name));
-    return plan_in_file(file(plan_name));
+        return about(path_, fmt::format("this is no campaign's folder: it has no {}", plan_name_));
+    return plan_in_file(file(plan_name_));
 }
 
 std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
@@ -95,7 +99,7 @@ void CampaignFolder::write_times(const std::vector<Duration>& times) const {
 Result<ShardProgress> CampaignFolder::read_results(
     const Plan& plan, const std::function<void(const RunRecord&)>& next) {
     ShardProgress progress;
-    Place place{file(log_name), 1, 1};
+    Place place{file(log_name_), 1, 1};
     std::ifstream log(place.file, std::ios::binary);
     if (!log && errno == ENOENT) return progress;
     if (!has_plan()) return about(place.file, "this file is in the way; name another folder");
@@ -127,9 +131,14 @@ std::optional<Diagnostic> CampaignFolder::lock() {
     return std::nullopt;
 }
 
+void CampaignFolder::forget_results() const {
+    std::error_code may_be_missing;
+    for (const char* name : {log_name_, plan_name_}) fs::remove(file(name), may_be_missing);
+}
+
 bool CampaignFolder::begin(const Plan& plan) {
-    if (!write_file(file(plan_name), to_json(plan))) return false;
-    log_ = ::open(file(log_name).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+    if (!write_file(file(plan_name_), to_json(plan))) return false;
+    log_ = ::open(file(log_name_).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
     if (log_ >= 0 && ::ftruncate(log_, static_cast<off_t>(log_size_)) == 0) return true;
     return report_unwritten_log();
 }
@@ -147,7 +156,7 @@ bool CampaignFolder::append(const RunRecord& record) {
 
 bool CampaignFolder::report_unwritten_log() const {
     const char* reason = std::strerror(errno);
-    print_unwritten(fmt::format("cannot write {}: {}", file(log_name), reason));
+    print_unwritten(fmt::format("cannot write {}: {}", file(log_name_), reason));
     return false;
 }
 

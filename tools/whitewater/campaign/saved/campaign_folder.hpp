@@ -7,6 +7,8 @@
 //     times.json      the real time that each scenario took, for JUnit
 //     failures/       one folder per ID (scenarios/failure/files.hpp)
 //
+// `test` calls the first two test.json and test.jsonl, so `merge` doesn't take it for a shard.
+//
 // The report follows from the first two alone. So a campaign that was killed can go on behind the
 // last complete line, and ends in the same report.
 #pragma once
@@ -32,7 +34,12 @@ struct ShardProgress {
 
 class CampaignFolder {
   public:
-    explicit CampaignFolder(std::string path) : path_(std::move(path)) {}
+    enum class Owner : std::uint8_t { explore, test };
+
+    explicit CampaignFolder(std::string path, Owner owner = Owner::explore)
+        : path_(std::move(path)),
+          plan_name_(owner == Owner::test ? "test.json" : "campaign.json"),
+          log_name_(owner == Owner::test ? "test.jsonl" : "results.jsonl") {}
     ~CampaignFolder();
     CampaignFolder(const CampaignFolder&) = delete;
     CampaignFolder& operator=(const CampaignFolder&) = delete;
@@ -44,13 +51,12 @@ class CampaignFolder {
     std::string report_file() const { return file("report.txt"); }
     std::string page_file() const { return file("index.html"); }
     std::string coverage_file() const { return file("coverage.tsv"); }
-    std::string counters_folder() const { return file("counters"); }  // of the coverage
+    std::string counters_folder() const;  // of the coverage; an absolute path
     // Returns the files that no other output may replace.
     Words own_files() const;
-    FailureFolder failure(const std::string& id) const { return scenarios::failure_in(path_, id); }
 
-    bool has_plan() const { return has(plan_name); }
-    bool has_results() const { return has(log_name); }
+    bool has_plan() const { return has(plan_name_); }
+    bool has_results() const { return has(log_name_); }
     Result<Plan> read_plan() const;
     // Takes from the saved plan whatever `plan` leaves out. Returns an error if the rest differs.
     std::vector<Diagnostic> complete(Plan& plan) const;
@@ -62,14 +68,14 @@ class CampaignFolder {
 
     // Creates the folder if necessary, and keeps other campaigns out until this process ends.
     std::optional<Diagnostic> lock();
+    // Removes the plan and the results of an earlier test. REQUIRES: lock() has succeeded.
+    void forget_results() const;
     // Saves the plan and opens the result log. REQUIRES: lock() and read_results() have succeeded.
     // This and append() say on standard error why they return false.
     bool begin(const Plan& plan);
     bool append(const RunRecord& record);
 
   private:
-    static constexpr const char* plan_name = "campaign.json";
-    static constexpr const char* log_name = "results.jsonl";
     static constexpr const char* times_name = "times.json";
 
     bool has(const char* name) const;
@@ -77,6 +83,8 @@ class CampaignFolder {
     bool report_unwritten_log() const;
 
     std::string path_;
+    const char* plan_name_;
+    const char* log_name_;
     int lock_ = -1;
     int log_ = -1;
     std::size_t log_size_ = 0;  // of its complete lines, when they were read

@@ -96,24 +96,51 @@ void read_substance(const Json& json, scenarios::RunResult& result) {
     }
 }
 
-Json json_of_signs(const scenarios::Signs& signs) {
-    return {{"symptom", signs.symptom},
-            {"earlier", signs.earlier},
-            {"later", signs.later},
-            {"ingredients", signs.ingredients},
-            {"events", signs.events}};
+void write_finding(const scenarios::Finding& finding, Json& json) {
+    json["id"] = finding.id;
+    json["signature"] = finding.signature;
+    json["sentence"] = finding.sentence;
+    json["gravity"] = name_of(finding.gravity);
 }
 
-// An older record has only the ID.
-scenarios::Signs signs_in(const Json& json, const std::string& id) {
-    scenarios::Signs signs{id};
-    if (!json.contains("signs")) return signs;
-    json["signs"].at("symptom").get_to(signs.symptom);
-    json["signs"].at("earlier").get_to(signs.earlier);
-    json["signs"].at("later").get_to(signs.later);
-    json["signs"].at("ingredients").get_to(signs.ingredients);
-    signs.events = count_in(json["signs"].at("events"));
-    return signs;
+scenarios::Verdict verdict_in(const Json& json) {
+    const auto verdict = scenarios::verdict_named(json.at("verdict").get<std::string>());
+    if (!verdict) throw std::invalid_argument("there is no such verdict");
+    return *verdict;
+}
+
+scenarios::Finding finding_in(const Json& json) {
+    scenarios::Finding finding;
+    finding.verdict = verdict_in(json);
+    json.at("signature").get_to(finding.signature);
+    json.at("sentence").get_to(finding.sentence);
+    finding.id = json.value("id", finding.signature);  // version 1 has no IDs
+    finding.gravity = gravity_in(json, finding.id);
+    return finding;
+}
+
+Json json_of_failure(const scenarios::FailedRun& failed) {
+    Json json{{"verdict", name_of(failed.finding.verdict)}};
+    write_finding(failed.finding, json);
+    json["signs"] = {{"symptom", failed.signs.symptom},
+                     {"later", failed.signs.later},
+                     {"ingredients", failed.signs.ingredients},
+                     {"events", failed.signs.events}};
+    json["behind"] = failed.behind;
+    return json;
+}
+
+// The record of an earlier version is a single failure itself, and may have no signs.
+scenarios::FailedRun failure_in_record(const Json& json) {
+    scenarios::FailedRun failed{.finding = finding_in(json)};
+    failed.signs.symptom = failed.finding.id;
+    failed.behind = json.value("behind", std::set<std::string>());
+    if (!json.contains("signs")) return failed;
+    json["signs"].at("symptom").get_to(failed.signs.symptom);
+    json["signs"].at("later").get_to(failed.signs.later);
+    json["signs"].at("ingredients").get_to(failed.signs.ingredients);
+    failed.signs.events = count_in(json["signs"].at("events"));
+    return failed;
 }
 
 // A plan of version 0.2.0 has only a title, such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab".
@@ -186,13 +213,10 @@ std::string to_json(const RunRecord& record) {
     json["scenario"] = record.run.scenario;
     const scenarios::RunResult& result = record.result;
     json["verdict"] = name_of(result.verdict);
-    if (result.verdict != scenarios::Verdict::passed) {
-        json["id"] = result.findings.front().id;
-        json["signature"] = result.findings.front().signature;
-        json["sentence"] = result.findings.front().sentence;
-        json["gravity"] = name_of(result.findings.front().gravity);
-    }
-    if (record.has_failed()) json["signs"] = json_of_signs(record.signs);
+    if (result.verdict != scenarios::Verdict::passed) write_finding(result.findings.front(), json);
+    if (record.has_failed())
+        for (const auto& each : record.failures) json["failures"].push_back(json_of_failure(each));
+    if (record.passes_behind) json["passes_behind"] = true;
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
@@ -211,20 +235,16 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
     RunRecord record;
     auto errors = read_json(text, place, [&record](const Json& json) {
         record.run = {count_in(json.at("seed")), count_in(json.at("scenario"))};
-        const auto verdict = scenarios::verdict_named(json.at("verdict").get<std::string>());
-        if (!verdict) throw std::invalid_argument("there is no such verdict");
+        record.is_of_search = true;
         scenarios::RunResult& result = record.result;
         result.seed = record.run.seed;
-        result.verdict = *verdict;
-        if (result.verdict != scenarios::Verdict::passed) {
-            scenarios::Finding& finding = result.findings.emplace_back();
-            finding.verdict = *verdict;
-            json.at("signature").get_to(finding.signature);
-            json.at("sentence").get_to(finding.sentence);
-            finding.id = json.value("id", finding.signature);  // version 1 has no IDs
-            finding.gravity = gravity_in(json, finding.id);
-            record.signs = signs_in(json, finding.id);
-        }
+        result.verdict = verdict_in(json);
+        if (result.verdict != scenarios::Verdict::passed) result.findings = {finding_in(json)};
+        for (const Json& each : json.value("failures", Json::array()))
+            record.failures.push_back(failure_in_record(each));
+        if (record.has_failed() && record.failures.empty())
+            record.failures = {failure_in_record(json)};
+        record.passes_behind = json.value("passes_behind", false);
         result.exemptions = exemptions_in(json, "exemptions");
         if (result.exemptions.empty() && json.value("known", false))  // nor any exemptions
             result.exemptions = {{"known", "a finding", "it is known"}};

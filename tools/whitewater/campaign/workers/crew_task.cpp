@@ -37,11 +37,7 @@ Task crew_task(const scenarios::RunOptions& options, Task search) {
         }
         // The search for harm changes settings without regard to the steps. If the text is wrong
         // then, nobody could repeat a finding of it, so it has none.
-        Bytes answer;
-        Writer to(answer);
-        write_value(scenarios::RunResult(), to);
-        write_value(scenarios::Ingredients(), to);
-        return answer;
+        return to_bytes(ScenarioAnswer());
     };
 }
 

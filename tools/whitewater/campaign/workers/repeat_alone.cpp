@@ -16,8 +16,6 @@ using scenarios::Verdict;
 
 namespace {
 
-constexpr const char* keeps_state = "determinism.keeps_state";
-
 std::pair<std::string, sim::Seq> ending_of(const RunResult& result) {
     if (result.findings.empty()) return {};
     return {result.findings.front().id, result.findings.front().event};
@@ -42,8 +40,9 @@ scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
         outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
     ScenarioAnswer answer = answer_of(again);
     RunResult& whole = answer.result;
-    if (again.death || whole.figures.steps != steps) return {};  // the run doesn't repeat
-    if (!whole.excused.empty() || whole.findings.size() > 1) {
+    const bool ends_earlier = whole.figures.steps != steps;
+    if (again.death || (ends_earlier && whole.findings.empty())) return {};  // it doesn't repeat
+    if (ends_earlier || !whole.excused.empty() || whole.findings.size() > 1) {
         whole.raft = result.raft;
         whole.standard_error = result.standard_error;
         result = std::move(whole);

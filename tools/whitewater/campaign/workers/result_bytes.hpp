@@ -5,6 +5,7 @@
 #include <tuple>
 #include <type_traits>
 
+#include "scenarios/cause/failed_runs.hpp"
 #include "scenarios/failure/call_tap.hpp"
 #include "sim/base/bytes.hpp"
 
@@ -34,6 +35,11 @@ inline auto fields_of(scenarios::RunResult& of) {
     return std::tie(of.seed, of.verdict, of.findings, of.warnings, of.known, of.skipped,
                     of.void_reason, of.fingerprint, of.figures, of.exemptions, of.advice,
                     of.excused, of.stacks);
+}
+
+inline auto fields_of(scenarios::FailedRun& of) {
+    return std::tie(of.finding, of.signs.symptom, of.signs.later, of.signs.ingredients,
+                    of.signs.events, of.behind);
 }
 
 inline auto fields_of(scenarios::CallPart& of) {

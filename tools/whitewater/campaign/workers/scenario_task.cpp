@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "scenarios/cause/event_keeper.hpp"
-#include "scenarios/cause/signs.hpp"
+#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
@@ -47,39 +47,85 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
     finding.event = activity().event;
     if (options.recording != nullptr && options.trace != nullptr)
         scenarios::set_findings(*options.trace, {finding});
-    return result_with(finding, options.seed);
+    RunResult result = result_with(finding, options.seed);
+    judge_for(options).conclude(result);
+    return result;
 }
 
 }  // namespace
 
+ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
+                        const Assignment& assignment) {
+    sim::Trace trace;
+    std::optional<sim::BinaryRecording> recording;
+    RunOptions options = task.options;
+    options.seed = assignment.seed;
+    options.is_interrupted = assignment.should_stop;
+    if (task.is_recorded) options.trace = &trace;
+    // Two runs are compared event by event, so their events stay in memory.
+    if (task.is_recorded && !task.is_twice) options.recording = &recording.emplace();
+    std::optional<scenarios::CallTap> tap;
+    if (task.on_call) tap.emplace(options, task.on_call);
+    scenarios::EventKeeper keeper(options.recording);
+    if (task.has_ingredients) options.recording = &keeper;
+    ScenarioAnswer answer{run_scenario(scenario, options, task)};
+    if (task.has_ingredients && !answer.result.findings.empty())
+        answer.ingredients =
+            ingredients_of(answer.result, keeper.trace(), scenario.setup, options.guest);
+    if (!task.is_recorded) return answer;
+    trace.version = WHITEWATER_VERSION;
+    answer.trace = recording.has_value() ? recording->file(trace) : to_binary(trace);
+    return answer;
+}
+
+ScenarioAnswer with_failures(
+    const std::function<ScenarioAnswer(const std::set<std::string>&)>& attempt,
+    scenarios::Reach reach) {
+    ScenarioAnswer first = attempt({});
+    if (first.result.findings.empty()) return first;
+    std::optional<ScenarioAnswer> last;
+    const auto repeat = [&](const std::set<std::string>& known) {
+        last = attempt(known);
+        // These words are ours, so no summary may list them.
+        std::erase_if(last->result.exemptions, [&known](const scenarios::Exemption& each) {
+            const std::string& id = each.under.empty() ? each.id : each.under;
+            return id.starts_with("known.") && known.contains(id.substr(id.find('.') + 1));
+        });
+        return scenarios::ObservedRun{last->result, last->ingredients};
+    };
+    first.failures = failures_in({first.result, first.ingredients}, repeat, reach);
+    if (last && was_interrupted(last->result)) return *last;
+    first.has_gone_on = last && reach == scenarios::Reach::whole_run;
+    if (!first.has_gone_on) return first;
+    first.behind = std::move(last->result);
+    first.trace = std::move(last->trace);
+    return first;
+}
+
+Bytes to_bytes(const ScenarioAnswer& answer) {
+    Bytes bytes;
+    Writer writer(bytes);
+    write_value(answer.result, writer);
+    write_value(answer.ingredients, writer);
+    write_value(answer.failures, writer);
+    write_value(answer.has_gone_on, writer);
+    if (answer.has_gone_on) write_value(answer.behind, writer);
+    writer.raw(answer.trace);
+    return bytes;
+}
+
 Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     return [&scenarios, task](const Assignment& assignment) {
-        sim::Trace trace;
-        std::optional<sim::BinaryRecording> recording;
-        RunOptions options = task.options;
-        options.seed = assignment.seed;
-        options.is_interrupted = assignment.should_stop;
-        if (task.is_recorded) options.trace = &trace;
-        // Two runs are compared event by event, so their events stay in memory.
-        if (task.is_recorded && !task.is_twice) options.recording = &recording.emplace();
-        std::optional<scenarios::CallTap> tap;
-        if (task.on_call) tap.emplace(options, task.on_call);
-        scenarios::EventKeeper keeper(options.recording);
-        if (task.has_ingredients) options.recording = &keeper;
         const Scenario& scenario = scenarios[assignment.scenario];
-        const RunResult result = run_scenario(scenario, options, task);
-        scenarios::Signs signs;
-        if (task.has_ingredients && !result.findings.empty())
-            signs = signs_of(result, keeper.trace(), scenario.setup, options.guest);
-        Bytes answer;
-        Writer writer(answer);
-        write_value(result, writer);
-        write_value(signs.ingredients, writer);
-        if (task.is_recorded) {
-            trace.version = WHITEWATER_VERSION;
-            writer.raw(recording.has_value() ? recording->file(trace) : to_binary(trace));
-        }
-        return answer;
+        // What a `must violate` line expects is no failure, so it isn't worth more runs.
+        if (!task.reach || scenario.setup.must)
+            return to_bytes(simulate(scenario, task, assignment));
+        const auto attempt = [&](const std::set<std::string>& known) {
+            ScenarioTask again = task;
+            again.options = knowing(task.options, known);
+            return simulate(scenario, again, assignment);
+        };
+        return to_bytes(with_failures(attempt, *task.reach));
     };
 }
 
@@ -89,6 +135,9 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         Reader reader(outcome.answer);
         answer.result = read_value<RunResult>(reader);
         answer.ingredients = read_value<scenarios::Ingredients>(reader);
+        answer.failures = read_value<std::vector<scenarios::FailedRun>>(reader);
+        answer.has_gone_on = read_value<bool>(reader);
+        if (answer.has_gone_on) answer.behind = read_value<RunResult>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         const ByteView trace = reader.raw(reader.remaining());

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "scenarios/cause/ingredients.hpp"
+#include "scenarios/cause/separation.hpp"
 #include "scenarios/failure/call_tap.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
@@ -18,13 +18,31 @@ struct ScenarioTask {
     bool is_recorded = false;                // return the trace, too
     scenarios::CallTap::Listener on_call{};  // if set, it gets the calls of one recorded run
     bool has_ingredients = false;  // return those of a failed run; only if it isn't recorded
+    std::optional<scenarios::Reach> reach{};  // if set, also return the run's separate failures
 };
 
 struct ScenarioAnswer {
-    scenarios::RunResult result;
-    Bytes trace;  // a binary trace file; empty if the task isn't recorded or the worker died
+    scenarios::RunResult result{};
+    Bytes trace{};  // a binary trace file; empty if the task isn't recorded or the worker died
     scenarios::Ingredients ingredients{};
+    std::vector<scenarios::FailedRun> failures{};
+    // With Reach::whole_run: how the run went on behind its failures, if it could. `trace` is then
+    // that of this run, too.
+    bool has_gone_on = false;
+    scenarios::RunResult behind{};
 };
+
+// Runs one seed in this process, without regard to `task.reach`.
+ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask& task,
+                        const Assignment& assignment);
+
+// Returns the answer of `attempt`, with its failures. That function runs one seed, and takes IDs
+// that are known in addition.
+ScenarioAnswer with_failures(
+    const std::function<ScenarioAnswer(const std::set<std::string>&)>& attempt,
+    scenarios::Reach reach);
+
+Bytes to_bytes(const ScenarioAnswer& answer);
 
 // Returns the task for a pool. SeedRange::scenario is an index into `scenarios`, which must outlive
 // the task.
@@ -34,8 +52,8 @@ Task task_of(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
 ScenarioAnswer answer_of(const Outcome& outcome);
 
 // A worker takes the findings of its run with it. But they may be the cause of its death. So this
-// repeats the run up to the death, and replaces `result`, which is that of answer_of().
-// Returns the ingredients of the run.
+// repeats the run up to the death, and replaces `result`, which is that of answer_of(). The run may
+// end earlier, if the worker died behind its findings. Returns the ingredients of the run.
 scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
                                    scenarios::RunOptions options, const Assignment& assignment,
                                    scenarios::RunResult& result);
@@ -66,5 +84,6 @@ void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
 
 // Returns whether confirm() found that. Then only all seeds together reproduce the result.
 bool depends_on_earlier_runs(const scenarios::RunResult& result);
+inline constexpr const char* keeps_state = "determinism.keeps_state";  // the ID of that finding
 
 }  // namespace whitewater::tools

@@ -1,0 +1,197 @@
+// Gives failures their folders, fills those, and ends a command.
+#include "tools/whitewater/campaign/pipeline.hpp"
+
+#include "scenarios/shrink/shrunk_text.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::FailedRun;
+using scenarios::RunResult;
+
+Handling handling_of_campaign(const Plan& plan, const std::string& folder) {
+    return {.command_for =
+                [&plan](const FailedRun& failed) {
+                    return command_to_repeat(plan, failed.run, failed.behind);
+                },
+            .folder_for =
+                [&folder](const scenarios::Finding& finding) {
+                    return scenarios::failure_in(folder, finding.id).path();
+                },
+            .has_fixed_names = true};
+}
+
+void Pipeline::count(RunRecord record) {
+    if (!record.has_failed()) record.failures.clear();
+    for (FailedRun& each : record.failures) {
+        each.run = record.run;
+        each.is_drawn = summary_.plan().is_all_drawn(record.run.scenario);
+        each.command = how_.command_for(each);
+    }
+    how_.apply_known(record);
+    for (FailedRun& each : record.failures) {
+        const std::string symptom = how_.has_causes ? each.signs.symptom : "";
+        const bool is_first = !each.is_kept && kinds_.emplace(each.finding.id, symptom).second;
+        if (how_.has_fixed_names)
+            each.folder = fixed_folder(each);
+        else if (is_first)
+            each.folder = free_folder(each);
+        if (is_first) unsaved_.push_back(each);
+    }
+    summary_.add(record);
+}
+
+// The folder of an ID belongs to the shard's first run with it.
+std::string Pipeline::fixed_folder(const FailedRun& failed) {
+    const std::string path = how_.folder_for(failed.finding);
+    if (taken_folders_.insert(path).second) return path;
+    return fmt::format("{}-seed-{}{}", path, failed.run.seed,
+                       failed.run.scenario == 0 ? "" : fmt::format("-{}", failed.run.scenario));
+}
+
+std::string Pipeline::free_folder(const FailedRun& failed) {
+    const std::string stem = how_.folder_for(failed.finding);
+    const auto is_its_own = [&](const FailureFolder& folder) {
+        return how_.is_resumed && folder.text_of(failure_files::scenario)
+                                      .ends_with(print(how_.scenario_of(failed.run)));
+    };
+    for (int number = 1; !stem.empty(); ++number) {
+        const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
+        if ((!folder.has(".") || is_its_own(folder)) && taken_folders_.insert(folder.path()).second)
+            return folder.path();
+    }
+    return {};
+}
+
+const Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
+    Example example{how_.scenario_of(failed.run),
+                    knowing(how_.options_of(failed.run), failed.behind)};
+    return examples_.try_emplace(failed.folder, std::move(example)).first->second;
+}
+
+bool Pipeline::searches_harm(const FailedRun& failed) const {
+    return how_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
+}
+
+// An earlier process may have been killed while it saved or shrank the failure.
+bool Pipeline::is_finished(const FailedRun& failed) const {
+    const char* last = failure_files::report;
+    if (how_.shrinks && can_shrink(failed.finding.verdict))
+        last = searches_harm(failed) ? failure_files::harm_note : failure_files::shrunk;
+    return how_.is_resumed && FailureFolder(failed.folder).has(last);
+}
+
+std::vector<FailedRun> Pipeline::save_new(const RunResult* found) {
+    std::vector<FailedRun> saved = std::exchange(unsaved_, {});
+    std::erase_if(saved, [this](const FailedRun& each) {
+        const bool is_first = queued_ids_.insert(each.finding.id).second;
+        if (is_finished(each)) return true;
+        if (is_first && how_.shrinks && can_shrink(each.finding.verdict) && !each.folder.empty())
+            unshrunk_.emplace(urgency_of(each.finding), each);
+        return false;
+    });
+    for (const FailedRun& each : saved)
+        if (!each.folder.empty()) save(each, found);
+    return saved;
+}
+
+void Pipeline::save_and_announce(const RunResult* found) {
+    for (const FailedRun& each : save_new(found)) {
+        announce(each);
+        write_page();
+    }
+}
+
+void Pipeline::announce(const FailedRun& failed) {
+    line_.clear();
+    print_err("seed {} of {} fails: {}\n", failed.run.seed,
+              summary_.plan().name_of_scenario(failed.run.scenario), failed.finding.id);
+    last_named_ = failed.finding.id;
+}
+
+void Pipeline::save(const FailedRun& failed, const RunResult* found) {
+    if (examples_.contains(failed.folder)) return;
+    auto [scenario, options] = example_of(failed);
+    // Saving would remove a shrunk scenario, which somebody may have edited.
+    const FailureFolder folder(failed.folder);
+    if (folder.has(failure_files::shrunk) || (how_.is_resumed && folder.has(failure_files::report)))
+        return;
+    options.is_interrupted = [] { return false; };  // Ctrl-C must not lose what was found
+    const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
+    RunResult result = is_as_found ? *found : result_alone(scenario, options);
+    result.raft = options.raft();
+    if (result.findings.empty()) {  // the Raft doesn't repeat itself
+        result.verdict = failed.finding.verdict;
+        result.findings = {failed.finding};
+    }
+    line_.clear();
+    WorkerFolderWriter(options, line_)
+        .save(folder, scenario, result, scenarios::id_in(failed.signs.symptom));
+}
+
+void Pipeline::shrink_gravest() {
+    const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
+    const std::string& id = failed.finding.id;
+    line_.clear();
+    if (std::exchange(last_named_, id) != id && example_of(failed).options.verbose &&
+        how_.has_causes)
+        print_err("shrinking {}\n", id);
+    shrink(failed);
+}
+
+void Pipeline::shrink(const FailedRun& failed) {
+    const FailureFolder folder(failed.folder);
+    if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
+    if (how_.page) how_.page->forget(failed.folder);
+    const auto& [scenario, options] = example_of(failed);
+    WorkerFolderWriter writer(options, line_);
+    const auto shrunk = writer.shrink(folder, scenario);
+    line_.clear();
+    if (!shrunk) return;
+    // The report states the finding.
+    if (options.verbose && how_.has_causes)
+        print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+    if (shrunk->cutoff != scenarios::Cutoff::none)
+        print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
+    if (searches_harm(failed)) writer.add_with_harm(folder, scenario, *shrunk);
+    line_.clear();
+}
+
+std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
+    const auto folder_of = [&](FailedRun failed) {
+        if (!how_.scenario_of) return FailureFolder(failed.folder);
+        if (failed.folder.empty()) failed.folder = free_folder(failed);
+        save(failed, nullptr);
+        const bool is_due =
+            how_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
+        if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
+            print_err("shrinking {}\n", failed.folder);
+            shrink(failed);
+        }
+        return FailureFolder(failed.folder);
+    };
+    std::vector<FoundCause> causes = causes_in(summary_, folder_of);
+    if (how_.scenario_of)
+        for (const FoundCause& each : causes) save_cause(each);
+    return causes;
+}
+
+void Pipeline::write_page(Summary::Stage stage) {
+    line_.clear();
+    if (how_.page) how_.page->write(summary_.page(stage));
+}
+
+int Pipeline::finish(const Digest& digest, const DigestOptions& options,
+                     const std::string& junit_file) {
+    write_page(Summary::Stage::ended);
+    how_.page->announce();
+    const int code = summary_.finish(junit_file);
+    publish(digest, options);
+    return code;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,108 @@
+// Keeps the folder of a search up to date with its runs.
+#include "tools/whitewater/campaign/search.hpp"
+
+#include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// A terminal has one live line. A log gets a new line from time to time.
+constexpr Duration log_interval = seconds(30);
+constexpr Duration page_interval = seconds(5);
+
+// A failure of a program takes many seconds to shrink. hashicorp/raft fails in several lesser ways
+// before it first loses a write, and shrinking those would use up the default minute. So a campaign
+// with a limit of time first searches for this long, and then shrinks the gravest failure first.
+constexpr Duration head_start_of_search = seconds(60);
+constexpr Duration overtime = seconds(20);  // beyond its limit, in which it still begins to shrink
+
+}  // namespace
+
+std::optional<int> Search::run(const Task& task) {
+    const Result<ShardProgress> earlier =
+        folder_.read_results(plan_, [this](const RunRecord& record) { pipeline_.count(record); });
+    if (!earlier) return report_errors(earlier.errors());
+    if (!folder_.begin(plan_)) return exit_code(scenarios::Verdict::undecided);
+    at_start_ = progress_ = earlier.value();
+    pipeline_.save_and_announce(nullptr);
+    shrink_while([this] { return !options_.is_interrupted(); });
+    watch_ = {};
+    if (is_complete() || options_.is_interrupted()) return std::nullopt;
+
+    print_err("exploring from seed {}{}; the results go to {}\n", plan_.at(progress_.runs).seed,
+              plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
+    pipeline_.write_page();
+    Campaign all{{{0, progress_.runs, plan_.size() - 1}},
+                 task,
+                 [this](const RunId& run) { return runs_.scenario(run); },
+                 [this](const RunId& run, const ScenarioAnswer& answer) {
+                     return take(run, answer) ? Next::run : Next::nothing;
+                 },
+                 [this](const Activity&) { show_progress(); },
+                 [this](RunId position) { return plan_.at(position.seed); }};
+    all.reach = runs_.reach;
+    if (shrinking_ == Shrinking::afterwards) all.patience = std::chrono::minutes(1);
+    carry_out(all, options_, pipeline_.summary());
+    shrink_while([this] { return has_time_to_shrink(); });
+    pipeline_.line().clear();
+    return std::nullopt;
+}
+
+bool Search::searches_first() const {
+    return plan_.lasting && options_.crew != nullptr && !plan_.ends_at_failure;
+}
+
+bool Search::has_time_to_shrink() const {
+    if (options_.is_interrupted()) return false;
+    return !searches_first() || at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + overtime;
+}
+
+// Returns false if the search ends here.
+bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
+    if (was_interrupted(answer.result)) return false;
+    RunRecord record = runs_.record_of(run, answer);
+    if (plan_.lasting) record.elapsed = at_start_.elapsed + watch_.elapsed();
+    pipeline_.count(record);
+    record.is_conclusive = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();
+    if (!folder_.append(record)) return false;
+    progress_.add(record, plan_);
+    pipeline_.save_and_announce(&answer.result);
+    if (!searches_first() || watch_.elapsed() >= head_start_of_search)
+        shrink_while([this] { return has_time_to_shrink(); });
+    show_progress();
+    return !is_complete() && !options_.is_interrupted();
+}
+
+void Search::shrink_while(const std::function<bool()>& has_time) {
+    while (shrinking_ == Shrinking::meanwhile && pipeline_.unshrunk() > 0 && has_time()) {
+        pipeline_.shrink_gravest();
+        pipeline_.write_page();
+    }
+}
+
+void Search::show_progress() {
+    const Duration passed = watch_.elapsed();
+    if (passed >= last_page_ + page_interval) {
+        pipeline_.write_page();
+        last_page_ = watch_.elapsed();
+    }
+    if (!is_on_terminal_ && passed < last_log_line_ + log_interval) return;
+    last_log_line_ = passed;
+    const auto ratio = [](auto a, auto b) {
+        return static_cast<double>(a) / static_cast<double>(b);
+    };
+    const Duration elapsed = at_start_.elapsed + passed;
+    const double of_time = plan_.lasting ? ratio(elapsed.us, plan_.lasting->us) : 0;
+    const double done = std::min(std::max(of_time, ratio(progress_.runs, plan_.size())), 1.0);
+    const std::string speed =
+        fmt::format("{:.0f} runs/s", 1e6 * ratio(progress_.runs - at_start_.runs, passed.us + 1));
+    const Summary& summary = pipeline_.summary();
+    if (is_on_terminal_)
+        pipeline_.line().show({elapsed, done, progress_.runs, summary.total().failed, speed});
+    else
+        print_err("{:.0f}%: {}, {}\n", 100 * done, summary.figures(), speed);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,127 @@
+// Matches each failure of a run with the causes that the project has recorded.
+#include "tools/whitewater/project/known_causes.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "tools/whitewater/campaign/failure/causes.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::FailedRun;
+using scenarios::KeptFailure;
+using Status = ListedFailure::Status;
+
+namespace {
+
+// A second bug may have the symptom and the features of a known one. So a cause covers runs only
+// until they are this much more frequent than when it was kept. Each run asks again, so the chance
+// has to be small.
+constexpr scenarios::Rise rise_of_known{.factor = 2.5, .chance = 1e-5};
+
+}  // namespace
+
+void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& example,
+                      const scenarios::Retrial& trial) {
+    ListedFailure gone{.status = Status::gone, .finding = example.finding, .folder = kept.folder};
+    if (kept.entry) {
+        gone.reason = kept.entry->reason.text;
+        gone.link = kept.entry->link.text;
+    }
+    ListedFailure& entry = accounts_.try_emplace(&kept, Account{gone}).first->second.entry;
+    if (trial.cause || !trial.has_passed) entry.status = Status::known;
+    if (!trial.cause) return;
+    const auto wider = std::find_if(living_.begin(), living_.end(), [&](const Living& each) {
+        return each.cause.needs.size() < trial.cause->needs.size();
+    });
+    living_.insert(wider, {&kept, *trial.cause});
+    if (!entry.command.empty()) return;
+    entry.command = "whitewater replay --explain " + shell_word(example.folder);
+    entry.needs = scenarios::telling_words(trial.cause->needs);
+    if (!kept.entry) entry.finding = trial.finding;
+}
+
+const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
+    // In its own scenario, a regression test must fail even if a known cause fits, too.
+    for (const Living& each : living_)
+        if (each.kept->folder == plan_.name_of_scenario(failed.run.scenario) &&
+            has_cause(failed.signs, each.cause))
+            return each.kept;
+    for (Living& each : living_) {
+        if (!has_cause(failed.signs, each.cause)) continue;
+        if (!failed.is_drawn) return each.kept;
+        if (has_risen(each.cause.rate, {each.drawn_runs + 1, drawn_}, rise_of_known)) continue;
+        ++each.drawn_runs;
+        return each.kept;
+    }
+    return nullptr;
+}
+
+void KnownCauses::apply_to(RunRecord& record) {
+    if (record.is_of_search) ++drawn_;
+    std::set<const KeptFailure*> owners;
+    std::vector<FailedRun> rest;
+    scenarios::RunResult& result = record.result;
+    for (FailedRun& failed : record.failures) {
+        const KeptFailure* owner = owner_of(failed);
+        if (owner != nullptr) {
+            Account& account = accounts_.at(owner);
+            if (owners.insert(owner).second) ++account.entry.runs;
+            account.ids.merge(ids_of(failed));
+            account.scenarios.insert(failed.run.scenario);
+            failed.is_kept = true;
+        }
+        if (owner != nullptr && owner->entry)
+            result.exemptions.push_back(exemption_for(failed.finding, *owner));
+        else
+            rest.push_back(failed);
+    }
+    if (rest.size() == record.failures.size()) return;
+    record.failures = rest;
+    if (rest.empty() && !record.passes_behind) return end_by_known(result, **owners.begin());
+    result.findings.clear();
+    for (const FailedRun& each : rest) result.findings.push_back(each.finding);
+    rank(result.findings);
+    result.verdict = rest.empty() ? scenarios::Verdict::passed : result.findings.front().verdict;
+}
+
+std::vector<ListedFailure> KnownCauses::listed() const {
+    std::vector<ListedFailure> entries;
+    for (const auto& [kept, account] : accounts_) {
+        ListedFailure entry = account.entry;
+        const bool is_alive = !entry.command.empty();
+        if (!kept->entry && !is_alive) continue;
+        if (!kept->entry) {
+            entry.status = Status::is_new;
+            entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
+        } else if (entry.status == Status::known && !is_alive) {
+            entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
+        }
+        add_others(account.ids, account.scenarios, plan_, entry);
+        std::erase(entry.other_scenarios, kept->folder);
+        entries.push_back(std::move(entry));
+    }
+    return entries;
+}
+
+std::string KnownCauses::difference_of(const scenarios::Signs& signs) const {
+    const Living* nearest = nullptr;
+    for (const Living& each : living_)
+        if (each.cause.symptoms.contains(signs.symptom) &&
+            (nearest == nullptr ||
+             lacking(signs, each.cause).size() < lacking(signs, nearest->cause).size()))
+            nearest = &each;
+    if (nearest == nullptr) return {};
+    const std::string name = std::filesystem::path(nearest->kept->folder).filename();
+    const scenarios::Ingredients missing = lacking(signs, nearest->cause);
+    if (missing.empty())
+        return fmt::format("It resembles {}, which had only {} of {} runs.", name,
+                           nearest->cause.rate.runs, nearest->cause.rate.of);
+    const auto telling = std::min_element(missing.begin(), missing.end(), [](auto& a, auto& b) {
+        return scenarios::kind_of_ingredient(a) < scenarios::kind_of_ingredient(b);
+    });
+    return fmt::format("Unlike {}, it happens without {}.", name,
+                       scenarios::ingredient_words(*telling));
+}
+
+}  // namespace whitewater::tools
