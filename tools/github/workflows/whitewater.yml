@@ -24,11 +24,12 @@ jobs:
           sha256: ''   # and its checksum
       - name: Test
         timeout-minutes: 30  # a limit for this step alone leaves time for the upload
+        # GitHub cancels a step by a signal to its shell. With exec, the test gets that signal.
         run: >
-          whitewater test
+          exec whitewater test
           --out "$RUNNER_TEMP/results" --markdown "$GITHUB_STEP_SUMMARY"
       - name: Upload the failures
-        if: failure()
+        if: failure() || cancelled()
         uses: actions/upload-artifact@v4
         with:
           name: whitewater-${{ github.run_attempt }}
