@@ -91,6 +91,8 @@ foreach(guest etcd hashicorp python)
   whitewater_script(guests/${guest} guests TIER ci ${run_example} ${guest} ${guests}/${guest})
 endforeach()
 
+whitewater_script(libraries/cache guests COMMAND ${tests}/raft/guest/libraries/cache ${whitewater})
+
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
     library coverage defaults project files sockets store store_mistakes)
@@ -128,6 +130,9 @@ foreach(part Examples Simulation Protocol Errors Projects)
     COMMAND ${tests}/tools/python/check ${whitewater} ${part})
 endforeach()
 
+whitewater_script(same_search kits TIER ci COMMAND ${with_rust} ${with_jvm}
+  ${tests}/tools/same_search ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/same_search)
+
 # What `init` writes passes `test`, also in the workflows for GitHub.
 whitewater_script(init/files tools TIER ci
   COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
@@ -154,10 +159,14 @@ whitewater_script(terminal tools TIER ci
   COMMAND ${tests}/tools/terminal/check ${whitewater})
 
 # A project keeps its failures, and knows them by their causes.
-foreach(part File Memory Search)
+foreach(part File Memory Search Hiding)
   whitewater_script(project/${part} tools TIER ci
     COMMAND ${tests}/tools/project/check ${whitewater} ${part})
 endforeach()
+whitewater_script(project/two_bugs tools TIER ci
+  COMMAND ${tests}/tools/project/two_bugs ${whitewater} 24)
+whitewater_script(project/killed tools TIER ci
+  COMMAND ${tests}/tools/project/killed ${whitewater} 20)
 
 # `check` reads logs and histories as other programs write them.
 set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})

@@ -114,6 +114,7 @@ int dispatch(const Words& words) {
         print_out("whitewater {}\n", WHITEWATER_VERSION);
         return 0;
     }
+    if (first == "kit") return kit_command({words.begin() + 1, words.end()});  // not for people
     if (first == "trace" && words.size() > 1 && words[1] == "merge")
         return trace_merge_command({words.begin() + 2, words.end()});
     for (const Subcommand& command : subcommands) {

@@ -41,7 +41,8 @@ class NamedLibrary : public ::testing::Test {
         fs::remove_all(root);
         fs::create_directories(adapter);
         ::setenv("XDG_CACHE_HOME", (root + "/cache").c_str(), 1);
-        write("library.json", R"({"library": "mine", "version": "1.0.0", "builder": "builder"})");
+        write("library.json",
+              R"({"format": 1, "library": "mine", "version": "1.0.0", "builder": "builder"})");
         write("command", python_program(idle_raft));
         write("builder", builder);
         fs::permissions(adapter + "/builder", fs::perms::owner_all);
@@ -104,6 +105,8 @@ TEST_F(NamedLibrary, MistakesAreRefusedWithTheirRemedy) {
     expect_refused(with(run_command, {}), "set XDG_CACHE_HOME");
     write("library.json", R"({"builder": 7})");
     expect_refused(with(run_command, {}), "library.json: \"builder\": type must be string");
+    write("library.json", R"({"format": 2})");
+    expect_refused(with(run_command, {}), "\"format\" is 2, but this Whitewater reads only 1");
     write("library.json", "{\n,");
     expect_refused(with(run_command, {}), "line 2, column 1");
 }

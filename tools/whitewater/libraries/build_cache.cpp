@@ -40,10 +40,12 @@ std::optional<fs::path> BuildCache::find(const std::string& name) const {
     return entry;
 }
 
-void BuildCache::lock() {
-    fs::create_directories(folder_);
-    lock_ = ::open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (lock_ < 0) throw std::system_error(errno, std::generic_category());
+void BuildCache::lock(const std::string& build) {
+    if (!fs::exists(folder_)) fs::create_directories(folder_);
+    const fs::path file = folder_ / fmt::format(".lock-{:016x}", hash_text(build));
+    if (::access(folder_.c_str(), W_OK) == 0)
+        lock_ = ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
+    if (lock_ < 0) return unwritable_.assign(errno, std::generic_category());
     if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
     print_err("waiting for another build in {}\n", folder_.string());
     if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
@@ -52,15 +54,18 @@ void BuildCache::lock() {
 // Each build has its own folder, because a builder outlives a Whitewater that is killed. That of
 // @libraft would otherwise write its result into the next build, which may be that of @etcd.
 fs::path BuildCache::begin_entry() {
-    std::string name = folder_ / "unfinished-XXXXXX";
+    std::string name = (unwritable_ ? fs::temp_directory_path() : folder_) / "unfinished-XXXXXX";
     if (::mkdtemp(name.data()) == nullptr) throw std::system_error(errno, std::generic_category());
     unfinished_ = name;
-    fs::permissions(unfinished_, fs::status(folder_).permissions());
+    if (!unwritable_) fs::permissions(unfinished_, fs::status(folder_).permissions());
     return unfinished_;
 }
 
 fs::path BuildCache::end_entry(const std::string& name) const {
-    if (!find(name)) fs::rename(unfinished_, folder_ / name);
+    std::error_code problem = unwritable_;
+    if (!problem && !find(name)) fs::rename(unfinished_, folder_ / name, problem);
+    if (!find(name))
+        throw std::system_error(problem);  // another build may have had the same result
     remove_unused();
     return folder_ / name;
 }
@@ -70,7 +75,8 @@ void BuildCache::remove_unused() const {
     const auto oldest = fs::file_time_type::clock::now() - std::chrono::hours(14 * 24);
     std::error_code next_time;
     for (const fs::directory_entry& entry : fs::directory_iterator(folder_))
-        if (entry.last_write_time() < oldest) fs::remove_all(entry, next_time);
+        if (entry.last_write_time(next_time) < oldest && !next_time)
+            fs::remove_all(entry, next_time);
 }
 
 // A sum doesn't depend on the order in which the file system lists them.

@@ -21,9 +21,11 @@ class BuildCache {
     // Returns the entry and notes that it was used, or returns nullopt.
     std::optional<std::filesystem::path> find(const std::string& name) const;
 
-    // Waits until no other process builds, and keeps them out for as long as this object lives.
-    void lock();
-    // Returns an empty folder to build in. REQUIRES: lock().
+    // Waits until no other process builds the same, and keeps them out for as long as this object
+    // lives. Does nothing if the cache is read-only.
+    void lock(const std::string& build);
+    // Returns an empty folder to build in. If the cache is read-only, that is a temporary one,
+    // because the build may show that the cache has its result already.
     std::filesystem::path begin_entry();
     // Turns that folder into an entry, unless there is one of this name, and returns the entry.
     // Removes those that weren't used for long.
@@ -35,6 +37,7 @@ class BuildCache {
     std::filesystem::path folder_ = folder();
     std::filesystem::path unfinished_;
     int lock_ = -1;
+    std::error_code unwritable_;
 };
 
 // Returns a hash of the names and contents of the files in the folder and below.

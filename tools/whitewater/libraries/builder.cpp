@@ -108,7 +108,10 @@ std::string variables_of_builds() {
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
-    std::string command = variables_of_builds() + " " + shell_word(manifest.builder);
+    std::error_code none;
+    const fs::path program = fs::read_symlink("/proc/self/exe", none);
+    std::string command = fmt::format("{} WHITEWATER={} {}", variables_of_builds(),
+                                      shell_word(program), shell_word(manifest.builder));
     for (const std::string& argument : arguments) command += " " + shell_word(argument);
     return output_in(manifest.folder, command);
 }
@@ -130,7 +133,8 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
         const auto cached = [&] {
             return sources ? cache.find(entry_for(*sources)) : std::nullopt;
         };
-        if (!cached()) cache.lock();  // whoever has the lock may be building the same
+        // Whoever has the lock may be building the same.
+        if (!cached()) cache.lock(manifest.folder / (request.version + ":" + request.checkout));
         if (const auto build = cached())
             return BuiltAdapter{manifest, adapter_in(*build), *sources};
         const Result<std::uint64_t> file = build_in(cache.begin_entry(), manifest, request);

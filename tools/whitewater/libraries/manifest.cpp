@@ -19,6 +19,7 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* manifest_name = "library.json";
+constexpr std::uint64_t manifest_format = 1;
 constexpr std::uint64_t largest_manifest = 1 << 16;
 
 Result<fs::path> folder_of_adapter(const std::string& raft) {
@@ -47,6 +48,30 @@ fs::path builder_named(const std::string& name, const fs::path& folder) {
     return installed_folder("guests") / name.substr(prefix.size()) / name;
 }
 
+// Passes `read` the file's JSON, and a function that returns a field and notes it for an error.
+template <class Read>
+std::optional<Diagnostic> read_manifest(const std::string& file, const Read& read) {
+    const Result<Bytes> text = read_file(file, largest_manifest);
+    if (!text) return text.errors().front();
+    if (text.value().size() > largest_manifest) return about(file, "it has more than 64 KiB");
+    std::string place;  // the field that is being read
+    try {
+        const auto json = scenarios::parse_json(as_text(ByteView(text.value())));
+        if (json.contains("format") && json["format"] != manifest_format)
+            return about(file, fmt::format("\"format\" is {}, but this Whitewater reads only {}",
+                                           json["format"].dump(), manifest_format));
+        read(
+            json, [&](const std::string& key) -> const auto& {
+                place = fmt::format("\"{}\": ", key);
+                return json.at(key);
+            });
+        return std::nullopt;
+    } catch (const nlohmann::json::exception& error) {
+        const std::string words = error.what();  // they begin with "[json.exception.…] "
+        return about(file, place + words.substr(words.find(' ') + 1));
+    }
+}
+
 }  // namespace
 
 bool names_library(const std::string& raft) {
@@ -57,30 +82,29 @@ bool names_library(const std::string& raft) {
 Result<Manifest> manifest_of(const std::string& raft) {
     const Result<fs::path> folder = folder_of_adapter(raft);
     if (!folder) return folder.errors();
-    const std::string file = folder.value() / manifest_name;
-    const Result<Bytes> text = read_file(file, largest_manifest);
-    if (!text) return text.errors();
-    if (text.value().size() > largest_manifest) return about(file, "it has more than 64 KiB");
-    std::string place;  // the field that is being read
-    try {
-        const auto json = scenarios::parse_json(as_text(ByteView(text.value())));
-        const auto field = [&](const char* key) -> const auto& {
-            place = fmt::format("\"{}\": ", key);
-            return json.at(key);
-        };
-        Manifest manifest{raft, folder.value(),
-                          builder_named(field("builder").get<std::string>(), folder.value())};
+    Manifest manifest{raft, folder.value(), {}};
+    const auto read = [&manifest](const scenarios::Json& json, const auto& field) {
+        manifest.builder = builder_named(field("builder"), manifest.folder);
         field("library").get_to(manifest.library);
         field("version").get_to(manifest.version);
         if (json.contains("toolchain")) field("toolchain").get_to(manifest.toolchain);
         if (json.contains("replaced")) field("replaced").get_to(manifest.replaced);
         if (json.contains("checkout")) field("checkout").get_to(manifest.checkout);
         if (json.contains("preparation")) field("preparation").get_to(manifest.preparation);
-        return manifest;
-    } catch (const nlohmann::json::exception& error) {
-        const std::string words = error.what();  // they begin with "[json.exception.…] "
-        return about(file, place + words.substr(words.find(' ') + 1));
-    }
+    };
+    if (const auto error = read_manifest(manifest.folder / manifest_name, read)) return *error;
+    return manifest;
+}
+
+Result<Words> field_of_manifest(const std::string& name) {
+    Words texts;
+    const auto read = [&](const scenarios::Json& json, const auto& field) {
+        if (!json.contains(name)) return;
+        (field(name).is_array() ? field(name) : scenarios::Json::array({field(name)}))
+            .get_to(texts);
+    };
+    if (const auto error = read_manifest(manifest_name, read)) return *error;
+    return texts;
 }
 
 Result<Words> shipped_libraries() {

@@ -31,6 +31,10 @@ bool names_library(const std::string& raft);
 
 Result<Manifest> manifest_of(const std::string& raft);
 
+// Returns a text of the working directory's library.json, or those of a list. Returns none if the
+// field is missing.
+Result<Words> field_of_manifest(const std::string& name);
+
 // Returns the sorted names of the adapters that are installed with the program, such as "@etcd".
 Result<Words> shipped_libraries();
 

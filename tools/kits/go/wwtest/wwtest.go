@@ -16,6 +16,7 @@ package wwtest
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -44,29 +45,27 @@ func Run(t testing.TB, search Search) {
 		t.Fatal(err)
 	}
 	adapter, results := filepath.Join(folder, "adapter"), filepath.Join(folder, "results")
-	var printed []byte
-	if err = build(search, adapter); err == nil {
-		command := append(search.command(t), "--raft-command", search.raft(adapter), "--out", results)
-		printed, err = exec.Command(program(), command...).CombinedOutput()
+	if err = build(search, adapter); err != nil {
+		os.RemoveAll(folder)
+		t.Fatal(err)
 	}
-	reports, _ := filepath.Glob(filepath.Join(results, "failures", "*", "REPORT.md"))
-	if err == nil || len(reports) == 0 {
+	showProjectToCache()
+	words := []string{"kit", "search", "--raft-command=" + search.raft(adapter), "--out=" + results}
+	if search.Seeds != "" {
+		words = append(words, "--seeds="+search.Seeds)
+	}
+	words = append(append(append(words, search.Flags...), "--"), search.Scenarios...)
+	printed, err := exec.Command(either(os.Getenv("WHITEWATER"), "whitewater"), words...).CombinedOutput()
+	if _, missing := os.Stat(filepath.Join(results, "failures")); err == nil || missing != nil {
 		os.RemoveAll(folder)
 	}
 	if errors.Is(err, exec.ErrNotFound) {
 		t.Fatal("whitewater is not on the PATH; install it, or set WHITEWATER to the program")
-	} else if err == nil {
-		t.Logf("%s", printed) // it names each check that was skipped
-		return
+	} else if err != nil {
+		t.Fatalf("%s%v", printed, err)
 	}
-	for _, report := range reports {
-		text, _ := os.ReadFile(report)
-		t.Errorf("%s\n%s", report, withoutDiagram(string(text)))
-	}
-	t.Fatalf("%s%v", printed, err)
+	t.Logf("%s", printed) // it names each check that was skipped
 }
-
-func program() string { return either(os.Getenv("WHITEWATER"), "whitewater") }
 
 func either(chosen, otherwise string) string {
 	if chosen != "" {
@@ -106,29 +105,20 @@ func (s Search) raft(adapter string) string {
 	return strings.Join(words, " ")
 }
 
-func (s Search) command(t testing.TB) []string {
-	t.Helper()
-	seeds := "--seeds=" + either(s.Seeds, "1..100")
-	var command []string
-	switch usesProject, isSwarm := s.usesProject(t), len(s.Scenarios) == 0; {
-	case usesProject && isSwarm && s.Seeds == "": // the profile has the seeds
-		command = []string{"test"}
-	case usesProject:
-		command = []string{"test", seeds}
-	case isSwarm:
-		command = []string{"explore", "--swarm", seeds}
-	default:
-		command = []string{"explore", seeds}
+// showProjectToCache lists the folders of the project, if there is one, because any of them may hold
+// scenarios or kept failures. `go test` then notes each file, and runs again after a change.
+func showProjectToCache() {
+	folder, _ := os.Getwd()
+	for last := ""; folder != last; last, folder = folder, filepath.Dir(folder) {
+		if _, err := os.Stat(filepath.Join(folder, "whitewater.toml")); err != nil {
+			continue
+		}
+		_ = filepath.WalkDir(folder, func(_ string, entry fs.DirEntry, err error) error {
+			if err == nil && entry.IsDir() && (entry.Name() == ".git" || entry.Name() == "whitewater-out") {
+				return fs.SkipDir
+			}
+			return nil
+		})
+		return
 	}
-	return append(append(command, s.Flags...), s.Scenarios...)
-}
-
-// withoutDiagram leaves out the one part of a report that is for a browser.
-func withoutDiagram(report string) string {
-	before, diagram, found := strings.Cut(report, "```mermaid\n")
-	_, after, _ := strings.Cut(diagram, "```\n")
-	if !found {
-		return report
-	}
-	return before + "(The file has a diagram here.)\n" + after
 }

@@ -92,7 +92,9 @@ impl Search {
 
     fn try_run(&self) -> Result<()> {
         static COUNT: AtomicU32 = AtomicU32::new(0);
-        let mut command = self.command()?;
+        // This fails sooner than the build, which can take minutes.
+        let name = program().get_program().to_owned();
+        program().arg("--version").output().map_err(|e| format!("can't start {name:?}: {e}\n{INSTALL}"))?;
         let test = env::current_exe()?; // such as target/debug/deps/mine-5f0c21ab
         let target = test.ancestors().nth(3).ok_or(NEEDS_CARGO)?.join("whitewater");
         let folder = target.join(format!("{}-{}", process::id(), COUNT.fetch_add(1, Relaxed)));
@@ -104,44 +106,21 @@ impl Search {
             let _lock = lock(&target)?;
             fs::copy(self.build(&target)?, &adapter)?;
         }
-        let output = command.arg("--raft").arg(adapter).arg("--out").arg(&results).output()?;
+        let output = program()
+            .args(["kit", "search", "--raft"])
+            .arg(adapter)
+            .arg(format!("--out={}", results.display()))
+            .args(self.seeds.iter().map(|all| format!("--seeds={}..{}", all.start(), all.end())))
+            .args(&self.args)
+            .arg("--")
+            .args(&self.scenarios)
+            .output()?;
         let printed = text(&output.stderr) + &text(&output.stdout);
         if !output.status.success() {
-            let (reports, status) = (reports_in(&results), output.status);
-            return Err(format!("{reports}{printed}whitewater ended with {status}").into());
+            return Err(format!("{printed}whitewater ended with {}", output.status).into());
         }
         print!("{printed}"); // it names each check that was skipped
         Ok(fs::remove_dir_all(folder)?)
-    }
-
-    fn command(&self) -> Result<Command> {
-        let (uses_project, is_swarm) = (self.uses_project()?, self.scenarios.is_empty());
-        let mut command = program();
-        command.arg(if uses_project { "test" } else { "explore" });
-        command.args((is_swarm && !uses_project).then_some("--swarm"));
-        let usual_seeds = (!uses_project || !is_swarm).then_some(1..=100);
-        if let Some(seeds) = self.seeds.clone().or(usual_seeds) {
-            command.arg(format!("--seeds={}..{}", seeds.start(), seeds.end()));
-        }
-        command.args(&self.args).args(&self.scenarios);
-        Ok(command)
-    }
-
-    fn uses_project(&self) -> Result<bool> {
-        let help = program().args(["test", "--help"]).output();
-        let help =
-            help.map_err(|e| format!("can't start {:?}: {e}\n{INSTALL}", program().get_program()))?;
-        if !env::current_dir()?.ancestors().any(|folder| folder.join("whitewater.toml").exists()) {
-            return Ok(false);
-        }
-        // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
-        let is_listed = |name| text(&help.stdout).split_whitespace().any(|word| word == name);
-        let mut names = self.args.iter().filter_map(|arg| arg.split('=').next());
-        let Some(name) = names.find(|&name| name.starts_with("--") && !is_listed(name)) else {
-            return Ok(true);
-        };
-        println!("This search ignores whitewater.toml, because `whitewater test` has no {name}.");
-        Ok(false)
     }
 
     /// Returns the shared object that cargo has built.
@@ -189,18 +168,4 @@ fn lock(folder: &Path) -> io::Result<File> {
     }
     let file = File::open(folder)?;
     if flock(file.as_raw_fd(), LOCK_EX) == 0 { Ok(file) } else { Err(io::Error::last_os_error()) }
-}
-
-/// Returns the report of each failure, without the one part that is for a browser.
-fn reports_in(results: &Path) -> String {
-    let failures = fs::read_dir(results.join("failures")).into_iter().flatten().flatten();
-    let reports = failures.filter_map(|failure| {
-        let file = failure.path().join("REPORT.md");
-        let mut report = fs::read_to_string(&file).ok()?;
-        if let Some((before, rest)) = report.split_once("```mermaid\n") {
-            report = format!("{before}(The file has a diagram here.){}", rest.split_once("```")?.1);
-        }
-        Some(format!("{}\n{report}\n", file.display()))
-    });
-    reports.collect()
 }

@@ -35,7 +35,7 @@ public final class Search {
   private final List<String> scenarios = new ArrayList<>();
   private final List<String> args = new ArrayList<>();
   private final List<String> flags = new ArrayList<>();
-  private String seeds;
+  private List<String> seeds = List.of();
 
   private record Outcome(int exitCode, String printed) {}
 
@@ -50,7 +50,7 @@ public final class Search {
 
   /** Searches these seeds instead, including the last. */
   public Search seeds(long first, long last) {
-    seeds = first + ".." + last;
+    seeds = List.of("--seeds=" + first + ".." + last);
     return this;
   }
 
@@ -84,14 +84,14 @@ public final class Search {
   public void run() {
     try {
       Path folder = Files.createTempDirectory(Files.createDirectories(home()), "search-");
-      Path results = folder.resolve("results");
-      List<String> words = command(folder);
-      words.addAll(List.of("--raft-command", adapter.saveIn(folder, flags), "--out=" + results));
+      List<String> words = new ArrayList<>(List.of("kit", "search"));
+      words.add("--raft-command=" + adapter.saveIn(folder, flags));
+      words.add("--out=" + folder.resolve("results"));
+      Stream.of(seeds, args, List.of("--"), scenarios).forEach(words::addAll);
       Outcome outcome = execute(words, folder);
       if (outcome.exitCode != 0) {
         throw new AssertionError(
-            "whitewater exited with %d%n%s%s"
-                .formatted(outcome.exitCode, reportsIn(results), outcome.printed));
+            "whitewater exited with %d%n%s".formatted(outcome.exitCode, outcome.printed));
       }
       System.out.print(outcome.printed); // it names each check that was skipped
       delete(folder);
@@ -104,45 +104,6 @@ public final class Search {
   private static Path home() {
     boolean isGradle = System.getProperty("org.gradle.test.worker") != null;
     return Path.of(isGradle ? "build" : "target", "whitewater").toAbsolutePath();
-  }
-
-  private List<String> command(Path folder) throws IOException {
-    boolean usesProject = hasProject() && testTakesArgs(folder);
-    List<String> words = new ArrayList<>(List.of(usesProject ? "test" : "explore"));
-    if (!usesProject && scenarios.isEmpty()) {
-      words.add("--swarm");
-    }
-    if (seeds != null) {
-      words.add("--seeds=" + seeds);
-    } else if ((!usesProject || !scenarios.isEmpty())
-        && options().stream().noneMatch(List.of("--seeds", "--for")::contains)) {
-      words.add("--seeds=1..100");
-    }
-    words.addAll(args);
-    words.addAll(scenarios);
-    return words;
-  }
-
-  private List<String> options() {
-    return args.stream().filter(arg -> arg.startsWith("--")).map(arg -> arg.split("=")[0]).toList();
-  }
-
-  private static boolean hasProject() {
-    return Stream.iterate(Path.of("").toAbsolutePath(), folder -> folder != null, Path::getParent)
-        .anyMatch(folder -> Files.exists(folder.resolve("whitewater.toml")));
-  }
-
-  // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
-  private boolean testTakesArgs(Path folder) throws IOException {
-    List<String> help = List.of(execute(List.of("test", "--help"), folder).printed.split("\\s+"));
-    for (String option : options()) {
-      if (!help.contains(option)) {
-        System.out.printf(
-            "This search ignores whitewater.toml, because `whitewater test` has no %s.%n", option);
-        return false;
-      }
-    }
-    return true;
   }
 
   // The output goes to a file, because JUnit's @Timeout couldn't interrupt a read from a pipe.
@@ -158,33 +119,13 @@ public final class Search {
       throw new AssertionError(e.getMessage() + "\n" + INSTALL, e);
     }
     try {
-      return new Outcome(process.waitFor(), textOf(output));
+      // Files.readString would throw if a library has printed anything but UTF-8.
+      return new Outcome(process.waitFor(), new String(Files.readAllBytes(output), UTF_8));
     } catch (InterruptedException e) {
       process.destroy();
       Thread.currentThread().interrupt();
       throw new AssertionError("The search was interrupted. Its output is in " + output, e);
     }
-  }
-
-  /** Returns the report of each failure, without the one part that is for a browser. */
-  private static String reportsIn(Path results) throws IOException {
-    if (!Files.isDirectory(results.resolve("failures"))) {
-      return "";
-    }
-    StringBuilder reports = new StringBuilder();
-    try (Stream<Path> files = Files.walk(results.resolve("failures"), 2)) {
-      for (Path file : files.filter(path -> path.endsWith("REPORT.md")).sorted().toList()) {
-        reports.append(file).append('\n').append(textOf(file)).append('\n');
-      }
-    }
-    return reports
-        .toString()
-        .replaceAll("(?s)```mermaid\n.*?```", "(The file has a diagram here.)");
-  }
-
-  // Files.readString would throw if a library has printed anything but UTF-8.
-  private static String textOf(Path file) throws IOException {
-    return new String(Files.readAllBytes(file), UTF_8);
   }
 
   private static void delete(Path folder) throws IOException {

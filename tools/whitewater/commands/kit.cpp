@@ -1,0 +1,88 @@
+// whitewater kit: does for the kits what all languages have in common.
+#include <algorithm>
+#include <filesystem>
+
+#include "scenarios/cause/cause.hpp"
+#include "scenarios/failure/files.hpp"
+#include "scenarios/project/project.hpp"
+#include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr const char* usage_of_kit =
+    R"(usage: whitewater kit search [--from=DIR] --out=DIR [OPTION]... [-- FILE...]
+       whitewater kit field NAME
+
+The kits call these. 'search' is 'test' in a project, and otherwise 'explore', and then prints the
+report of each failure. With --from, it looks for the project from that folder, and runs in it.
+'field' prints a text of ./library.json, or each text of a list on a line.
+)";
+
+// Prints the reports that the summary names, without the one part that is for a browser.
+void print_reports(const std::string& results) {
+    const Result<Words> folders = entries_of(results + "/failures");
+    for (const std::string& path : folders ? folders.value() : Words()) {
+        const scenarios::FailureFolder folder(path);
+        if (!folder.has(scenarios::cause_file)) continue;
+        std::string report = folder.text_of(scenarios::failure_files::report);
+        if (const std::size_t start = report.find("```mermaid\n"); start != std::string::npos)
+            report.replace(start, report.find("```\n", start) + 3 - start,
+                           "(The file has a diagram here.)");
+        print_lines(fmt::format("\n{}\n{}", folder.file(scenarios::failure_files::report), report));
+    }
+}
+
+int search_for_kit(Words words) {
+    const auto end_of_options = std::find(words.begin(), words.end(), "--");
+    const bool has_files = words.end() - end_of_options > 1;
+    std::map<std::string, std::string> options;
+    for (auto word = words.begin(); word != end_of_options; ++word)
+        if (const std::size_t equals = word->find('='); word->starts_with("--"))
+            options[word->substr(2, equals - 2)] = word->substr(equals + 1);
+    const auto from = options.extract("from");
+    if (from) std::erase(words, "--from=" + from.mapped());
+
+    auto project = scenarios::find_project(from ? from.mapped() : ".");
+    // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
+    for (const auto& option : options) {
+        if (!project || is_option_of_test(option.first)) continue;
+        print_err("This search ignores {}, because `whitewater test` has no --{}.\n", *project,
+                  option.first);
+        project.reset();
+    }
+    if (project && from) current_path(std::filesystem::absolute(*project).parent_path());
+
+    // Without files, a project's profile has the seeds.
+    const bool has_limit =
+        options.contains("seeds") || options.contains("seed") || options.contains("for");
+    if (!has_limit && (!project || has_files)) words.insert(words.begin(), "--seeds=1..100");
+    if (!project && !has_files && !options.contains("swarm"))
+        words.insert(words.begin(), "--swarm");
+    const int code = project ? test_command(words) : explore_command(words);
+    if (code != 0) print_reports(options["out"]);
+    return code;
+}
+
+}  // namespace
+
+int kit_command(const Words& words) {
+    if (!words.empty() && words[0] == "search")
+        return search_for_kit({words.begin() + 1, words.end()});
+    if (words.size() == 2 && words[0] == "field") {
+        const Result<Words> texts = field_of_manifest(words[1]);
+        if (!texts) return report_errors(texts.errors());
+        for (const std::string& each : texts.value()) print_lines(each + "\n");
+        return 0;
+    }
+    const bool wants_help = words == Words{"--help"} || words == Words{"-h"};
+    (wants_help ? print_lines : print_err_lines)(usage_of_kit);
+    return wants_help ? 0 : exit_code(scenarios::Verdict::usage);
+}
+
+}  // namespace whitewater::tools
