@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "raft/judge/follows.hpp"
 #include "scenarios/judge/judge.hpp"
 
 namespace whitewater::scenarios {
@@ -26,19 +27,57 @@ bool is_worth_repeating(const RunResult& rest, Reach reach) {
     return rest.findings.empty() ? reach == Reach::whole_run : !was_ended_by_known(rest);
 }
 
+// Once logs have diverged, a cluster may quarrel for millions of events, and the judge excuses
+// nearly all of it. So only a run that has done no such harm goes on without a limit.
+std::uint64_t events_to_repeat(const RunResult& result, Reach reach) {
+    if (reach == Reach::as_run) return result.figures.records + 1'000;
+    const auto diverges = [](const Finding& each) {
+        const std::optional<raft::Check> check = raft::check_named(each.name);
+        return check && each.gravity == raft::Gravity::harm &&
+               can_lead_to(*check, raft::Check::state_machine_safety);
+    };
+    return std::any_of(result.findings.begin(), result.findings.end(), diverges)
+               ? 2 * result.figures.records + 20'000
+               : UINT64_MAX;
+}
+
+// Our own limit is no finding about the Raft.
+ObservedRun repeated(const Repetition& repeat, const std::set<std::string>& known,
+                     std::uint64_t events) {
+    ObservedRun run = repeat(known, events);
+    if (run.result.figures.records < events) return run;
+    const auto is_limit = [](const Finding& each) { return each.verdict == Verdict::undecided; };
+    std::erase_if(run.result.findings, is_limit);
+    std::erase_if(run.result.excused, [&](const auto& each) { return is_limit(each.finding); });
+    return run;
+}
+
+// Notes under each failure what the judge has excused as its consequence.
+void add_consequences(const RunResult& result, std::vector<FailedRun>& failures) {
+    for (FailedRun& failure : failures)
+        for (const ExcusedFinding& each : result.excused)
+            if (each.word == failure.signs.symptom && each.finding.id != each.word)
+                failure.signs.later.insert(each.finding.id);
+}
+
 // `before` has the failure, and in `after`, its symptom is known.
-FailedRun failure_between(const ObservedRun& before, const RunResult& after) {
-    const std::vector<Finding>& findings = before.result.findings;
-    Signs signs{
-        earliest_finding(before.result).id, {}, before.ingredients, before.result.figures.records};
-    for (const ExcusedFinding& each : after.excused)
-        if (each.word == signs.symptom && each.finding.id != signs.symptom)
-            signs.later.insert(each.finding.id);
-    const auto worst = std::find_if(findings.begin(), findings.end(), [&](const Finding& each) {
+const Finding& worst_of(const Signs& signs, const RunResult& before, const RunResult& after) {
+    return *std::find_if(before.findings.begin(), before.findings.end(), [&](const Finding& each) {
         return each.id == signs.symptom ||
                (signs.later.contains(each.id) && !has_id(after, each.id));
     });
-    return {.finding = *worst, .signs = signs};
+}
+
+// A repetition can lack a finding without any excuse, for example if the Raft keeps state between
+// runs. That finding was still seen.
+void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
+    std::set<std::string> listed;
+    for (const FailedRun& each : failures) listed.merge(ids_of(each));
+    for (const Finding& each : run.result.findings)
+        if (each.verdict != Verdict::vacuous && listed.insert(each.id).second)
+            failures.push_back(
+                {.finding = each,
+                 .signs = {each.id, {}, run.ingredients, run.result.figures.records}});
 }
 
 }  // namespace
@@ -47,23 +86,33 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
     std::vector<FailedRun> failures;
     std::set<std::string> known;
     std::set<std::size_t> outranked;  // the positions of those that a later one hides
+    std::uint64_t events = UINT64_MAX;
     for (ObservedRun now = run; !now.result.findings.empty() && !is_inconclusive(now.result);) {
         const std::string symptom = earliest_finding(now.result).id;
         // A run that is vacuous without its failures has no further one.
         if (!known.empty() && now.result.verdict == Verdict::vacuous) break;
-        if (reach == Reach::as_run && !has_id(run.result, symptom)) break;
+        const auto was_there = [&run](const Finding& each) { return has_id(run.result, each.id); };
+        if (reach == Reach::as_run &&
+            std::none_of(now.result.findings.begin(), now.result.findings.end(), was_there))
+            break;
         const std::set<std::string> earlier = known;
         if (was_interrupted(now.result) || !known.insert(symptom).second) break;
 
+        events = std::min(events, events_to_repeat(now.result, reach));
         ObservedRun next = without_id(now, symptom);
-        if (repeat && is_worth_repeating(next.result, reach)) next = repeat(known);
+        if (repeat && is_worth_repeating(next.result, reach))
+            next = repeated(repeat, known, events);
         for (const std::size_t position : outranked) failures[position].behind.insert(symptom);
-        FailedRun& failure = failures.emplace_back(failure_between(now, next.result));
+        FailedRun& failure = failures.emplace_back();
+        failure.signs = {symptom, {}, now.ingredients, now.result.figures.records};
+        add_consequences(next.result, failures);
+        failure.finding = worst_of(failure.signs, now.result, next.result);
         failure.behind = earlier;
         if (failure.finding.id != now.result.findings.front().id)
             outranked.insert(failures.size() - 1);
         now = std::move(next);
     }
+    if (!failures.empty()) add_unexplained(run, failures);
     // The worst finding of the run needs no help to show.
     for (FailedRun& each : failures)
         if (each.finding.id == run.result.findings.front().id) each.behind.clear();

@@ -20,11 +20,12 @@ struct ObservedRun {
     Ingredients ingredients{};  // up to its earliest finding
 };
 
-// Repeats the run with these IDs as further known findings.
-using Repetition = std::function<ObservedRun(const std::set<std::string>& known)>;
+// Repeats the run with these IDs as further known findings, and with no more than this many events.
+using Repetition =
+    std::function<ObservedRun(const std::set<std::string>& known, std::uint64_t events)>;
 
 enum class Reach : std::uint8_t {
-    as_run,     // only the findings that the run had
+    as_run,     // until each finding of the run is accounted for
     whole_run,  // also those that it would have had if no finding had cut it short
 };
 

@@ -47,7 +47,7 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
     if (!source.version.empty()) json["version"] = source.version;
     if (!source.checkout.empty()) json["checkout"] = source.checkout;
     json["directory"] = here.string();
-    json["directory_from_folder"] = std::filesystem::proximate(here, folder, none).string();
+    json["directory_from_folder"] = std::filesystem::proximate(here, here / folder, none).string();
     json["needs"] = files;
     return json;
 }

@@ -123,21 +123,21 @@ class Retrier {
 }  // namespace
 
 JudgedRun Venue::judge(const Scenario& scenario, const RunResult& result) const {
-    const auto observed = [&](const RunResult& run, Executor& its) -> ObservedRun {
+    // A repetition has the same events as far as they matter, so one recording serves all.
+    const sim::Trace trace = executor({})->record(scenario);
+    const auto observed = [&](const RunResult& run) -> ObservedRun {
         if (run.findings.empty()) return {run};
-        return {run, ingredients_of(run, its.record(scenario), scenario.setup, guest)};
+        return {run, ingredients_of(run, trace, scenario.setup, guest)};
     };
-    const Repetition repeat = [&](const std::set<std::string>& known) {
-        const std::unique_ptr<Executor> its = executor(known);
+    const Repetition repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
         RunResult again;
-        its->run({scenario}, {}, [&again](const RunResult& run) {
+        executor(known)->run({scenario}, {events, std::nullopt}, [&again](const RunResult& run) {
             again = run;
             return false;
         });
-        return observed(again, *its);
+        return observed(again);
     };
-    JudgedRun run{scenario, result,
-                  failures_in(observed(result, *executor({})), repeat, Reach::as_run)};
+    JudgedRun run{scenario, result, failures_in(observed(result), repeat, Reach::as_run)};
     for (FailedRun& each : run.failures) each.signs = within(scenario, each.finding, each.signs);
     return run;
 }

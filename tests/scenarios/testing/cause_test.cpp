@@ -38,9 +38,11 @@ using Ids = std::set<std::string>;
 // Returns a line for each failure. `runs` has the result for each set of known IDs; a repetition
 // with any other set fails the test.
 std::string separated(const std::map<Ids, RunResult>& runs, Reach reach) {
-    const auto repeat = [&runs](const Ids& known) { return ObservedRun{runs.at(known)}; };
+    const auto repeat = [&runs](const Ids& known, std::uint64_t) {
+        return ObservedRun{runs.at(known)};
+    };
     std::string text;
-    for (const FailedRun& each : failures_in(repeat({}), repeat, reach))
+    for (const FailedRun& each : failures_in(repeat({}, 0), repeat, reach))
         text += fmt::format("{} from {} behind [{}]\n", each.finding.id, each.signs.symptom,
                             fmt::join(each.behind, " "));
     return text;
@@ -94,6 +96,24 @@ TEST(Separation, JoinsTwoFindingsOnlyIfTheJudgeExcusesTheSecond) {
     EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({finding(lost, 9)})}}, Reach::as_run),
               unsaved + " from " + unsaved + " behind [" + lost + "]\n" +  //
                   lost + " from " + lost + " behind []\n");
+}
+
+TEST(Separation, KeepsAFindingThatARepetitionLacksWithoutAnExcuse) {
+    const RunResult both = result_with({finding(lost, 9), finding(unsaved, 5)});
+    EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({})}}, Reach::as_run),
+              unsaved + " from " + unsaved + " behind []\n" +  //
+                  lost + " from " + lost + " behind []\n");
+}
+
+TEST(Separation, LimitsTheEventsAfterLogsHaveDivergedAndListsNoFailureForThat) {
+    const auto endless = [](const Ids&, std::uint64_t events) {
+        EXPECT_LT(events, 100'000U);
+        RunResult cut = result_with({make_finding(Verdict::undecided, "limit.events", "")});
+        cut.figures.records = events;
+        return ObservedRun{cut};
+    };
+    const ObservedRun run{result_with({finding("log_matching.different_contents", 5)})};
+    EXPECT_EQ(failures_in(run, endless, Reach::whole_run).size(), 1U);
 }
 
 TEST(Separation, LooksBehindAFailureOnlyOnRequestAndNotBehindACrash) {

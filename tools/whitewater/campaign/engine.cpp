@@ -54,15 +54,23 @@ void pass_on_output(const Outcome& outcome, const Guest* guest) {
 // The worker has taken the failures of its run with it, so this finds them again in other workers.
 ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Outcome& outcome,
                                   const SimulationOptions& options, scenarios::Reach reach) {
-    const auto attempt = [&](const std::set<std::string>& known) {
-        const scenarios::RunOptions again = knowing(run_options(options), known);
+    const auto attempt = [&](const scenarios::RunOptions& again) {
         ScenarioAnswer answer = answer_of(outcome);
         answer.ingredients = judge_death(
             scenario, again, {0, scenario.setup.seed, options.is_interrupted}, answer.result);
         judge_for(again).conclude(answer.result);
         return answer;
     };
-    return with_failures(attempt, reach);
+    return with_failures(attempt, run_options(options), reach);
+}
+
+// Beside the worst failure of a run, only those that did harm get an entry and a folder. That isn't
+// enough for `test`, which must list all that would fail it once the others are known.
+void drop_lesser_failures(ScenarioAnswer& answer) {
+    std::erase_if(answer.failures, [&answer](const scenarios::FailedRun& each) {
+        return each.finding.gravity != raft::Gravity::harm &&
+               !ids_of(each).contains(answer.result.findings.front().id);
+    });
 }
 
 // Returns one worker for each 32 runs. A program that gets fewer may take longer to start than to
@@ -122,6 +130,7 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         }
         if (answer.failures.empty() || depends_on_earlier_runs(result))
             answer.failures = failures_in({result, answer.ingredients}, nullptr, campaign.reach);
+        if (campaign.reach == scenarios::Reach::as_run) drop_lesser_failures(answer);
         if (options.is_interrupted()) blame_exit_on_interrupt(result);
         summary.add_time(run.scenario, waited.elapsed());
         next = campaign.take(run, std::move(answer));

@@ -34,13 +34,13 @@ void Pipeline::count(RunRecord record) {
     }
     how_.apply_known(record);
     for (FailedRun& each : record.failures) {
-        const std::string symptom = how_.has_causes ? each.signs.symptom : "";
-        const bool is_first = !each.is_kept && kinds_.emplace(each.finding.id, symptom).second;
-        if (how_.has_fixed_names)
-            each.folder = fixed_folder(each);
-        else if (is_first)
-            each.folder = free_folder(each);
-        if (is_first) unsaved_.push_back(each);
+        if (each.is_kept) continue;
+        const auto [first, is_first] = first_folders_.try_emplace(
+            {each.finding.id, how_.has_causes ? each.signs.symptom : ""});
+        if (how_.has_fixed_names) each.folder = fixed_folder(each);
+        if (!is_first) continue;
+        if (!how_.has_fixed_names) first->second = each.folder = free_folder(each);
+        unsaved_.push_back(each);
     }
     summary_.add(record);
 }
@@ -56,8 +56,8 @@ std::string Pipeline::fixed_folder(const FailedRun& failed) {
 std::string Pipeline::free_folder(const FailedRun& failed) {
     const std::string stem = how_.folder_for(failed.finding);
     const auto is_its_own = [&](const FailureFolder& folder) {
-        return how_.is_resumed && folder.text_of(failure_files::scenario)
-                                      .ends_with(print(how_.scenario_of(failed.run)));
+        const Result<SavedVerdict> saved = read_verdict(folder);
+        return how_.is_resumed && saved && saved.value().id == failed.finding.id;
     };
     for (int number = 1; !stem.empty(); ++number) {
         const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
@@ -65,6 +65,22 @@ std::string Pipeline::free_folder(const FailedRun& failed) {
             return folder.path();
     }
     return {};
+}
+
+// A short run gives a better report than the one that happened to come first. So an example takes
+// the place of that one, which has only kept the failure safe.
+std::string Pipeline::folder_of_example(const FailedRun& failed) {
+    const FailureFolder first(
+        std::exchange(first_folders_.at({failed.finding.id, failed.signs.symptom}), ""));
+    if (holds(first, failed)) return first.path();
+    if (first.path().empty() || first.has(failure_files::shrunk)) return free_folder(failed);
+    examples_.erase(first.path());
+    return first.path();
+}
+
+bool Pipeline::holds(const FailureFolder& folder, const FailedRun& failed) const {
+    return folder.is_complete() &&
+           folder.text_of(failure_files::scenario).ends_with(print(how_.scenario_of(failed.run)));
 }
 
 const Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
@@ -118,7 +134,8 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     auto [scenario, options] = example_of(failed);
     // Saving would remove a shrunk scenario, which somebody may have edited.
     const FailureFolder folder(failed.folder);
-    if (folder.has(failure_files::shrunk) || (how_.is_resumed && folder.has(failure_files::report)))
+    if (folder.has(failure_files::shrunk) ||
+        (how_.is_resumed && folder.has(failure_files::report) && holds(folder, failed)))
         return;
     options.is_interrupted = [] { return false; };  // Ctrl-C must not lose what was found
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
@@ -164,7 +181,9 @@ void Pipeline::shrink(const FailedRun& failed) {
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
     const auto folder_of = [&](FailedRun failed) {
         if (!how_.scenario_of) return FailureFolder(failed.folder);
-        if (failed.folder.empty()) failed.folder = free_folder(failed);
+        if (!how_.has_fixed_names && !has_time())
+            return FailureFolder(first_folders_.at({failed.finding.id, failed.signs.symptom}));
+        if (!how_.has_fixed_names) failed.folder = folder_of_example(failed);
         save(failed, nullptr);
         const bool is_due =
             how_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
@@ -174,7 +193,9 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
         }
         return FailureFolder(failed.folder);
     };
-    std::vector<FoundCause> causes = causes_in(summary_, folder_of);
+    std::vector<FoundCause> causes =
+        causes_in(summary_, folder_of,
+                  how_.has_fixed_names || !has_time() ? Prefer::saved : Prefer::short_runs);
     if (how_.scenario_of)
         for (const FoundCause& each : causes) save_cause(each);
     return causes;

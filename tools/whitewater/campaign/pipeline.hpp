@@ -1,4 +1,4 @@
-// What `run`, `explore`, `test`, and `merge` do with a run once it is judged:
+// Takes each judged run of `run`, `explore`, `test`, and `merge` to the end of the command.
 //
 //     plan -> runs -> judge -> record -> group -> examples -> digest -> printers
 //             `- engine.hpp -'  `------------- this file -------------'
@@ -80,6 +80,8 @@ class Pipeline {
 
     std::string fixed_folder(const scenarios::FailedRun& failed);
     std::string free_folder(const scenarios::FailedRun& failed);
+    std::string folder_of_example(const scenarios::FailedRun& failed);
+    bool holds(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     const Example& example_of(const scenarios::FailedRun& failed);
     bool searches_harm(const scenarios::FailedRun& failed) const;
     bool is_finished(const scenarios::FailedRun& failed) const;
@@ -89,7 +91,8 @@ class Pipeline {
     Summary summary_;
     Handling how_;
     ProgressLine line_;
-    std::set<std::pair<std::string, std::string>> kinds_;  // an ID and a symptom
+    // The folder of the first failure with each ID and symptom, until an example has taken it.
+    std::map<std::pair<std::string, std::string>, std::string> first_folders_;
     std::set<std::string> taken_folders_;
     std::map<std::string, Example> examples_;  // by the folders that were saved
     std::vector<scenarios::FailedRun> unsaved_;

@@ -64,7 +64,7 @@ class Runner {
             return seeded;
         };
         const auto command_for = [this](const scenarios::FailedRun& failed) {
-            return reproduction(failed.run.seed, failed.finding.id, failed.behind);
+            return reproduction(failed.run.seed, failed.finding, failed.behind);
         };
         return {.command_for = command_for,
                 .folder_for = folder_for,
@@ -311,12 +311,13 @@ class Runner {
     }
 
     std::string reproduction(const RunResult& result) const {
-        return reproduction(result.seed, result.findings.empty() ? "" : result.findings[0].id, {});
+        return reproduction(
+            result.seed, result.findings.empty() ? scenarios::Finding() : result.findings[0], {});
     }
-    std::string reproduction(std::uint64_t seed, const std::string& id,
+    std::string reproduction(std::uint64_t seed, const scenarios::Finding& finding,
                              const std::set<std::string>& known) const {
         return command_to_run(scenarios::knowing<SimulationOptions>(options_, known), name(),
-                              id == keeps_state ? seeds() : Seeds{seed, seed});
+                              depends_on_earlier_runs(finding) ? seeds() : Seeds{seed, seed});
     }
 
     const RunCommandOptions& options_;

@@ -118,9 +118,9 @@ Scenario Runs::scenario(const RunId& run) const {
     return scenario;
 }
 
-ScenarioAnswer Runs::attempt(const Scenario& scenario, const std::set<std::string>& known,
+ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptions& options,
                              const Assignment& assignment) const {
-    ScenarioTask task{.options = knowing(run_options(options_), known), .has_ingredients = true};
+    ScenarioTask task{.options = options, .has_ingredients = true};
     if (!is_measured(assignment.seed)) return simulate(scenario, task, assignment);
     Scenario fitted = scenario;
     if (options_.guest) options_.guest->raft().fit(fitted);
@@ -141,10 +141,10 @@ Task Runs::task() const {
     return [this](const Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
         const Scenario drawn = scenario(run);
-        const auto with_known = [&](const std::set<std::string>& known) {
-            return attempt(drawn, known, {0, run.seed, assignment.should_stop});
+        const auto attempt_with = [&](const scenarios::RunOptions& options) {
+            return attempt(drawn, options, {0, run.seed, assignment.should_stop});
         };
-        return to_bytes(with_failures(with_known, reach));
+        return to_bytes(with_failures(attempt_with, run_options(options_), reach));
     };
 }
 

@@ -59,7 +59,8 @@ class Runs {
     scenarios::Reach reach = scenarios::Reach::as_run;
 
   private:
-    ScenarioAnswer attempt(const scenarios::Scenario& scenario, const std::set<std::string>& known,
+    ScenarioAnswer attempt(const scenarios::Scenario& scenario,
+                           const scenarios::RunOptions& options,
                            const Assignment& assignment) const;
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
     bool is_drawn(const RunId& run) const;

@@ -240,7 +240,7 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
         return report_errors(errors);
     if (options.guest == nullptr) return std::nullopt;
     for (scenarios::Scenario& each : scenarios)
-        keep_defaults(each, options.saved_defaults, &options.guest->raft());
+        keep_defaults(each, verdict_beside(each.source.file).defaults, &options.guest->raft());
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program()) options.crew = std::make_shared<Crew>();
     return std::nullopt;

@@ -41,7 +41,6 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     std::function<bool()> is_interrupted;        // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the guest can't run
-    scenarios::OptionValues saved_defaults;      // of the failure that is repeated
 
     // Returns the title and hash of the Raft to test; empty for ours.
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }

@@ -132,10 +132,12 @@ int test_command(const Words& words) {
     if (const auto error = folder.lock()) return report_errors({*error});
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
         return report_errors(errors);
-    if (!resumes)
+    if (!resumes) {
         folder.forget_results();
-    else if (const auto errors = resume(parsed, folder, plan); !errors.empty())
+        folder.forget_plan();
+    } else if (const auto errors = resume(parsed, folder, plan); !errors.empty()) {
         return report_errors(errors);
+    }
     catch_interrupts();
     return run_test(plan, folder);
 }

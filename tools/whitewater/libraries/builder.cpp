@@ -133,7 +133,7 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
         const auto cached = [&] {
             return sources ? cache.find(entry_for(*sources)) : std::nullopt;
         };
-        // Whoever has the lock may be building the same.
+        // Another process may be building the same.
         if (!cached()) cache.lock(manifest.folder / (request.version + ":" + request.checkout));
         if (const auto build = cached())
             return BuiltAdapter{manifest, adapter_in(*build), *sources};

@@ -114,7 +114,11 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     compare_advice(plan, runs.advice(), digest);
     conclude_test(plan, digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
-    return runs.pipeline().finish(digest, plan.options, plan.options.junit_file);
+    const int code = runs.pipeline().finish(digest, plan.options, plan.options.junit_file);
+    // Nothing shows if the sources of a command have changed, so a job that always passes --resume
+    // must not get this verdict again.
+    if (!plan.options.is_interrupted()) folder.forget_results();
+    return code;
 }
 
 }  // namespace whitewater::tools

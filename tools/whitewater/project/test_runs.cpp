@@ -84,6 +84,8 @@ std::optional<int> TestRuns::run_all() {
     Search search(search_, folder_, pipeline_, Search::Shrinking::afterwards);
     retry_kept();
     if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
+    if (test_.searches && folder_.has_results())
+        print_err("the runs that {} has logged aren't repeated\n", folder_.path());
     if (test_.searches && !is_interrupted())
         if (const auto code = search.run(search_.task())) return code;
     pipeline_.line().clear();

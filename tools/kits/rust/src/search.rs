@@ -94,7 +94,10 @@ impl Search {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         // This fails sooner than the build, which can take minutes.
         let name = program().get_program().to_owned();
-        program().arg("--version").output().map_err(|e| format!("can't start {name:?}: {e}\n{INSTALL}"))?;
+        program()
+            .arg("--version")
+            .output()
+            .map_err(|e| format!("can't start {name:?}: {e}\n{INSTALL}"))?;
         let test = env::current_exe()?; // such as target/debug/deps/mine-5f0c21ab
         let target = test.ancestors().nth(3).ok_or(NEEDS_CARGO)?.join("whitewater");
         let folder = target.join(format!("{}-{}", process::id(), COUNT.fetch_add(1, Relaxed)));

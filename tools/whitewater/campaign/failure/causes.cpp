@@ -36,10 +36,11 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
 
 }  // namespace
 
-std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of) {
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of, Prefer prefer) {
     scenarios::RunList runs = summary.failed_runs();
-    const auto rank = [&summary](const FailedRun* run) {
-        const bool is_saved = !run->folder.empty() && FailureFolder(run->folder).has(".");
+    const auto rank = [&](const FailedRun* run) {
+        const bool is_saved =
+            prefer == Prefer::saved && !run->folder.empty() && FailureFolder(run->folder).has(".");
         // Each shard has saved its own first run. A single machine would have only this one.
         const bool is_first = is_saved && summary.is_first(*run);
         return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,

@@ -16,8 +16,11 @@ struct FoundCause : scenarios::CauseGroup {
 // Returns the folder of a run that is to be an example, after saving and shrinking it if possible.
 using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
 
-// Takes the gravest runs as examples, and of those the shortest. A run with a folder goes first.
-std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of);
+// A run that has a folder goes first if others can't get one, as for `merge`.
+enum class Prefer : std::uint8_t { saved, short_runs };
+
+// Takes the gravest runs as examples, and of those the shortest.
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of, Prefer prefer);
 
 // Saves the cause in its folder, from where `keep` takes it.
 void save_cause(const FoundCause& found);

@@ -25,17 +25,6 @@ SavedRaft saved_raft_in(const Json& json) {
         json.at("needs").get<Words>()};
 }
 
-// Older folders have no comment in their scenarios.
-std::string raft_of_folder(const std::filesystem::path& file) {
-    const std::string name = file.filename();
-    const FailureFolder folder(file.parent_path());
-    const bool is_ours = name == failure_files::shrunk || name == failure_files::scenario ||
-                         name == failure_files::plain;
-    if (!is_ours) return {};
-    const Result<SavedVerdict> saved = read_verdict(folder);
-    return saved ? saved.value().raft : "";
-}
-
 }  // namespace
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
@@ -54,6 +43,15 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
     });
     if (!errors.empty()) return errors;
     return saved;
+}
+
+SavedVerdict verdict_beside(const std::filesystem::path& file) {
+    const std::string name = file.filename();
+    const bool is_ours = name == failure_files::shrunk || name == failure_files::scenario ||
+                         name == failure_files::plain;
+    if (!is_ours) return {};
+    const Result<SavedVerdict> saved = read_verdict(FailureFolder(file.parent_path()));
+    return saved ? saved.value() : SavedVerdict();
 }
 
 Result<std::string> directory_of(const SavedRaft& raft, const std::string& folder) {
@@ -83,7 +81,8 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
 
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
     std::string found = scenarios::found_with(scenario.source.lines);
-    if (found.empty()) found = raft_of_folder(scenario.source.file);
+    // Older folders have no comment in their scenarios.
+    if (found.empty()) found = verdict_beside(scenario.source.file).raft;
     const auto name = [](const std::string& title) {
         return title.substr(0, title.find_first_of(" ,"));
     };

@@ -1,6 +1,7 @@
 // Reads what a failure's folder remembers: its finding, its options, and its Raft.
 #pragma once
 
+#include <filesystem>
 #include <string>
 
 #include "scenarios/failure/files.hpp"
@@ -39,6 +40,8 @@ struct SavedVerdict {
 };
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder);
+// Returns that of the folder in which this is one of the scenarios, or else an empty one.
+SavedVerdict verdict_beside(const std::filesystem::path& file);
 
 // Returns the directory in which the source is valid now. That is the first of these that has its
 // files: the one that has moved with the folder, the old one, or the working directory.

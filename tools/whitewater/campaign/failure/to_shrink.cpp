@@ -169,7 +169,6 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
     if (file.saved.id == scenarios::failed_property)
         return about(file.folder,
                      "only its test has the property that failed; run " + file.saved.test_command);
-    options.saved_defaults = file.saved.defaults;
     options.terms.add(file.saved.terms.flags());
     if (!file.saved.raft.empty() && !names_raft(parsed)) {
         Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);

@@ -131,9 +131,9 @@ std::optional<Diagnostic> CampaignFolder::lock() {
     return std::nullopt;
 }
 
-void CampaignFolder::forget_results() const {
+void CampaignFolder::forget(const char* name) const {
     std::error_code may_be_missing;
-    for (const char* name : {log_name_, plan_name_}) fs::remove(file(name), may_be_missing);
+    fs::remove(file(name), may_be_missing);
 }
 
 bool CampaignFolder::begin(const Plan& plan) {

@@ -68,8 +68,9 @@ class CampaignFolder {
 
     // Creates the folder if necessary, and keeps other campaigns out until this process ends.
     std::optional<Diagnostic> lock();
-    // Removes the plan and the results of an earlier test. REQUIRES: lock() has succeeded.
-    void forget_results() const;
+    // These remove that file. REQUIRES: lock() has succeeded.
+    void forget_plan() const { forget(plan_name_); }
+    void forget_results() const { forget(log_name_); }
     // Saves the plan and opens the result log. REQUIRES: lock() and read_results() have succeeded.
     // This and append() say on standard error why they return false.
     bool begin(const Plan& plan);
@@ -79,6 +80,7 @@ class CampaignFolder {
     static constexpr const char* times_name = "times.json";
 
     bool has(const char* name) const;
+    void forget(const char* name) const;
     std::string file(const char* name) const;
     bool report_unwritten_log() const;
 

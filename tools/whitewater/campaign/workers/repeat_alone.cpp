@@ -16,6 +16,8 @@ using scenarios::Verdict;
 
 namespace {
 
+constexpr const char* keeps_state = "determinism.keeps_state";
+
 std::pair<std::string, sim::Seq> ending_of(const RunResult& result) {
     if (result.findings.empty()) return {};
     return {result.findings.front().id, result.findings.front().event};
@@ -69,7 +71,11 @@ void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
 }
 
 bool depends_on_earlier_runs(const RunResult& result) {
-    return !result.findings.empty() && result.findings.front().id == keeps_state;
+    return !result.findings.empty() && depends_on_earlier_runs(result.findings.front());
+}
+
+bool depends_on_earlier_runs(const Finding& finding) {
+    return finding.id == keeps_state;
 }
 
 }  // namespace whitewater::tools

@@ -78,14 +78,15 @@ ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
     return answer;
 }
 
-ScenarioAnswer with_failures(
-    const std::function<ScenarioAnswer(const std::set<std::string>&)>& attempt,
-    scenarios::Reach reach) {
-    ScenarioAnswer first = attempt({});
+ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
+                             scenarios::Reach reach) {
+    ScenarioAnswer first = attempt(options);
     if (first.result.findings.empty()) return first;
     std::optional<ScenarioAnswer> last;
-    const auto repeat = [&](const std::set<std::string>& known) {
-        last = attempt(known);
+    const auto repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
+        RunOptions again = knowing(options, known);
+        again.max_events = std::min(again.max_events, events);
+        last = attempt(again);
         // These words are ours, so no summary may list them.
         std::erase_if(last->result.exemptions, [&known](const scenarios::Exemption& each) {
             const std::string& id = each.under.empty() ? each.id : each.under;
@@ -117,15 +118,15 @@ Bytes to_bytes(const ScenarioAnswer& answer) {
 Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     return [&scenarios, task](const Assignment& assignment) {
         const Scenario& scenario = scenarios[assignment.scenario];
-        // What a `must violate` line expects is no failure, so it isn't worth more runs.
+        // A violation that the scenario expects is no failure, so it isn't worth more runs.
         if (!task.reach || scenario.setup.must)
             return to_bytes(simulate(scenario, task, assignment));
-        const auto attempt = [&](const std::set<std::string>& known) {
+        const auto attempt = [&](const RunOptions& options) {
             ScenarioTask again = task;
-            again.options = knowing(task.options, known);
+            again.options = options;
             return simulate(scenario, again, assignment);
         };
-        return to_bytes(with_failures(attempt, *task.reach));
+        return to_bytes(with_failures(attempt, task.options, *task.reach));
     };
 }
 

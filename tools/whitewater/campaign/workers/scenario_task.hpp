@@ -36,11 +36,11 @@ struct ScenarioAnswer {
 ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment);
 
-// Returns the answer of `attempt`, with its failures. That function runs one seed, and takes IDs
-// that are known in addition.
-ScenarioAnswer with_failures(
-    const std::function<ScenarioAnswer(const std::set<std::string>&)>& attempt,
-    scenarios::Reach reach);
+// Runs one seed with these options.
+using Attempt = std::function<ScenarioAnswer(const scenarios::RunOptions&)>;
+// Returns the answer of a first attempt, and makes further ones to separate its failures.
+ScenarioAnswer with_failures(const Attempt& attempt, const scenarios::RunOptions& options,
+                             scenarios::Reach reach);
 
 Bytes to_bytes(const ScenarioAnswer& answer);
 
@@ -84,6 +84,6 @@ void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTa
 
 // Returns whether confirm() found that. Then only all seeds together reproduce the result.
 bool depends_on_earlier_runs(const scenarios::RunResult& result);
-inline constexpr const char* keeps_state = "determinism.keeps_state";  // the ID of that finding
+bool depends_on_earlier_runs(const scenarios::Finding& finding);
 
 }  // namespace whitewater::tools
