@@ -47,7 +47,7 @@ void Pipeline::count(RunRecord record) {
 
 // The folder of an ID belongs to the shard's first run with it.
 std::string Pipeline::fixed_folder(const FailedRun& failed) {
-    const std::string path = how_.folder_for(failed.finding);
+    std::string path = how_.folder_for(failed.finding);
     if (taken_folders_.insert(path).second) return path;
     return fmt::format("{}-seed-{}{}", path, failed.run.seed,
                        failed.run.scenario == 0 ? "" : fmt::format("-{}", failed.run.scenario));

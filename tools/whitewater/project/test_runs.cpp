@@ -99,12 +99,13 @@ std::optional<int> TestRuns::run_all() {
 // The run of one kept failure may also have another. So all are tried before any run is counted.
 void TestRuns::retry_kept() {
     std::vector<std::tuple<std::size_t, const KeptExample*, scenarios::JudgedRun>> runs;
-    for (std::size_t i = 0; i < test_.kept.size(); ++i) {
+    const auto& is_interrupted = test_.options.is_interrupted;
+    for (std::size_t i = 0; i < test_.kept.size() && !is_interrupted(); ++i) {
         const KeptFailure& kept = test_.kept[i];
         const Stopwatch watch;
         for (const KeptExample& example : kept.examples) {
-            const scenarios::Retrial trial = retry(kept, example);
-            if (test_.options.is_interrupted()) return;
+            const scenarios::Retrial trial = retry(i, example);
+            if (is_interrupted()) break;
             known_.add(kept, example, trial);
             for (const auto& each : trial.runs) runs.emplace_back(first_kept_ + i, &example, each);
             if (trial.cause && !kept.entry)
@@ -120,11 +121,10 @@ void TestRuns::retry_kept() {
     }
 }
 
-scenarios::Retrial TestRuns::retry(const KeptFailure& kept, const KeptExample& example) {
+scenarios::Retrial TestRuns::retry(std::size_t index, const KeptExample& example) {
+    const KeptFailure& kept = test_.kept[index];
     const SimulationOptions options = options_of_example(test_, example);
-    const auto report = [&] {
-        show_progress(share(&kept - test_.kept.data(), test_.kept.size()), kept.folder);
-    };
+    const auto report = [&] { show_progress(share(index, test_.kept.size()), kept.folder); };
     report();
     const auto executor = [&](const std::set<std::string>& known) {
         return std::make_unique<PoolExecutor>(knowing(options, known), report);

@@ -25,8 +25,7 @@ class TestRuns {
   private:
     Handling handling();
     void retry_kept();
-    scenarios::Retrial retry(const scenarios::KeptFailure& kept,
-                             const scenarios::KeptExample& example);
+    scenarios::Retrial retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
     void take(const RunId& run, const ScenarioAnswer& answer);
     scenarios::Scenario scenario_of(const RunId& run) const;
