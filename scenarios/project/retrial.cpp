@@ -100,7 +100,7 @@ class Retrier {
         Cause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(signs)));
         cause.symptoms.insert(signs.symptom);
         if (!has_cause(signs, cause)) return;
-        if (!trial_.cause) trial_.finding = failure.finding;
+        if (!trial_.cause || is_it(failure.finding)) trial_.finding = failure.finding;
         trial_.cause = cause;
     }
 

@@ -64,11 +64,11 @@ ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Out
     return with_failures(attempt, run_options(options), reach);
 }
 
-// Beside the worst failure of a run, only those that did harm get an entry and a folder. That isn't
-// enough for `test`, which must list all that would fail it once the others are known.
-void drop_lesser_failures(ScenarioAnswer& answer) {
+// Advice gets no entry and no folder beside the worst failure of a run. That isn't enough for
+// `test`, which must list all that would fail it once the others are known.
+void drop_lesser_advice(ScenarioAnswer& answer) {
     std::erase_if(answer.failures, [&answer](const scenarios::FailedRun& each) {
-        return each.finding.gravity != raft::Gravity::harm &&
+        return each.finding.gravity == raft::Gravity::advice &&
                !ids_of(each).contains(answer.result.findings.front().id);
     });
 }
@@ -130,7 +130,7 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         }
         if (answer.failures.empty() || depends_on_earlier_runs(result))
             answer.failures = failures_in({result, answer.ingredients}, nullptr, campaign.reach);
-        if (campaign.reach == scenarios::Reach::as_run) drop_lesser_failures(answer);
+        if (campaign.reach == scenarios::Reach::as_run) drop_lesser_advice(answer);
         if (options.is_interrupted()) blame_exit_on_interrupt(result);
         summary.add_time(run.scenario, waited.elapsed());
         next = campaign.take(run, std::move(answer));

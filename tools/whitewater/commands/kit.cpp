@@ -52,8 +52,8 @@ int search_for_kit(Words words) {
     // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
     for (const auto& option : options) {
         if (!project || is_option_of_test(option.first)) continue;
-        print_err("This search ignores {}, because `whitewater test` has no --{}.\n", *project,
-                  option.first);
+        print_err("This search ignores {}, because `whitewater test` has no --{}.\n",
+                  scenarios::project_file, option.first);
         project.reset();
     }
     if (project && from) current_path(std::filesystem::absolute(*project).parent_path());
