@@ -60,6 +60,10 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
         if (each.word == word &&
             raft::check_named(each.finding.name) == raft::Check::leader_completeness)
             last = std::min(last, each.finding.event);
+    // After the harm of another bug, the run proves nothing, and its report would tell that harm.
+    for (const Finding& each : result.findings)
+        if (each.gravity == raft::Gravity::harm && each.event != 0)
+            last = std::min(last, each.event);
     const Finding* best = nullptr;
     for (const ExcusedFinding& each : result.excused)
         if (each.word == word && each.finding.event <= last &&
