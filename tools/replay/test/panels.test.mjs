@@ -164,7 +164,7 @@ test('text in the diagrams never overlaps or runs out of the canvas', async () =
   for (const file of files) {
     const { page, close } = await open(chrome, file, { width: 1100 });
     const opened = await page.evaluate(() => ({ ...window.whitewater.app.model.view }));
-    for (const width of [1100, 1440]) {
+    for (const width of [1100, 1440].slice(0, scaled(2))) {
       await page.setViewportSize({ width, height: 900 });
       await settled(page);
       // Check the first view, the whole run, and the time with the most faults.
