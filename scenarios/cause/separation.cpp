@@ -88,7 +88,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
     std::set<std::size_t> outranked;  // the positions of those that a later one hides
     std::uint64_t events = UINT64_MAX;
     for (ObservedRun now = run; !now.result.findings.empty() && !is_inconclusive(now.result);) {
-        const std::string symptom = earliest_finding(now.result).id;
+        const std::string symptom = symptom_in(now.result);
         // A run that is vacuous without its failures has no further one.
         if (!known.empty() && now.result.verdict == Verdict::vacuous) break;
         const auto was_there = [&run](const Finding& each) { return has_id(run.result, each.id); };

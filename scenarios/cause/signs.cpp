@@ -58,4 +58,13 @@ Signs within(const Scenario& scenario, const Finding& finding, Signs signs) {
     return {fmt::format("{} in {:016x}", signs.symptom, hash_text(print(scenario_of(steps))))};
 }
 
+// A journal of format 1 has signatures instead of IDs, and those have spaces of their own.
+std::string id_in(const std::string& symptom) {
+    const std::size_t start = symptom.rfind(" in ");
+    const bool has_steps =
+        start != std::string::npos &&
+        symptom.size() - start == std::string_view(" in 0123456789abcdef").size();
+    return has_steps ? symptom.substr(0, start) : symptom;
+}
+
 }  // namespace whitewater::scenarios

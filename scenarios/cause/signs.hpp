@@ -24,6 +24,9 @@ bool is_broken_rule(const std::string& symptom);
 
 // Returns the finding that came first. REQUIRES: the run has one.
 const Finding& earliest_finding(const RunResult& result);
+inline std::string symptom_in(const RunResult& result) {
+    return earliest_finding(result).id;
+}
 
 // Returns what the run had up to that finding, and its settings. `guest` is null for our Raft.
 Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
@@ -35,8 +38,6 @@ bool is_about_steps(const Finding& finding);
 // failure began with such a finding, this adds the scenario's steps to the symptom.
 Signs within(const Scenario& scenario, const Finding& finding, Signs signs);
 // Returns the symptom without that addition.
-inline std::string id_in(const std::string& symptom) {
-    return symptom.substr(0, symptom.find(' '));
-}
+std::string id_in(const std::string& symptom);
 
 }  // namespace whitewater::scenarios

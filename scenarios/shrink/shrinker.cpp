@@ -78,7 +78,8 @@ Finding at_its_last_event(Finding finding, const sim::Trace& trace) {
 
 }  // namespace
 
-std::optional<Shrunk> Shrinker::shrink(const Scenario& failing) {
+std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
+    mark_of_ = std::move(mark_of);
     best_ = {};
     first_hazard_.clear();
     tried_.clear();
@@ -133,13 +134,15 @@ bool Shrinker::is_same_failure(const RunResult& result) const {
     if (needs_wrong_answer_ && wrong_answer_in(result) == nullptr) return false;
     return !result.findings.empty() && result.verdict == best_.finding.verdict &&
            result.findings.front().id == best_.finding.id &&
-           !matters_less(gravest_of_failure(result), best_.finding);
+           !matters_less(gravest_of_failure(result), best_.finding) &&
+           (!mark_of_ || mark_of_(result) == mark_);
 }
 
 void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     best_.scenario = scenario;
     best_.finding = gravest_of_failure(result);
     best_.events = result.figures.records;
+    if (mark_of_) mark_ = mark_of_(result);
     has_forgetful_start_ = has_forgetful_start(result);
     if (first_hazard_.empty()) first_hazard_ = first_hazard_in(result);
     has_improved_ = true;

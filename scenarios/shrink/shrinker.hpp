@@ -75,8 +75,10 @@ class Shrinker {
     explicit Shrinker(Executor& executor, Report report = {})
         : executor_(executor), report_(std::move(report)) {}
 
-    // Returns nullopt if the scenario doesn't fail with its seed.
-    std::optional<Shrunk> shrink(const Scenario& failing);
+    // Returns nullopt if the scenario doesn't fail with its seed. Another bug can end with the
+    // same ID. So if there is a `mark_of`, a shorter run must also have the mark of the first one.
+    using Mark = std::function<std::string(const RunResult&)>;
+    std::optional<Shrunk> shrink(const Scenario& failing, Mark mark_of = {});
 
   private:
     void find_earlier_failure();
@@ -101,7 +103,9 @@ class Shrinker {
 
     Executor& executor_;
     Report report_;
+    Mark mark_of_;
     Shrunk best_;
+    std::string mark_;                  // of the run of `best_`
     std::string first_hazard_;          // in the run of `best_`
     bool has_forgetful_start_ = false;  // in the run of `best_`
     bool needs_wrong_answer_ = false;   // besides the finding

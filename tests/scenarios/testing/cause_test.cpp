@@ -88,6 +88,11 @@ TEST(Symptom, IsTheEarliestFindingAndWithinAnInstantTheReasonOfTheOthers) {
         "storage.lost_entry");
 }
 
+TEST(Symptom, LosesOnlyTheStepsOfItsScenarioAsAnId) {
+    EXPECT_EQ(id_in("expect.leaders in 00c0ffee00c0ffee"), "expect.leaders");
+    EXPECT_EQ(id_in("failure: panic in step"), "failure: panic in step");
+}
+
 TEST(Separation, JoinsTwoFindingsOnlyIfTheJudgeExcusesTheSecond) {
     const RunResult both = result_with({finding(lost, 9), finding(unsaved, 5)});
     const RunResult follows = result_with({}, {{finding(lost, 9), unsaved, true}});

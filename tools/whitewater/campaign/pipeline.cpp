@@ -84,9 +84,11 @@ bool Pipeline::holds(const FailureFolder& folder, const FailedRun& failed) const
 }
 
 const Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
+    if (const auto known = examples_.find(failed.folder); known != examples_.end())
+        return known->second;
     Example example{how_.scenario_of(failed.run),
                     knowing(how_.options_of(failed.run), failed.behind)};
-    return examples_.try_emplace(failed.folder, std::move(example)).first->second;
+    return examples_.emplace(failed.folder, std::move(example)).first->second;
 }
 
 bool Pipeline::searches_harm(const FailedRun& failed) const {

@@ -1,4 +1,5 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
+#include "scenarios/cause/signs.hpp"
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
@@ -32,7 +33,7 @@ class Shrink {
         if (!failing)
             return exit_code(is_interrupted() ? Verdict::interrupted : Verdict::expectation);
         scenarios::Shrinker shrinker(executor_, [this](const Shrunk& best) { show(best); });
-        const std::optional<Shrunk> shrunk = shrinker.shrink(*failing);
+        const std::optional<Shrunk> shrunk = shrinker.shrink(*failing, scenarios::symptom_in);
         progress_.clear();
         if (!shrunk && is_interrupted()) return exit_code(Verdict::interrupted);
         if (!shrunk) {

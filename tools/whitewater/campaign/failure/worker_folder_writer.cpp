@@ -3,6 +3,7 @@
 
 #include <chrono>
 
+#include "scenarios/cause/signs.hpp"
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"
@@ -70,7 +71,7 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });
-    std::optional<Shrunk> shrunk = shrinker.shrink(scenario);
+    std::optional<Shrunk> shrunk = shrinker.shrink(scenario, scenarios::symptom_in);
     if (!shrunk || options_.is_interrupted() || !add(folder, *shrunk)) return std::nullopt;
     return shrunk;
 }
