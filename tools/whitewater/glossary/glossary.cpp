@@ -1,6 +1,8 @@
 // Builds the glossary from the tables of checks, budgets, common names, the judge, and the manual.
 #include "tools/whitewater/glossary/glossary.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cctype>
 #include <map>
