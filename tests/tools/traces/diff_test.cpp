@@ -297,6 +297,39 @@ TEST(Diff, ShowsARequestThatDiffersBetweenTheRuns) {
     EXPECT_EQ(more.find("asks for something different"), std::string::npos) << more;
 }
 
+// Each timer of n1 sends this many heartbeats, which all have the same name.
+Trace heartbeats(const std::vector<int>& counts) {
+    TraceBuilder run;
+    std::int64_t now = 0;
+    for (const int count : counts) {
+        const Seq timer = run.event(Kind::timer_fired, node(1)).seq;
+        for (int i = 0; i < count; ++i) run.send(node(1), node(2), MessageKind::append_entries, 0);
+        now += 1'000;
+        for (Record& record : run.trace().records) {
+            if (record.seq >= timer) record.time = Time{now};
+            if (record.seq > timer) record.cause = timer;
+        }
+    }
+    return run.trace();
+}
+
+TEST(Diff, ShowsAnExtraMessageInItsCallAndNotBesideALaterOne) {
+    const Trace a = heartbeats({0, 1});
+    const Trace b = heartbeats({1, 1});
+    const std::string text = format_comparison(a, b, compare(a, b), {});
+    EXPECT_NE(text.find("at 0.001000s: n1 answers the same input differently"), std::string::npos)
+        << text;
+    EXPECT_NE(text.find("* only B   n1 -> n2 append_entries"), std::string::npos) << text;
+    EXPECT_EQ(text.find("in words"), std::string::npos) << text;
+}
+
+TEST(Diff, NeverPrintsTwoEqualColumns) {
+    const Trace a = heartbeats({1});
+    const std::vector<std::string> rows = field_table({a}, {a}, {How::changed, 2, 2});
+    ASSERT_EQ(rows.size(), 1U);
+    EXPECT_NE(rows[0].find("--to jsonl"), std::string::npos);
+}
+
 TEST(Diff, AcceptsEmptyTraces) {
     EXPECT_TRUE(compare(Trace{}, Trace{}).differences.empty());
     const Trace trace = exchanges({{1, 1}});

@@ -97,10 +97,26 @@ class Comparer {
                 differ(pair);
             }
         }
+        if (!result_.roots.empty())
+            find_input_of(result_.differences[result_.roots.front()], pairs);
         return std::move(result_);
     }
 
   private:
+    // An action that only one run has may be paired with a later one of the other run. So the
+    // earlier of the two counts.
+    void find_input_of(const Difference& root, const std::vector<Pair>& pairs) {
+        const bool is_of_a =
+            root.b == 0 || (root.a != 0 && a_.at(root.a).time <= b_.at(root.b).time);
+        const sim::Seq action = is_of_a ? root.a : root.b;
+        const Side& side = is_of_a ? a_ : b_;
+        const sim::Seq input = input_of(side.trace, action);
+        if (input == action || !is_node(side.at(action).node)) return;
+        for (const Pair& pair : pairs)
+            if ((is_of_a ? pair.a : pair.b) == input && pair.a != 0 && is_same_a_[pair.a])
+                result_.input_of_first_root = {Difference::Kind::changed, pair.a, pair.b};
+    }
+
     Difference::Kind kind_of(const Pair& pair) const {
         if (pair.b == 0) return Difference::Kind::only_a;
         if (pair.a == 0) return Difference::Kind::only_b;

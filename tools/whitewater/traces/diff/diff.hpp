@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,8 @@ struct Comparison {
     // Differences that no earlier one explains, as indices into `differences`. The runs diverge at
     // the first.
     std::vector<std::size_t> roots;
+    // If the first root is an action of a server: the input that it answers, which both runs have.
+    std::optional<Difference> input_of_first_root;
 };
 
 // Compares two traces in O(n log n). Events are paired by name (diff/names.hpp). If a client's n-th
@@ -70,7 +73,16 @@ struct ComparedRun {
 };
 
 // Returns a line for each field, with its value in each run. Lines that differ begin with a star.
+// If none differs, it returns one line that says so.
 std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
                                      const Difference& difference);
+
+// Returns the event that began the call in which this one happened. That may be the event itself.
+sim::Seq input_of(const sim::Trace& trace, sim::Seq event);
+
+// Returns a line for the input, and for each action that follows it in either run. Returns none if
+// both have the same actions.
+std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
+                                    const Difference& input);
 
 }  // namespace whitewater::tools

@@ -45,6 +45,8 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
         fields.emplace_back("op", fmt::format("0x{:x}", record.op.value));
     column(kind.a, record.a);
     column(kind.b, record.b);
+    const std::string text = printable(run.trace.text_of(seq));
+    if (run.describe(seq).find(text) == std::string::npos) fields.emplace_back("text", text);
     for (const sim::Fact& fact : run.trace.facts) {
         if (fact.seq != seq) continue;
         const scenarios::FactWords words = run.formatter.describe(fact);
@@ -95,7 +97,10 @@ std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
             rows.push_back(padded("", name_width + 4 + value_width));
         rows.back() += "  " + value_b;
     }
-    return rows;
+    const auto has_star = [](const std::string& row) { return row.starts_with('*'); };
+    if (!difference.is_in_both() || std::any_of(rows.begin(), rows.end(), has_star)) return rows;
+    return {fmt::format("{}; 'whitewater trace --to jsonl' shows how the events {} and {} differ",
+                        a.describe(difference.a), difference.a, difference.b)};
 }
 
 }  // namespace whitewater::tools

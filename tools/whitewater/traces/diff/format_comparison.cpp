@@ -122,9 +122,19 @@ class ComparisonFormatter {
 
     void first_difference() {
         const Difference& difference = comparison_.differences[comparison_.roots.front()];
-        line(fmt::format("first difference, at {}: {}", full_time(time_of(difference)),
-                         what_differs(difference)));
-        for (const std::string& row : field_table(a_, b_, difference)) line("  " + row);
+        const std::optional<Difference>& input = comparison_.input_of_first_root;
+        const auto call = input ? call_table(a_, b_, *input) : std::vector<std::string>();
+        line(fmt::format(
+            "first difference, at {}: {}", full_time(time_of(difference)),
+            call.empty() ? what_differs(difference)
+                         : name_of(event_of(*input).node) + " answers the same input differently"));
+        for (const std::string& row : call) line("  " + row, 13);
+        // Otherwise, the other event of the pair belongs to a later call.
+        const bool is_in_one_call =
+            difference.is_in_both() && a_.at(difference.a).time == b_.at(difference.b).time;
+        if (!call.empty() && is_in_one_call) line("");
+        if (call.empty() || is_in_one_call)
+            for (const std::string& row : field_table(a_, b_, difference)) line("  " + row);
         line("");
         consequences();
     }
