@@ -163,6 +163,10 @@ foreach(part File Memory Search Hiding)
   whitewater_script(project/${part} tools TIER ci
     COMMAND ${tests}/tools/project/check ${whitewater} ${part})
 endforeach()
+foreach(part Verdicts Differences Bases Replays)
+  whitewater_script(base/${part} tools TIER ci
+    COMMAND ${tests}/tools/project/base ${whitewater} ${part})
+endforeach()
 whitewater_script(project/two_bugs tools TIER ci
   COMMAND ${tests}/tools/project/two_bugs ${whitewater} 24)
 whitewater_script(project/killed tools TIER ci

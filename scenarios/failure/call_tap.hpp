@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "raft/guest/whitewater.h"
 #include "scenarios/runner/run.hpp"
 #include "sim/trace.hpp"
 
@@ -54,6 +55,16 @@ class CallTap final : public sim::Sink {
     sim::Sink& next_;
     sim::Seq last_ = 0;
 };
+
+// An adapter that passes each call on to another one. It works while this object lives.
+struct TappedAdapter {
+    ww_raft functions;  // their start() is that of the latest tap; the one below is this tap's
+    std::function<void*(ww_harness*, const ww_start*)> start;
+    std::function<ww_bytes()> state_of_call;  // from state() in the present call; else empty
+};
+
+// The listener gets parts without their event and their time. `real` must outlive the result.
+TappedAdapter tap_adapter(const ww_raft& real, CallTap::Listener listener);
 
 // Returns a factory for servers of the guest that tell `tap` about each call and each action. Both
 // must outlive the factory, and the factory must outlive its servers.

@@ -66,7 +66,7 @@ class ReportText {
     }
 
     std::string text() const {
-        const std::string top = title() + harm() + stop() + files() +
+        const std::string top = title() + harm() + difference() + stop() + files() +
                                 section("The wrong decision", decision_paragraph(run_)) + rule() +
                                 section("The scenario", scenario()) + logs();
         std::string diagram = is_of_store() || is_beyond_raft(run_) ? "" : report_diagram(run_);
@@ -116,6 +116,15 @@ class ReportText {
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
             text += prose(context_.harm_note) + "\n";
         return text;
+    }
+
+    std::string difference() const {
+        if (run_.first_difference.empty()) return {};
+        return section(
+            "The first difference",
+            "The base, which is the version before the change, got the same inputs. This "
+            "is the first call that it answered differently. It may be a harmless one.\n\n" +
+                fenced("text", run_.first_difference, largest_block));
     }
 
     std::string stop() const {

@@ -27,6 +27,7 @@ inline constexpr const char* shrunk = "shrunk.scenario";
 inline constexpr const char* shrunk_trace = "shrunk.trace";  // older folders lack it
 inline constexpr const char* harm_note = "harm.txt";  // one line: what a broken rule leads to
 inline constexpr const char* harm = "harm";  // the folder of that failure, if one was found
+inline constexpr const char* difference = "difference.txt";  // from a base, if there was one
 inline constexpr const char* report = "REPORT.md";
 inline constexpr const char* calls = "calls.txt";
 inline constexpr const char* reproduce = "REPRODUCE";

@@ -73,7 +73,7 @@ void remove_earlier_failure(const FailureFolder& folder) {
     std::error_code may_be_missing;
     const FailureFolder inner(folder.file(harm));
     for (const char* name :
-         {shrunk, shrunk_trace, plain, trace, standard_error, report, calls, page}) {
+         {shrunk, shrunk_trace, plain, trace, standard_error, report, calls, page, difference}) {
         std::filesystem::remove(folder.file(name), may_be_missing);
         std::filesystem::remove(inner.file(name), may_be_missing);
     }
@@ -227,6 +227,8 @@ bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const cha
             (!html.empty() && !write(folder.file(page), html)))
             return false;
     }
+    if (!run.first_difference.empty() && !write(folder.file(difference), run.first_difference))
+        return false;
     remove_found_files(folder.file(found_files));
     if (std::any_of(run.trace.records.begin(), run.trace.records.end(),
                     [](const sim::Record& each) { return each.kind == sim::Kind::file_call; })) {

@@ -39,12 +39,17 @@ struct TappedMessage {
 
 struct GuestTap {
     const ww_raft& real;
-    const CallTap& tap;
-    GuestRaft tapped;
+    CallTap::Listener listener;
+    ww_bytes state{};  // from the present call
     // All that ever started, because an adapter may keep its harness.
     std::deque<TappedServer> servers{};
     // By sender, receiver, and the hash of their bytes, which are all that a receiver gets.
     std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, TappedMessage> sent{};
+
+    void tell(PartKind kind, NodeId node, std::string text, std::string words = {}) {
+        if (kind == PartKind::call) state = {};
+        listener({kind, node, 0, {}, std::move(text), std::move(words)});
+    }
 };
 
 // ww_raft::start has no parameter for it.
@@ -57,7 +62,7 @@ std::uint64_t hash_of_data(const ww_bytes& data) {
 // Tells the tap, and returns the real harness.
 ww_harness* tell_action(ww_harness* tapped, CallPart::Kind kind, std::string text) {
     const TappedServer& server = *static_cast<TappedServer*>(tapped);
-    server.owner->tap.tell(kind, server.id, std::move(text));
+    server.owner->tell(kind, server.id, std::move(text));
     return server.real_harness;
 }
 
@@ -69,9 +74,8 @@ void tapped_send(ww_harness* tapped, const ww_message* given) {
     sent = {sent_words(message), message.text == nullptr ? "" : message.text};
     const std::string when =
         message.after_save == 0 ? "" : fmt::format(" once save {} is on disk", message.after_save);
-    server.owner->tap.tell(PartKind::message, server.id,
-                           fmt::format("send to n{}{}: {}", message.to, when, sent.text),
-                           sent.words);
+    server.owner->tell(PartKind::message, server.id,
+                       fmt::format("send to n{}{}: {}", message.to, when, sent.text), sent.words);
     server.real_harness->send(server.real_harness, given);
 }
 
@@ -134,9 +138,10 @@ void tap_actions(ww_harness& harness) {
         h->report(h);
     };
     harness.state = [](ww_harness* h, std::uint64_t index) {
+        GuestTap& owner = *static_cast<TappedServer*>(h)->owner;
         h = tell_action(h, change,
                         fmt::format("read the state for a snapshot up to entry {}", index));
-        return h->state(h, index);
+        return owner.state = h->state(h, index);
     };
     harness.log = [](ww_harness* h, const char* line) {
         h = tell_action(h, remark, line == nullptr ? "" : line);
@@ -215,7 +220,7 @@ void* tapped_start(ww_harness* harness, const ww_start* from) {
     tap_actions(server);
     tap_files(server);
     tap_own_state(server);
-    current_tap->tap.tell(PartKind::call, server.id, start_words(*from));
+    current_tap->tell(PartKind::call, server.id, start_words(*from));
     server.real_server = current_tap->real.start(&server, from);
     return server.real_server == nullptr ? nullptr : &server;
 }
@@ -226,7 +231,7 @@ void tapped_step(void* tapped, const ww_event* event) {
     TappedMessage message;
     if (event->kind == WW_MESSAGE)
         message = owner.sent[{event->peer, server.id.value, hash_of_data(event->data)}];
-    owner.tap.tell(PartKind::call, server.id, event_words(*event) + message.text, message.words);
+    owner.tell(PartKind::call, server.id, event_words(*event) + message.text, message.words);
     owner.real.step(server.real_server, event);
 }
 
@@ -255,12 +260,23 @@ ww_raft tapped_functions(ww_raft functions) {
 
 }  // namespace
 
-kv::ConsensusFactory tapped_guest(const GuestRaft& guest, const CallTap& tap) {
-    const ww_raft& real = guest.adapter().functions();
-    const auto owner =
-        std::make_shared<GuestTap>(GuestTap{real, tap, GuestRaft(tapped_functions(real))});
+TappedAdapter tap_adapter(const ww_raft& real, CallTap::Listener listener) {
+    const auto owner = std::make_shared<GuestTap>(GuestTap{real, std::move(listener)});
     current_tap = owner.get();
-    return [owner, create = owner->tapped.factory()](const raft::Settings& settings) {
+    return {tapped_functions(real),
+            [owner](ww_harness* harness, const ww_start* from) {
+                current_tap = owner.get();
+                return tapped_start(harness, from);
+            },
+            [owner] { return owner->state; }};
+}
+
+kv::ConsensusFactory tapped_guest(const GuestRaft& guest, const CallTap& tap) {
+    const TappedAdapter adapter = tap_adapter(
+        guest.adapter().functions(),
+        [&tap](const CallPart& part) { tap.tell(part.kind, part.node, part.text, part.words); });
+    const auto raft = std::make_shared<GuestRaft>(adapter.functions);
+    return [adapter, raft, create = raft->factory()](const raft::Settings& settings) {
         return create(settings);
     };
 }

@@ -20,6 +20,7 @@ struct RecordedRun {
     sim::Trace trace{};  // if the run ended its process, this ends before the last call
     std::vector<CallPart> calls{};
     kv::Explanation explanation{};
+    std::string first_difference{};  // lines about the first call that a base answers otherwise
 };
 
 // Returns the index in `run.calls` of the call in which the event happened. If it happened at no

@@ -30,6 +30,7 @@ struct Project {
         ProjectValue seeds;
         ProjectValue search;
         ProjectValue scenario_seeds;
+        ProjectValue base{};
     };
     struct Known {
         ProjectValue failure;

@@ -151,11 +151,14 @@ Exemption exemption_for(const Finding& finding, const KeptFailure& known) {
 }
 
 void end_by_known(RunResult& result, const KeptFailure& known) {
+    end_by("the known failure " + known.folder, result);
+}
+
+void end_by(const std::string& failure, RunResult& result) {
     const Finding worst = result.findings.front();
     result.verdict = Verdict::vacuous;
-    result.findings = {make_finding(
-        result.verdict, ended_by_known,
-        fmt::format("the known failure {} ended the run: {}", known.folder, worst.sentence))};
+    result.findings = {make_finding(result.verdict, ended_by_known,
+                                    fmt::format("{} ended the run: {}", failure, worst.sentence))};
 }
 
 }  // namespace whitewater::scenarios

@@ -46,5 +46,7 @@ Retrial try_again(const KeptExample& example, const Venue& venue);
 Exemption exemption_for(const Finding& finding, const KeptFailure& known);
 // Turns a failed run into one that the known failure has ended: it neither passes nor fails.
 void end_by_known(RunResult& result, const KeptFailure& known);
+// Does the same for any failure that is excused. The words name it.
+void end_by(const std::string& failure, RunResult& result);
 
 }  // namespace whitewater::scenarios

@@ -24,7 +24,7 @@ function(whitewater_group_of path group)
   elseif(path MATCHES "^tools/whitewater/(histories|inputs|traces)/")
     set(name tools_traces)
   elseif(path MATCHES "^tools/whitewater/(commands|glossary|libraries|project|report)/"
-      OR path MATCHES "^tools/whitewater/campaign/(failure/|page/|summary)")
+      OR path MATCHES "^tools/whitewater/campaign/(base/|failure/|page/|summary)")
     set(name tools_commands)
   else()
     # These folders are groups of their own. Any other source belongs to its top folder.

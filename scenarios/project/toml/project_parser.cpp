@@ -23,7 +23,7 @@ using Keys = std::vector<std::string_view>;
 
 const Keys top_keys = {"raft",      "command", "source",  "version", "build", "fail-on",
                        "scenarios", "set",     "options", "profile", "known", "format"};
-const Keys profile_keys = {"seeds", "search", "scenario-seeds"};
+const Keys profile_keys = {"seeds", "search", "scenario-seeds", "base"};
 const Keys known_keys = {"failure", "id", "reason", "link"};
 
 // The library recurses for each dot in a key.
@@ -170,7 +170,8 @@ class ProjectParser {
     Project::Profile read_profile(const toml::table& table) {
         check_keys(table, profile_keys);
         return {text_in(table.get("seeds"), "1..1000"), text_in(table.get("search"), "2h"),
-                text_in(table.get("scenario-seeds"), "1..10")};
+                text_in(table.get("scenario-seeds"), "1..10"),
+                text_in(table.get("base"), "origin/main...")};
     }
 
     void read_known(const toml::node& node) {

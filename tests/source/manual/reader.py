@@ -14,15 +14,16 @@ INSTALLED = "/usr/share/whitewater"
 BUILD = """
     mkdir -p build/release/{tools,include,share/whitewater} && cp "$PROGRAM" build/release/tools &&
     cp raft/guest/whitewater.h build/release/include &&
-    ln -sf "$PWD"/tools/{guests,docs} build/release/share/whitewater &&
+    ln -sf "$PWD"/{tools/guests,tools/docs,scenarios/upstream} build/release/share/whitewater &&
     ln -sfn "$PWD/scenarios/library" build/release/share/whitewater/scenarios"""
 INSTALL = """
     mkdir ~/installed && cp -rL tools/{guests,github} ~/installed &&
     export PATH="$PWD/build/release/tools:$PWD/tools/kits/go:$PATH" CPATH="$PWD/raft/guest" """
 FORK = r"""
     go mod download \g<module>@\g<tag> &&
-    cp -r --no-preserve=mode "$GOMODCACHE/\g<module>@\g<tag>" \g<folder> &&
-    (cd \g<folder> && git init -q && git add . && git commit -qm \g<tag>)"""
+    cp -r --no-preserve=mode "$GOMODCACHE/\g<module>@\g<tag>" ~/origin &&
+    (cd ~/origin && git init -qb main && git add . && git commit -qm \g<tag>) &&
+    git clone -q ~/origin \g<folder>"""
 
 DEMO = r"\./tools/demo"
 # For each pattern of a command that can't run here: what takes its place, and what covers it.

@@ -33,6 +33,10 @@ void Pipeline::count(RunRecord record) {
         each.command = how_.command_for(each);
     }
     how_.apply_known(record);
+    if (!how_.holds(record)) admit(std::move(record));
+}
+
+void Pipeline::admit(RunRecord record) {
     for (FailedRun& each : record.failures) {
         if (each.is_kept) continue;
         const auto [first, is_first] = first_folders_.try_emplace(
@@ -54,7 +58,10 @@ std::string Pipeline::fixed_folder(const FailedRun& failed) {
 }
 
 std::string Pipeline::free_folder(const FailedRun& failed) {
-    const std::string stem = how_.folder_for(failed.finding);
+    return free_folder(failed, how_.folder_for(failed.finding));
+}
+
+std::string Pipeline::free_folder(const FailedRun& failed, const std::string& stem) {
     const auto is_its_own = [&](const FailureFolder& folder) {
         const Result<SavedVerdict> saved = read_verdict(folder);
         return how_.is_resumed && saved && saved.value().id == failed.finding.id;
@@ -122,6 +129,12 @@ void Pipeline::save_and_announce(const RunResult* found) {
         announce(each);
         write_page();
     }
+}
+
+std::string Pipeline::save_apart(FailedRun failed, const std::string& stem) {
+    failed.folder = free_folder(failed, stem);
+    save(failed, nullptr);
+    return failed.folder;
 }
 
 void Pipeline::announce(const FailedRun& failed) {

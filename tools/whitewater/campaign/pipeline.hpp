@@ -30,6 +30,8 @@ struct Handling {
     std::function<SimulationOptions(const RunId&)> options_of{};
     // Takes the failures that a project knows out of a run, before it is counted.
     std::function<void(RunRecord&)> apply_known = [](RunRecord&) {};
+    // Returns true to keep such a run back for now. Pipeline::admit() counts it later.
+    std::function<bool(const RunRecord&)> holds = [](const RunRecord&) { return false; };
 
     // `merge` finds the folders of a campaign by their names. Other commands count on from a name
     // that is taken, so that an earlier command's folder stays.
@@ -53,11 +55,14 @@ class Pipeline {
     ProgressLine& line() { return line_; }
 
     void count(RunRecord record);
+    void admit(RunRecord record);
     // Saves the failures that are the first of their kind, and returns them. `found` is the result
     // of the run that was counted last, or null if that came from a log.
     std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
     // Does the same, and names them.
     void save_and_announce(const scenarios::RunResult* found);
+    // Saves a failure that fails nothing, and returns its folder, whose name begins with `stem`.
+    std::string save_apart(scenarios::FailedRun failed, const std::string& stem);
     void announce(const scenarios::FailedRun& failed);
 
     // Returns how many of the first failures with an ID wait to be shrunk.
@@ -80,6 +85,7 @@ class Pipeline {
 
     std::string fixed_folder(const scenarios::FailedRun& failed);
     std::string free_folder(const scenarios::FailedRun& failed);
+    std::string free_folder(const scenarios::FailedRun& failed, const std::string& stem);
     std::string folder_of_example(const scenarios::FailedRun& failed);
     bool holds(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     const Example& example_of(const scenarios::FailedRun& failed);

@@ -7,6 +7,7 @@
 
 #include "kv/explanation/explanation.hpp"
 #include "scenarios/runner/tally.hpp"
+#include "tools/whitewater/campaign/base/first_difference.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 
 namespace whitewater::tools {
@@ -50,7 +51,8 @@ class RunFiles {
 
 // Returns the replay page for a run and its binary trace.
 std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
-                        const std::string& reproduction);
+                        const std::string& reproduction,
+                        const std::optional<FirstDifference>& difference = {});
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);

@@ -5,6 +5,7 @@
 
 #include "scenarios/budgets/run_meter.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/project/retrial.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -74,6 +75,16 @@ bool has_excused_harm(const RunResult& result) {
 }
 
 }  // namespace
+
+void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused) {
+    if (rest.size() == failures.size()) return;
+    failures = std::move(rest);
+    if (failures.empty() && !passes_behind) return scenarios::end_by(excused, result);
+    result.findings.clear();
+    for (const scenarios::FailedRun& each : failures) result.findings.push_back(each.finding);
+    rank(result.findings);
+    result.verdict = failures.empty() ? Verdict::passed : result.findings.front().verdict;
+}
 
 // The figures, the advice, and the exemptions are those of the run that got furthest.
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {

@@ -29,6 +29,10 @@ struct RunRecord {
     bool passes_behind = false;  // if its failures are known, nothing else is wrong, or left out
     bool is_of_search = false;
 
+    // Replaces the failures by those of them that aren't excused. If there are none, and the run
+    // hasn't passed behind the others, it neither passes nor fails. `excused` then names them.
+    void fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused);
+
     // In a search, a vacuous run is no failure, as long as other runs of its scenario test
     // something.
     bool has_failed() const {

@@ -8,7 +8,6 @@
 
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/project/project.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
@@ -75,22 +74,7 @@ void mention_other_raft_of_project(const Guest* guest) {
     if (!project) return;  // only `test` needs it
     const scenarios::RaftSource named = raft_of(project.value());
     const scenarios::RaftSource used = guest == nullptr ? scenarios::RaftSource() : guest->source();
-    const auto is_same = [](const std::string& a, const std::string& b) {
-        std::error_code none;
-        return a == b || std::filesystem::equivalent(a, b, none);
-    };
-    // `cargo test` runs a copy of the project's adapter.
-    const auto is_copy = [&] {
-        const Result<Bytes> original = read_file(named.file);
-        const Result<Bytes> copy = read_file(used.file);
-        return original && copy && original.value() == copy.value();
-    };
-    const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
-                             used.version.ends_with(named.version);
-    if (named.is_empty() || ((is_same(named.file, used.file) || is_copy()) &&
-                             is_same(started_by(named.command), started_by(used.command)) &&
-                             is_same(named.checkout, used.checkout) && has_version))
-        return;
+    if (named.is_empty() || is_raft_of(project.value(), used)) return;
     print_err(
         "note: this tests {}, but {} names another Raft; for that, use 'whitewater test', or {}\n",
         guest == nullptr ? "Whitewater's own Raft" : guest->title(), *file, raft_words(named));
@@ -244,6 +228,25 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program()) options.crew = std::make_shared<Crew>();
     return std::nullopt;
+}
+
+bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used) {
+    const scenarios::RaftSource named = raft_of(project);
+    const auto is_same = [](const std::string& a, const std::string& b) {
+        std::error_code none;
+        return a == b || std::filesystem::equivalent(a, b, none);
+    };
+    // `cargo test` runs a copy of the project's adapter.
+    const auto is_copy = [&] {
+        const Result<Bytes> original = read_file(named.file);
+        const Result<Bytes> copy = read_file(used.file);
+        return original && copy && original.value() == copy.value();
+    };
+    const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
+                             used.version.ends_with(named.version);
+    return (is_same(named.file, used.file) || is_copy()) &&
+           is_same(started_by(named.command), started_by(used.command)) &&
+           is_same(named.checkout, used.checkout) && has_version;
 }
 
 Diagnostic unnamed_raft(const std::string& file, const std::string& raft) {

@@ -11,6 +11,7 @@
 
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/project/project.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/campaign/workers/crew.hpp"
 #include "tools/whitewater/guest/guest.hpp"
@@ -35,6 +36,7 @@ using scenarios::raft_option_in;
 
 struct SimulationOptions : VerdictOptions, DigestOptions {
     std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
+    std::shared_ptr<Guest> base;                 // the version to compare it with; may be null
     std::shared_ptr<Crew> crew;                  // keeps its program alive; null if it is none
     Guest::Terms terms;                          // on which choose_raft() opens it
     unsigned jobs = 1;                           // the number of runs at the same time
@@ -68,6 +70,10 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
 Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms);
 std::optional<int> fit_to_raft(SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
+
+// Returns true if this is the Raft that the project names. Its paths start in the working
+// directory.
+bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used);
 
 // Returns the error for a file that tested another Raft, if the command line names none. Only a
 // failure's folder decides by itself which code is loaded.

@@ -39,6 +39,8 @@ class Summary {
     // Notes that no run of the scenario has broken what its `must` line names.
     void add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
                         const std::string& command);
+    // Notes a reason why the campaign as a whole doesn't pass.
+    void add_problem(scenarios::Finding finding) { others_.push_back({std::move(finding)}); }
     void add_time(std::size_t scenario, Duration time) {
         times_[scenario] = times_[scenario] + time;
     }

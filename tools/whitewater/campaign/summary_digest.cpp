@@ -7,6 +7,7 @@
 #include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/libraries/upstream_bugs.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -107,6 +108,10 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
                 std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
                 failure.advice.push_back(advice.first);
         }
+    // A known failure has the user's own reason.
+    for (ListedFailure& each : list)
+        if (!plan_.raft_name.empty() && each.status < ListedFailure::Status::known)
+            each.resembles = resemblances(plan_.raft_name, each.finding.id, each.other_ids);
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;
         list.push_back(known_word(total_, id.substr(known_prefix.size())));

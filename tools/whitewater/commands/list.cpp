@@ -1,4 +1,5 @@
 // whitewater list: prints the names of scenarios and what they are about, or those of Rafts.
+#include <fmt/ranges.h>
 
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/libraries/manifest.hpp"
@@ -14,7 +15,9 @@ namespace {
 
 // Returns the first sentence of the comment that the scenario starts with.
 std::string first_sentence(const scenarios::Scenario& scenario) {
-    std::string comment;
+    const std::string text = fmt::format("{}", fmt::join(scenario.source.lines, "\n"));
+    std::string comment = field_of_comment(text, "Bug");
+    if (!comment.empty()) return comment + ".";
     for (const std::string& line : scenario.source.lines) {
         if (!line.starts_with("# ")) break;
         comment += line.substr(comment.empty() ? 2 : 1);

@@ -1,5 +1,6 @@
 // whitewater replay: repeats a saved failure with today's code, and says whether it is still there.
 #include "tools/whitewater/campaign/failure/replay.hpp"
+#include "tools/whitewater/campaign/failure/whose_failure.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -22,7 +23,9 @@ po::options_description replay_options() {
         "run in this process, and stop for a debugger before the call to the Raft with the first "
         "wrong decision: gdb --args whitewater replay FOLDER --debug")(
         "stop-at", po::value<std::string>()->value_name("EVENT"),
-        "do the same before the call in which this event happens");
+        "do the same before the call in which this event happens")(
+        "base", po::value<std::string>()->value_name("BASE"),
+        "first say whether the failure is new against this version, as 'test --base' does");
     add_verbose_option(options);
     add_simulation_options(options);
     return options;
@@ -36,6 +39,8 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     const bool debugs = is_given("debug") || is_given("stop-at");
     if (debugs && (is_given("explain") || is_given("html")))
         errors.push_back(about("--debug", "cannot be combined with --explain or --html"));
+    if (debugs && is_given("base"))
+        errors.push_back(about("--debug", "cannot be combined with --base"));
     if (!errors.empty()) return report_errors(errors);
     const Result<FailureFile> found =
         read_failure(parsed.files.front(), options.setup, std::nullopt);
@@ -43,6 +48,8 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     const Result<FailureFile> shrunk =
         is_given("original") ? found : shrunk_form(found.value(), options.setup);
     if (!shrunk) return report_errors(shrunk.errors());
+    if (is_given("base") && found.value().folder.empty())
+        return report_errors({about("--base", "needs the folder of a failure")});
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
     if (!debugs && !is_given("original") && !found.value().folder.empty())
         errors =
@@ -55,7 +62,13 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     options.crew.reset();  // a replay confirms a failure, which takes a fresh program
     if (debugs) return debug_failure(options, event);
     catch_interrupts();
-    return replay(found.value(), shrunk.value(), options);
+    if (is_given("base"))
+        errors = print_verdict_on_base(text_of(parsed, "base"), found.value(),
+                                       options.scenarios.front(), options);
+    if (!errors.empty()) return report_errors(errors);
+    const bool is_other = !is_given("base") && is_other_raft(found.value(), parsed, options);
+    return replay(found.value(), shrunk.value(), options,
+                  is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
 }
 
 }  // namespace

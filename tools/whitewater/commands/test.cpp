@@ -19,6 +19,10 @@ po::options_description test_options() {
     po::options_description options("options");
     const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     auto add = options.add_options();
+    add("base", text("BASE"),
+        "fail only for what this version doesn't have, too: a git revision, a folder, a released "
+        "version of the library, or 'none'");
+    add("fail-unattributed", "also fail if it stays open whether the base has a failure");
     add("profile", text("NAME"), "use this profile of whitewater.toml instead of 'default'");
     add("seeds", text("A..B"), "search these seeds instead");
     add("for", text("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
@@ -41,6 +45,8 @@ void enter(scenarios::Project& project, Parsed& parsed) {
     for (std::string& file : parsed.files) fix(file);
     for (const char* option : {"out", "resume", "junit", "markdown", "raft", "raft-source"})
         if (parsed.options.count(option) != 0) fix(parsed.options.at(option).as<std::string>());
+    if (std::error_code none; fs::exists(text_of(parsed, "base"), none))
+        fix(parsed.options.at("base").as<std::string>());
     fs::current_path(project.path_of("."));
     project.file = scenarios::project_file;
     print_err("entering {}\n", fs::current_path().string());
@@ -107,7 +113,8 @@ int test_command(const Words& words) {
         .about =
             "Builds the Raft that whitewater.toml names, replays the kept failures, runs the "
             "scenarios, and searches. It lists the failures as new, known, or gone, and fails only "
-            "for new ones. A FILE replaces the scenarios and the search.\n",
+            "for new ones. With a base, a failure is new only if the change has brought it. A FILE "
+            "replaces the scenarios and the search.\n",
         .needs_file = false};
     Parsed parsed;
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;

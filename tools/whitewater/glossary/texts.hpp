@@ -121,6 +121,8 @@ inline constexpr Row findings[] = {
     {"campaign.nothing_answered", "no operation of any run got an answer"},
     {"campaign.nothing_applicable", "no run passed, because this Raft lacks what they need"},
     {"campaign.never_ran", "the campaign ended before a scenario had its turn"},
+    {"campaign.unattributed",
+     "it is open whether the base has a failure, and you asked to fail then"},
     {"campaign.unfinished", "runs or shards are missing, so the campaign can't pass"},
     {"members.unknown", "the members changed, but the adapter doesn't report them"},
     {"interrupted.by_user", "Ctrl-C or SIGTERM ended the run"},
@@ -255,6 +257,8 @@ inline constexpr Row remedies[] = {
      "just_with needs",
      "Check that the adapter declares what the Raft supports, and passes requests and answers on."},
     {"campaign.ended_by_known", "Mend a known bug, or avoid it with --set, so that runs can end."},
+    {"campaign.unattributed base.unattributed",
+     "Go on with 'replay FOLDER --base BASE', which gives that failure more seeds."},
     {"campaign interrupted 130", "Go on with 'explore --resume', or give it more time or seeds."},
     {"events flood time too_much lost linearizability.undecided 8",
      "Look for an endless loop or exchange of messages. If there is none, shorten the run or "

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <array>
 #include <memory>
 #include <span>
 #include <string_view>
@@ -19,12 +20,18 @@ namespace whitewater::tools {
 
 namespace {
 
-// The functions of an adapter don't know what they belong to, so there can be only one.
-std::shared_ptr<Program> running;
+// The functions of an adapter don't know what they belong to. So there are two sets of them, one
+// for a change and one for its base.
+struct Slot {
+    std::shared_ptr<Program> program;
+    ww_raft raft{};
+};
+std::array<Slot, 2> slots;
+std::size_t latest_slot = 1;
 std::string counters_folder;  // empty: nobody wants the coverage
 
-bool starts_apart() {
-    return (running->described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
+bool starts_apart(const Program& program) {
+    return (program.described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
 }
 
 void write_entry(FrameWriter& out, const ww_entry& entry) {
@@ -63,11 +70,6 @@ void write_version_3(FrameWriter& out, const ww_start& start) {
     out.number(start.longest_stall_us);
 }
 
-// An event has its last fields only for programs that ask, so the others pay nothing.
-bool asks_for(std::uint64_t features) {
-    return (running->described().raft().supports & features) != 0;
-}
-
 void write_version_6(FrameWriter& out, const ww_start& start) {
     out.text(start.folder == nullptr ? "" : start.folder);
     out.number(start.file_count);
@@ -91,7 +93,9 @@ void write_changes(FrameWriter& out, const ww_bytes& data) {
 }
 
 // The bytes stay valid until the next call.
+template <std::size_t slot>
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
+    const std::shared_ptr<Program>& running = slots[slot].program;
     running->ensure_started();
     running->out().begin('I');
     write_members(running->out(), members, count);
@@ -101,10 +105,10 @@ ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     return entry;
 }
 
-void* start(ww_harness* harness, const ww_start* from) {
+void* start_in(const std::shared_ptr<Program>& running, ww_harness* harness, const ww_start* from) {
     static std::uint64_t servers = 0;
     auto server = std::make_unique<PipeServer>();
-    server->program = starts_apart() ? running->sibling(from->seed) : running;
+    server->program = starts_apart(*running) ? running->sibling(from->seed) : running;
     server->program->ensure_started();
     server->number = ++servers;
     server->harness = harness;
@@ -144,6 +148,11 @@ void* start(ww_harness* harness, const ww_start* from) {
     return server.release();
 }
 
+template <std::size_t slot>
+void* start(ww_harness* harness, const ww_start* from) {
+    return start_in(slots[slot].program, harness, from);
+}
+
 void step(void* to, const ww_event* event) {
     auto& server = *static_cast<PipeServer*>(to);
     FrameWriter& out = server.program->out();
@@ -163,6 +172,10 @@ void step(void* to, const ww_event* event) {
     } else {
         out.bytes(event->data);
     }
+    // An event has its last fields only for programs that ask, so the others pay nothing.
+    const auto asks_for = [&server](std::uint64_t features) {
+        return (server.program->described().raft().supports & features) != 0;
+    };
     if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
         out.number(event->apply_delay_us);
     if (asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE)) out.number(event->disk_faults);
@@ -201,25 +214,29 @@ void save_counters(Program& program) {
 // There is no answer, so the frame leaves with the next question.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
-    if (starts_apart()) {  // its process ends with it
+    if (starts_apart(*server->program)) {  // its process ends with it
         if (!counters_folder.empty() && server->program->is_running())
             save_counters(*server->program);
         return;
     }
-    running->out().begin('C');
-    running->out().number(server->number);
-    running->out().end();
+    FrameWriter& out = server->program->out();
+    out.begin('C');
+    out.number(server->number);
+    out.end();
 }
 
 }  // namespace
 
 void save_coverage(const std::string& folder) {
     counters_folder = folder;
-    if (!starts_apart() && activity().program != Activity::Program::ended) save_counters(*running);
+    Program& program = *slots[latest_slot].program;
+    if (!starts_apart(program) && activity().program != Activity::Program::ended)
+        save_counters(program);
 }
 
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name) {
-    static ww_raft raft;
+    const std::size_t slot = 1 - latest_slot;
+    auto& [running, raft] = slots[slot];
     running = std::make_shared<Program>(command, name.empty() ? command : name);
     try {
         running->ensure_started();
@@ -228,14 +245,16 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     }
     running->stop();
     raft = running->described().raft();
-    raft.start = start;
+    raft.start = slot == 0 ? start<0> : start<1>;
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
     if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
-    if (running->described().has_first_entry()) raft.bootstrap_entry = first_entry;
+    if (running->described().has_first_entry())
+        raft.bootstrap_entry = slot == 0 ? first_entry<0> : first_entry<1>;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         return about("--raft-command", fmt::format("'{}': {}", command, problem));
+    latest_slot = slot;
     return static_cast<const ww_raft*>(&raft);
 }
 

@@ -4,34 +4,21 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
-#include <cstdio>
+#include <cstdlib>
 
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/libraries/build_cache.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
 
 namespace {
-
-// Returns what the shell command prints in the folder, or nullopt if it fails.
-std::optional<std::string> output_in(const fs::path& folder, const std::string& command) {
-    const std::string whole = fmt::format("cd {} && {} < /dev/null", shell_word(folder), command);
-    FILE* pipe = ::popen(whole.c_str(), "re");
-    if (pipe == nullptr) return std::nullopt;
-    std::string output;
-    std::array<char, 4096> part{};
-    while (const std::size_t size = std::fread(part.data(), 1, part.size(), pipe))
-        output.append(part.data(), size);
-    if (::pclose(pipe) != 0) return std::nullopt;
-    return output;
-}
 
 std::string_view without_v(std::string_view version) {
     return version.substr(version.starts_with('v') ? 1 : 0);
@@ -105,6 +92,14 @@ std::string variables_of_builds() {
     const fs::path header = (guests / "../../../include").lexically_normal();
     return fmt::format("WHITEWATER_INCLUDE={} WHITEWATER_GUESTS={}", shell_word(header),
                        shell_word(guests));
+}
+
+// Standard output may be JSON, so the build prints to standard error.
+bool run_build(const std::string& script, const fs::path& folder, const std::string& variables) {
+    const std::string whole =
+        fmt::format("export {}{}; exec >&2 </dev/null; set -e; cd {}\n{}", variables_of_builds(),
+                    variables, shell_word(folder), script);
+    return std::system(whole.c_str()) == 0;
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {

@@ -76,13 +76,8 @@ void KnownCauses::apply_to(RunRecord& record) {
         else
             rest.push_back(failed);
     }
-    if (rest.size() == record.failures.size()) return;
-    record.failures = rest;
-    if (rest.empty() && !record.passes_behind) return end_by_known(result, **owners.begin());
-    result.findings.clear();
-    for (const FailedRun& each : rest) result.findings.push_back(each.finding);
-    rank(result.findings);
-    result.verdict = rest.empty() ? scenarios::Verdict::passed : result.findings.front().verdict;
+    if (!owners.empty())
+        record.fail_only_for(rest, "the known failure " + (*owners.begin())->folder);
 }
 
 std::vector<ListedFailure> KnownCauses::listed() const {

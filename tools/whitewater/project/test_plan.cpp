@@ -3,11 +3,11 @@
 
 #include <fmt/ranges.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <random>
 
 #include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -36,13 +36,16 @@ class TestPlanner {
     Mistakes read() {
         for (const auto step :
              {&TestPlanner::read_options, &TestPlanner::read_profile, &TestPlanner::read_memory,
-              &TestPlanner::open_raft, &TestPlanner::check_with_raft, &TestPlanner::read_scenarios})
+              &TestPlanner::open_raft, &TestPlanner::check_with_raft, &TestPlanner::read_scenarios,
+              &TestPlanner::read_base})
             if (errors_.empty()) (this->*step)();
         return errors_;
     }
 
   private:
     bool is_given(const char* option) const { return parsed_.options.count(option) != 0; }
+
+    bool has_own_code() const { return is_given("raft-source") || is_given("raft-version"); }
 
     // Returns the value of an option, or else that of the file.
     ProjectValue given_or(const char* option, const ProjectValue& value) const {
@@ -96,6 +99,9 @@ class TestPlanner {
         if (!errors_.empty()) return;
 
         Project::Profile profile = profiles[chosen];
+        // The file's base goes with the file's Raft.
+        if (!names_raft(parsed_) && !has_own_code()) base_ = profile.base;
+        base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;
         if (is_given("seeds") || is_given("for"))
             profile = {given_or("seeds", {}), given_or("for", {}), profile.scenario_seeds};
@@ -149,12 +155,9 @@ class TestPlanner {
                 baseline_file, "somebody has edited this file; to replace it, remove it first"));
     }
 
-    // Standard output may be JSON, so the build prints to standard error.
     bool build() const {
         print_err_lines(project_.build.text + "\n");
-        const std::string script = fmt::format("export {}; exec >&2 </dev/null; set -e\n{}",
-                                               variables_of_builds(), project_.build.text);
-        return std::system(script.c_str()) == 0;
+        return run_build(project_.build.text, ".");
     }
 
     void open_raft() {
@@ -165,13 +168,13 @@ class TestPlanner {
             supply("raft", project_.raft);
             supply("raft-command", project_.command);
         }
-        const bool has_own_code = is_given("raft-source") || is_given("raft-version");
-        if (is_of_file && !has_own_code) {
+        is_raft_of_file_ = is_of_file && !has_own_code();
+        if (is_raft_of_file_) {
             supply("raft-source", project_.source);
             supply("raft-version", project_.version);
         }
         take(guest_of(parsed_, plan_.options.terms), plan_.options.guest);
-        if (errors_.empty() || !is_of_file || has_own_code) return;
+        if (errors_.empty() || !is_raft_of_file_) return;
         const Diagnostic error = errors_.front();
         const ProjectValue* origin = project_.raft ? &project_.raft : &project_.command;
         if (error.place.file == "--raft-source") origin = &project_.source;
@@ -183,9 +186,31 @@ class TestPlanner {
         errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
     }
 
+    void read_base() {
+        plan_.fails_unattributed = is_given("fail-unattributed");
+        if (is_given("base") && !base_)
+            return errors_.push_back(base_.mistake("its value is empty"));
+        if (!base_ || base_.text == no_base) return;
+        const Guest* guest = plan_.options.guest.get();
+        const Project change =
+            is_raft_of_file_ || guest == nullptr ? project_ : project_with(guest->source());
+        Result<Base> base = open_base(base_.text, change, plan_.options.terms);
+        if (!base && base.errors().front().place.line != 0) {
+            errors_ = base.errors();
+            return;
+        }
+        if (const std::optional<Base> opened = checked(std::move(base), base_)) {
+            plan_.options.base = opened->guest;
+            plan_.base_name = base_.text;
+            plan_.base_title = opened->title;
+        }
+    }
+
     TestPlan& plan_;
     const Project& project_ = plan_.project;
     Parsed parsed_;
+    ProjectValue base_;
+    bool is_raft_of_file_ = false;  // the command line doesn't change it
     Mistakes errors_;
 };
 

@@ -25,6 +25,11 @@ struct TestPlan {
     Plan search;
     bool has_fresh_seeds = false;
     bool is_resumed = false;
+
+    // These are about `options.base`, if there is one.
+    std::string base_name;  // as for --base
+    std::string base_title;
+    bool fails_unattributed = false;
 };
 
 // Returns the project of the working directory, or what to do if there is none.

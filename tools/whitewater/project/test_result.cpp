@@ -1,8 +1,13 @@
 // Lists the failures of a test as new, known, or gone, and ends it.
 #include "tools/whitewater/project/test_result.hpp"
 
+#include <fmt/ranges.h>
+
+#include <algorithm>
 #include <filesystem>
 
+#include "raft/safety/findings.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/project/test_runs.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -17,6 +22,7 @@ using Status = ListedFailure::Status;
 std::string title_of_test(const TestPlan& plan) {
     const Seeds seeds = *plan.search.seeds;
     std::string title = plan.options.guest ? plan.options.guest->title() : "Whitewater's own Raft";
+    if (plan.options.base) title += " against " + plan.base_title;
     title += fmt::format(": {}, {}", counted(plan.kept.size(), "kept failure"),
                          counted(plan.scenarios.size(), "scenario"));
     if (!plan.searches) return title;
@@ -29,11 +35,34 @@ std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
     Pipeline& pipeline = runs.pipeline();
     const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
     std::vector<ListedFailure> entries = listed_causes(found, pipeline.summary());
-    for (std::size_t i = 0; i < found.size(); ++i)
-        if (auto note = runs.known().difference_of(found[i].example->signs); !note.empty())
-            entries[i].notes.push_back(std::move(note));
+    for (std::size_t i = 0; i < found.size(); ++i) {
+        const scenarios::Signs& signs = found[i].example->signs;
+        for (const std::string& note :
+             {runs.blame().evidence_against(signs.symptom), runs.known().difference_of(signs)})
+            if (!note.empty()) entries[i].notes.push_back(note);
+    }
     for (const ListedFailure& each : runs.known().listed()) entries.push_back(each);
     return entries;
+}
+
+// Returns the lines about the comparison as a whole.
+Words notes_on_base(const TestPlan& plan, const Blame& blame,
+                    const std::vector<ListedFailure>& excused) {
+    if (plan.options.base == nullptr) return {};
+    Words notes{blame.alteration()};
+    std::set<std::string> harm;
+    for (const ListedFailure& each : excused) {
+        if (each.status != Status::unattributed) continue;
+        if (gravity_of(each.finding) == "harm") harm.insert(each.finding.id);
+        for (const std::string& id : each.other_ids)
+            if (const auto check = raft::check_named(raft::check_in(id));
+                !check || check_row(*check).gravity == raft::Gravity::harm)
+                harm.insert(id);
+    }
+    if (!harm.empty())
+        notes.push_back(
+            fmt::format("warning: the change may have brought harm: {}", fmt::join(harm, ", ")));
+    return notes;
 }
 
 // Gives the entries with an `id` their reasons. Drops the words that a kept example has brought
@@ -85,9 +114,14 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
                                       printable(each.folder));
     }
     digest.title = title_of_test(plan);
+    const std::string compared =
+        plan.options.base == nullptr
+            ? ""
+            : fmt::format("{} unattributed, {} old, ", counts[Status::unattributed],
+                          counts[Status::old]);
     digest.totals =
-        fmt::format("{} new, {} known, {} gone; {}", counts[Status::is_new], counts[Status::known],
-                    counts[Status::gone], counted(digest.runs, "run"));
+        fmt::format("{} new, {}{} known, {} gone; {}", counts[Status::is_new], compared,
+                    counts[Status::known], counts[Status::gone], counted(digest.runs, "run"));
     if (const std::size_t left_out = plan.options.left_out.size(); left_out > 0)
         digest.totals += "; " + counted(left_out, "scenario") + " not applicable";
 }
@@ -107,9 +141,21 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
             print_err("wrote {}\n", baseline_file);
     }
     Summary& summary = runs.pipeline().summary();
-    summary.list_causes(new_and_kept(plan, runs));
+    std::vector<ListedFailure> entries = new_and_kept(plan, runs);
+    const std::vector<ListedFailure> excused = runs.list_excused();
+    entries.insert(entries.end(), excused.begin(), excused.end());
+    summary.list_causes(std::move(entries));
+    const auto is_open = [](const ListedFailure& each) {
+        return each.status == Status::unattributed;
+    };
+    if (plan.fails_unattributed && std::any_of(excused.begin(), excused.end(), is_open))
+        summary.add_problem(scenarios::make_finding(
+            scenarios::Verdict::undecided, "campaign.unattributed",
+            "it is open whether the base has all failures, and --fail-unattributed asks for that"));
 
     Digest digest = summary.digest();
+    const Words on_base = notes_on_base(plan, runs.blame(), excused);
+    digest.notes.insert(digest.notes.begin(), on_base.begin(), on_base.end());
     explain_known_words(plan, digest.failures);
     compare_advice(plan, runs.advice(), digest);
     conclude_test(plan, digest);

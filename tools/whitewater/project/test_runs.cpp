@@ -74,6 +74,10 @@ Handling TestRuns::handling() {
                     if (record.is_of_search) advice_.add(record);
                     known_.apply_to(record);
                 },
+            .holds =
+                [this](const RunRecord& record) {
+                    return test_.options.base != nullptr && blame_.holds(record);
+                },
             .is_resumed = test_.is_resumed,
             .shrinks = test_.options.shrinks,
             .page = PageFile(folder_.page_file(), PageFile::Name::by_default)};
@@ -88,6 +92,7 @@ std::optional<int> TestRuns::run_all() {
         print_err("the runs that {} has logged aren't repeated\n", folder_.path());
     if (test_.searches && !is_interrupted())
         if (const auto code = search.run(search_.task())) return code;
+    if (test_.options.base != nullptr) compare_with_base();
     pipeline_.line().clear();
     if (is_interrupted())
         pipeline_.summary().add_gap(scenarios::Verdict::interrupted, "the test was interrupted");
@@ -180,6 +185,39 @@ void TestRuns::run_scenarios() {
                         .patience = std::chrono::minutes(1),
                         .reach = Reach::whole_run};
     carry_out(part, test_.options, summary);
+}
+
+void TestRuns::compare_with_base() {
+    pipeline_.line().clear();
+    print_err("comparing with the base {}\n", test_.base_title);
+    // The search's workers would only take memory from those of the two versions.
+    if (test_.options.crew) test_.options.crew->set_task({});
+    VersionComparison comparison(
+        test_.options,
+        [this](const RunId& run) {
+            return OriginalRun{scenario_of(run), options_of(run)};
+        },
+        [this](double done) { show_progress(done, "comparing with the base"); });
+    for (RunRecord& record : blame_.decide(comparison, events_to_compare(*test_.options.guest)))
+        pipeline_.admit(std::move(record));
+    pipeline_.save_and_announce(nullptr);
+}
+
+std::vector<ListedFailure> TestRuns::list_excused() {
+    std::vector<ListedFailure> entries;
+    for (auto& [attribution, example, evidence, entry] : blame_.excused()) {
+        entry.first_run = pipeline_.summary().run_name(example.run);
+        entry.command = without_comment(plan_, entry.command);
+        if (attribution == Attribution::unattributed) {
+            entry.folder = pipeline_.save_apart(
+                example, folder_named_after(example.finding, folder_.path() + "/unattributed"));
+            entry.notes = {evidence,
+                           fmt::format("whitewater replay {} --base {}", shell_word(entry.folder),
+                                       shell_word(test_.base_name))};
+        }
+        entries.push_back(std::move(entry));
+    }
+    return entries;
 }
 
 void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {

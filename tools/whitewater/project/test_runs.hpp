@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
+#include "tools/whitewater/project/blame.hpp"
 #include "tools/whitewater/project/known_causes.hpp"
 #include "tools/whitewater/project/test_plan.hpp"
 
@@ -20,13 +21,17 @@ class TestRuns {
 
     Pipeline& pipeline() { return pipeline_; }
     const KnownCauses& known() const { return known_; }
+    const Blame& blame() const { return blame_; }
     const Baseline& advice() const { return advice_; }
+    // Returns the entries for the failures that are old or unattributed, and saves the latter.
+    std::vector<ListedFailure> list_excused();
 
   private:
     Handling handling();
     void retry_kept();
     scenarios::Retrial retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
+    void compare_with_base();
     void take(const RunId& run, const ScenarioAnswer& answer);
     scenarios::Scenario scenario_of(const RunId& run) const;
     SimulationOptions options_of(const RunId& run) const;
@@ -40,6 +45,7 @@ class TestRuns {
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
     KnownCauses known_{plan_};
+    Blame blame_;
     Pipeline pipeline_{plan_, handling()};
     Baseline advice_;
     // The latest run of a kept example with each seed, and the example.

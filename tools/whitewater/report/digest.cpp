@@ -34,7 +34,7 @@ nlohmann::ordered_json text_or_null(std::string_view text) {
 }
 
 nlohmann::ordered_json failure_json(const ListedFailure& failure) {
-    constexpr std::array statuses = {"found", "new", "known", "gone"};
+    constexpr std::array statuses = {"found", "new", "unattributed", "old", "known", "gone"};
     const scenarios::Finding& finding = failure.finding;
     return {{"status", statuses[static_cast<std::size_t>(failure.status)]},
             {"id", finding.id},
@@ -55,7 +55,9 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
             {"other_ids", failure.other_ids},
             {"other_scenarios", failure.other_scenarios},
             {"advice", failure.advice},
-            {"notes", failure.notes}};
+            {"notes", failure.notes},
+            {"first_difference", text_or_null(failure.first_difference)},
+            {"resembles", failure.resembles}};
 }
 
 nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
@@ -88,7 +90,7 @@ std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
 }
 
 std::string label_of(const ListedFailure& failure) {
-    constexpr std::array labels = {"FAIL", "NEW", "known", "gone"};
+    constexpr std::array labels = {"FAIL", "NEW", "unattributed", "old", "known", "gone"};
     return labels[static_cast<std::size_t>(failure.status)];
 }
 
@@ -129,6 +131,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
     add("Also as: ", failure.other_ids, Length::complete);  // a client may have seen any
     add("Also in: ", failure.other_scenarios, length);
     add("Advice on the same rule: ", failure.advice, length);
+    facts.insert(facts.end(), failure.resembles.begin(), failure.resembles.end());
     return facts;
 }
 

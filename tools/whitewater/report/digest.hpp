@@ -17,7 +17,8 @@ namespace whitewater::tools {
 // The failures with one cause. Several entries may have the same ID.
 struct ListedFailure {
     // `found` is for commands that have no memory of earlier failures.
-    enum class Status : std::uint8_t { found, is_new, known, gone };
+    // Only a comparison with a base gives `unattributed` and `old`.
+    enum class Status : std::uint8_t { found, is_new, unattributed, old, known, gone };
     Status status{};
     scenarios::Finding finding{};  // for a word of --known: only the ID, and Verdict::passed
     Words other_ids{};             // of findings that follow from the same cause
@@ -30,11 +31,14 @@ struct ListedFailure {
     std::string harm{};    // what a broken rule leads to; see FailureFolder::harm_note()
     std::string reason{};  // why it is known
     std::string link{};
-    Words notes{};            // more lines, which are never cut, such as a command
-    Words other_scenarios{};  // in which it happened, too
-    bool is_told = false;     // the terminal already shows its sentence
+    Words notes{};                   // more lines, which are never cut, such as a command
+    Words other_scenarios{};         // in which it happened, too
+    bool is_told = false;            // the terminal already shows its sentence
+    std::string first_difference{};  // lines; see first_difference.hpp
+    Words resembles{};               // a sentence for each known bug of the library
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
+    bool needs_a_look() const { return fails() || status == Status::unattributed; }
 };
 
 // Advice, an exemption, or a scenario that doesn't apply.
@@ -67,10 +71,10 @@ struct Digest {
 using Urgency = std::tuple<bool, bool, scenarios::Verdict, raft::Gravity>;
 Urgency urgency_of(const scenarios::Finding& finding);
 
-// Returns those that fail, the known ones, and those that are gone, each by their urgency.
+// Orders them by their status, and then by their urgency.
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures);
 
-// Returns "FAIL", "NEW", "known", or "gone".
+// Returns "FAIL", "NEW", "unattributed", "old", "known", or "gone".
 std::string label_of(const ListedFailure& failure);
 // Returns the common name, or the word of --known.
 std::string title_of(const ListedFailure& failure);

@@ -16,6 +16,7 @@ constexpr std::size_t share_of_failures = 32'000;
 constexpr std::size_t share_of_known = 10'000;
 constexpr std::size_t share_of_notes = 4'000;
 constexpr std::size_t share_of_details = 12'000;
+constexpr std::size_t share_of_difference = 3'000;
 constexpr std::size_t share_of_command = 2'000;
 
 std::string markdown_line(const std::string& line) {
@@ -33,14 +34,25 @@ std::string markdown_link(const std::string& link) {
     return is_address ? "<" + link + ">" : prose(link);
 }
 
+// The sentence may end with an address.
+std::string with_link(const std::string& sentence) {
+    const std::size_t link = std::min(sentence.rfind(" https://"), sentence.size());
+    return prose(sentence.substr(0, link)) +
+           (link == sentence.size() ? "" : " " + markdown_link(sentence.substr(link + 1)));
+}
+
 std::string markdown_section(const ListedFailure& failure) {
     std::string text = fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
                                    prose(title_of(failure)), prose(failure.finding.id));
     if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
     if (!failure.first_run.empty()) text += ", first with " + prose(failure.first_run);
-    text += ": " + prose(failure.finding.sentence) + "\n\n" + markdown_line(failure.reason);
+    text += ": " + prose(failure.finding.sentence) + "\n\n";
+    if (!failure.first_difference.empty())
+        text += "The first difference from the base:\n\n" +
+                fenced("text", failure.first_difference, share_of_difference) + "\n";
+    text += markdown_line(failure.reason);
     for (const std::string& fact : facts_about(failure, Length::complete))
-        text += markdown_line(fact);
+        text += "- " + with_link(fact) + "\n";
     if (!failure.folder.empty()) text += markdown_line("Its folder: " + failure.folder);
     text += markdown_line(failure.command);
     for (const std::string& note : failure.notes) text += markdown_line(note);
@@ -51,6 +63,7 @@ std::string markdown_row(const ListedFailure& failure) {
     std::string why = prose(failure.reason);
     if (!failure.link.empty()) why += " " + markdown_link(failure.link);
     for (const std::string& note : failure.notes) why += " " + prose(note);
+    for (const std::string& each : failure.resembles) why += " " + with_link(each);
     return fmt::format("| {} | {} | {} | {} | {} |\n", label_of(failure), prose(title_of(failure)),
                        prose(failure.finding.id), failure.runs, why);
 }
@@ -73,7 +86,7 @@ std::string to_markdown(const Digest& digest) {
     Words sections;
     Words rows;
     for (const ListedFailure& each : worst_first(digest.failures)) {
-        if (each.fails())
+        if (each.needs_a_look())
             sections.push_back(markdown_section(each));
         else
             rows.push_back(markdown_row(each));

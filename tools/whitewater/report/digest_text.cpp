@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/failure/files.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/report/digest.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -62,12 +63,12 @@ class DigestText {
         const std::vector<ListedFailure> failures =
             worst_first(is_brief() ? with_few_words(digest.failures) : digest.failures);
         for (const ListedFailure& each : failures) {
-            if (each.fails() || !is_brief())
+            if (each.needs_a_look() || !is_brief())
                 add_paragraph(each);
             else
                 add_one_line(each);
         }
-        if (is_brief() && !failures.empty() && !failures.back().fails()) text_ += "\n";
+        if (is_brief() && !failures.empty() && !failures.back().needs_a_look()) text_ += "\n";
         add_bookkeeping(digest);
         const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";
         return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
@@ -79,7 +80,7 @@ class DigestText {
     // A command is wrapped when it is printed, so that it can still be pasted.
     void add(const std::string& words, const std::string& label = "") {
         if (words.empty()) return;
-        const std::string line = fmt::format("{:<{}}{}", label, label_width, printable(words));
+        const std::string line = fmt::format("{:<{}} {}", label, label_width - 1, printable(words));
         const bool stays = columns_ <= label_width || words.starts_with("whitewater ");
         text_ += (stays ? line : wrapped(line, columns_, label_width)) + "\n";
     }
@@ -94,7 +95,8 @@ class DigestText {
         const std::string& why = failure.reason.empty() ? failure.finding.id : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
         add(cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
-        for (const std::string& fact : facts_about({.other_ids = failure.other_ids}, length_))
+        for (const std::string& fact :
+             facts_about({.other_ids = failure.other_ids, .resembles = failure.resembles}, length_))
             add(fact);
         for (const std::string& note : failure.notes) add(note);
     }
@@ -132,6 +134,10 @@ class DigestText {
         // A problem of the whole campaign ends with what to do, and has no report with the rest.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
         if (!failure.is_told) add(is_brief() && has_more ? point_of(finding) : finding.sentence);
+        if (!failure.first_difference.empty()) add("The first difference from the base:");
+        for (const std::string_view line : scenarios::lines_of(failure.first_difference))
+            if (!line.empty())
+                text_ += fmt::format("{:<{}}{}\n", "", label_width + 2, printable(line));
         for (const std::string& fact : facts_about(failure, length_)) add(fact);
         add_leads(failure);
         for (const std::string& note : failure.notes) add(note);

@@ -12,6 +12,7 @@
 
 #include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/runner/adapters/lines.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 
@@ -61,9 +62,14 @@ std::string hint_for(std::string_view name, const Words& names) {
 
 // Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
 std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files) {
-    const fs::path library = library_folder();
-    const Result<Words> found = names_in(library);
-    const Words names = found ? found.value() : Words();
+    // These fail on purpose, and only with their library. So they are no part of @all.
+    const bool is_upstream = word.substr(1, word.find('/') - 1) == upstream_folder;
+    const fs::path library =
+        is_upstream ? installed_folder(upstream_folder).parent_path() : library_folder();
+    const Result<Words> found = names_in(is_upstream ? library / upstream_folder : library);
+    Words names = found ? found.value() : Words();
+    for (std::string& name : names)
+        if (is_upstream) name = fmt::format("{}/{}", upstream_folder, name);
     if (names.empty())
         return fmt::format("there are no scenarios in {}; set WHITEWATER_SCENARIOS to their folder",
                            library.string());
@@ -116,6 +122,18 @@ Result<std::string> read_scenario_text(const ScenarioFile& file) {
     const Result<Bytes> bytes = read_file(file.path, scenarios::max_scenario_bytes);
     if (!bytes) return bytes.errors();
     return std::string(as_text(bytes.value()));
+}
+
+std::string field_of_comment(std::string_view scenario, std::string_view name) {
+    const std::string opening = fmt::format("# {}:", name);
+    std::string value;
+    for (const std::string_view line : scenarios::lines_of(scenario)) {
+        const bool goes_on = !value.empty() && line.starts_with("#   ");
+        if (!goes_on && (!value.empty() || !line.starts_with('#'))) break;
+        if (goes_on) value += line.substr(3);
+        if (line.starts_with(opening)) value = line.substr(opening.size());
+    }
+    return value.substr(value.empty() ? 0 : 1);
 }
 
 Words paths_of(const std::vector<ScenarioFile>& files) {

@@ -16,6 +16,9 @@ inline constexpr std::string_view about_names =
     "FILE is a path or names a scenario that is installed with Whitewater, such as "
     "@election/a_leader_emerges. @election is that whole folder, and @all is everything.\n";
 
+// @upstream/ADAPTER has a scenario for each known bug of that adapter's library.
+inline constexpr const char* upstream_folder = "upstream";
+
 struct ScenarioFile {
     std::string name;  // for output: the path as given, or a name that starts with @
     std::string path;  // where the file is
@@ -29,6 +32,10 @@ Result<std::vector<ScenarioFile>> find_scenarios(const Words& words);
 // Returns the text of the file. Of one that is too large for a scenario, reads only enough for the
 // parser to say so.
 Result<std::string> read_scenario_text(const ScenarioFile& file);
+
+// Returns what follows "# NAME: " in the comment with which a scenario of @upstream begins, with
+// the indented lines below it. Returns an empty string if there is no such field.
+std::string field_of_comment(std::string_view scenario, std::string_view name);
 
 Words paths_of(const std::vector<ScenarioFile>& files);
 

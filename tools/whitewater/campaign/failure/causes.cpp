@@ -86,7 +86,8 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                             .runs = count_of(found.runs),
                             .first_run = summary.run_name(run),
                             .command = found.example->command,
-                            .harm = found.folder.harm_note()};
+                            .harm = found.folder.harm_note(),
+                            .first_difference = found.folder.text_of(failure_files::difference)};
         // If shards have chosen other examples for a further cause, this run never had a folder.
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();

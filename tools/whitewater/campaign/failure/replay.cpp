@@ -8,6 +8,8 @@
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/campaign/failure/whose_failure.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
@@ -35,8 +37,9 @@ constexpr std::uint64_t enough_events = 2'000'000;
 
 class Replay {
   public:
-    Replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options)
-        : failure_(found), shrunk_(shrunk), options_(options) {}
+    Replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+           ReplayedRaft raft)
+        : failure_(found), shrunk_(shrunk), options_(options), raft_(raft) {}
 
     int run() {
         Scenario shown = options_.scenarios.front();
@@ -149,6 +152,9 @@ class Replay {
         });
         if (is_the_same(result))
             remark_ = "the original run no longer fails in this way, but a similar one does\n";
+        else if (is_gone() && raft_ == ReplayedRaft::other)
+            remark_ = printable_lines(
+                verdict_on_other_raft(failure_, options_.scenarios.front(), options_));
         else if (is_gone())
             remark_ = fmt::format("the failure is gone, also from {} similar runs\n", tried);
     }
@@ -181,6 +187,7 @@ class Replay {
     const FailureFile& failure_;
     const FailureFile& shrunk_;
     const RunCommandOptions& options_;
+    ReplayedRaft raft_;
     std::string remark_;  // about the other forms
     PoolExecutor executor_{options_, [] {}};
     std::string next_;  // the suggestion after a failure
@@ -201,8 +208,9 @@ std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words
     return {};
 }
 
-int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options) {
-    return Replay(found, shrunk, options).run();
+int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+           ReplayedRaft raft) {
+    return Replay(found, shrunk, options, raft).run();
 }
 
 }  // namespace whitewater::tools

@@ -34,6 +34,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         finding.at(finding.contains("id") ? "id" : "signature").get_to(saved.id);
         saved.event = count_in(finding.at("event"));
         saved.is_of_step = count_in(finding.at("line")) != 0;
+        saved.symptom = json.value("symptom", "");
         saved.raft = json.value("raft", "");
         if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
         saved.test_command = json.value("test_command", "");

@@ -32,6 +32,7 @@ struct SavedVerdict {
     Guest::Terms terms;
     VerdictOptions options;
     scenarios::OptionValues defaults;  // of its adapter
+    std::string symptom;               // the ID with which the failure began; may be empty
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {

@@ -7,6 +7,7 @@
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"
+#include "tools/whitewater/campaign/base/trials.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -14,6 +15,7 @@
 
 namespace whitewater::tools {
 
+using scenarios::RunId;
 using scenarios::RunResult;
 using scenarios::Scenario;
 using scenarios::Shrunk;
@@ -72,8 +74,25 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });
     std::optional<Shrunk> shrunk = shrinker.shrink(scenario, scenarios::symptom_in);
-    if (!shrunk || options_.is_interrupted() || !add(folder, *shrunk)) return std::nullopt;
+    if (!shrunk || options_.is_interrupted() || is_in_base(*shrunk) || !add(folder, *shrunk))
+        return std::nullopt;
     return shrunk;
+}
+
+// Shrinking can slip from a new bug to an old one with the same ID.
+bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
+    if (options_.base == nullptr) return false;
+    Trials base(
+        options_.base,
+        [&](const RunId&) {
+            return OriginalRun{shrunk.scenario, options_};
+        },
+        options_);
+    const std::vector<RunResult> results = base.run({{.most_events = UINT64_MAX}}, [] {});
+    if (results.empty() || match_in(results[0], shrunk.finding.id) == nullptr) return false;
+    progress_.clear();
+    print_err("the base fails the shrunk run, too, so the folder keeps the original one\n");
+    return true;
 }
 
 bool WorkerFolderWriter::add_with_harm(const FailureFolder& folder, const Scenario& found,
@@ -115,6 +134,8 @@ std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario)
 }
 
 Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
+    difference_ = options_.base ? first_difference_in(run.scenario, options_) : std::nullopt;
+    if (difference_) run.first_difference = difference_->lines;
     return record_with_calls(run, run_options(options_));
 }
 
@@ -126,7 +147,7 @@ void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::
 
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const RunResult& result,
                                         const std::string& command) {
-    return page_of_run(trace, result, command);
+    return page_of_run(trace, result, command, difference_);
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "scenarios/failure/folder_writer.hpp"
+#include "tools/whitewater/campaign/base/first_difference.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
@@ -32,8 +33,11 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
                         const std::string& command) override;
     bool keep(const std::string& earlier, const std::string& copy) override;
 
+    bool is_in_base(const scenarios::Shrunk& shrunk);
+
     const SimulationOptions& options_;
     ProgressLine& progress_;
+    std::optional<FirstDifference> difference_;  // of the run that was recorded last
 };
 
 // Returns whether a failure with this verdict is worth shrinking. Bad input names its own place.

@@ -10,6 +10,7 @@
 #include "tools/whitewater/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools::init {
 
@@ -28,6 +29,16 @@ Result<std::string> changed_copy(const fs::path& source, const TextPairs& change
             text.replace(at, old.size(), with);
     return text;
 }
+
+// Returns the last commit that the checkout shares with the main branch of its origin, as a value
+// for --base. Returns an empty string if there is no origin.
+std::string base_in_origin() {
+    const auto branch = git_says(".", "symbolic-ref --quiet --short refs/remotes/origin/HEAD");
+    return branch && branch->find_first_of("\"\\") == std::string::npos ? *branch + "..." : "";
+}
+
+// The template has this line. A new adapter goes without a base, because its failures would be old.
+constexpr const char* unused_base = "# base = \"origin/main...\"";
 
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.
 Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {
@@ -95,15 +106,14 @@ Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& f
 }
 
 Result<NewProject> project_for_checkout(const Manifest& library) {
+    const std::string base = base_in_origin();
     NewProject project{
         .files = {},
         .about = fmt::format("This is a checkout of {}, whose adapter is ready.", library.library),
-        .next_steps = {fmt::format("Test the release that you forked, such as: whitewater test "
-                                   "--raft {} --raft-version {}",
-                                   library.name, library.version),
-                       "Accept its failures with 'whitewater keep FAILURE --known REASON'.",
-                       "Run 'whitewater test' for your checkout, and mend or accept what is new.",
-                       "Commit whitewater.toml and the failures that you keep."},
+        .next_steps = {fmt::format("Run 'whitewater test --base {}'.",
+                                   base.empty() ? "HEAD" : base),
+                       "Mend what is new. Failures that the base has, too, are only listed.",
+                       "Commit the files that were written."},
         .guide = "libraries.md"};
     const std::string build =
         library.preparation.empty() ? "" : fmt::format("build     = '{}'\n", library.preparation);
@@ -119,11 +129,13 @@ Result<NewProject> project_for_checkout(const Manifest& library) {
             "This is a fork of {} with another name, so it has its own copy of the adapter.",
             library.library);
     }
-    return with_settings(project, "library",
-                         {{"{adapter}", adapter},
-                          {"{library}", library.library},
-                          {"{build}\n", build},
-                          {"{seeds}", "1000"}});
+    return with_settings(
+        project, "library",
+        {{"{adapter}", adapter},
+         {"{library}", library.library},
+         {"{build}\n", build},
+         {"{seeds}", "1000"},
+         {unused_base, base.empty() ? unused_base : fmt::format("base  = \"{}\"", base)}});
 }
 
 Result<NewProject> project_with_skeleton(const Language& language) {

@@ -1,0 +1,32 @@
+// The base of a change: the version of the Raft with which it is compared.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "scenarios/project/project.hpp"
+#include "tools/whitewater/guest/guest.hpp"
+
+namespace whitewater::tools {
+
+// The value of --base that overrides the project's.
+inline constexpr std::string_view no_base = "none";
+
+struct Base {
+    std::shared_ptr<Guest> guest;
+    std::string title;  // "origin/main (1a2b3c4)"
+};
+
+// Returns a project in the working directory that has this Raft, and builds nothing.
+scenarios::Project project_with(const scenarios::RaftSource& raft);
+
+// Opens the Raft that the project names, as it is.
+Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);
+
+// Builds the base of the project's Raft, unless the cache has it, and opens it. `name` is a git
+// revision, a folder, a shared object, or a released version, in this order of preference.
+// REQUIRES: the project's own Raft is open.
+Result<Base> open_base(const std::string& name, const scenarios::Project& project,
+                       Guest::Terms terms);
+
+}  // namespace whitewater::tools

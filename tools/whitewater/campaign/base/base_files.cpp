@@ -1,0 +1,175 @@
+// Exports commits, and keeps the copies in which builds have run.
+#include "tools/whitewater/campaign/base/base_files.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <sstream>
+
+#include "sim/base/hash.hpp"
+#include "tools/whitewater/campaign/source_hash.hpp"
+#include "tools/whitewater/libraries/build_cache.hpp"
+#include "tools/whitewater/libraries/builder.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/shell.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+Words items_of(const std::optional<std::string>& list) {
+    Words items;
+    std::istringstream text(list.value_or(""));
+    for (std::string item; std::getline(text, item, '\0');) items.push_back(item);
+    return items;
+}
+
+// `git archive` would leave out what is marked export-ignore, and `git worktree` writes to .git. An
+// index of our own does neither.
+std::optional<Diagnostic> export_commit(const fs::path& repository, const std::string& commit,
+                                        const fs::path& target) {
+    const fs::path index = target / ".whitewater-index";
+    const std::string git = fmt::format(
+        "GIT_INDEX_FILE={} git -c core.splitIndex=false -c core.sparseCheckout=false "
+        "-c core.fsmonitor=false -c core.hooksPath=/dev/null",
+        shell_word(index));
+    fs::create_directories(target);
+    if (!output_in(repository,
+                   fmt::format("{0} read-tree {1} && {0} checkout-index -a --prefix={2}", git,
+                               commit, shell_word(target / ""))))
+        return about("--base", fmt::format("cannot read the commit {} of {}; fetch it there",
+                                           commit, repository.string()));
+    fs::remove(index);
+    // A submodule is "160000 commit HASH", a tab, and its path.
+    for (const std::string& entry : items_of(git_says(repository, "ls-tree -r -z " + commit))) {
+        const std::size_t tab = entry.find('\t');
+        const std::size_t hash = entry.rfind(' ', tab) + 1;
+        const fs::path path = entry.substr(tab + 1);
+        // The change can do without one that isn't checked out, so the base probably can, too.
+        if (!entry.starts_with("160000") || !fs::exists(repository / path / ".git")) continue;
+        if (auto error =
+                export_commit(repository / path, entry.substr(hash, tab - hash), target / path))
+            return error;
+    }
+    return std::nullopt;
+}
+
+// The sources of a copy by their paths in it.
+using CopyPlan = std::map<fs::path, fs::path>;
+
+void add_all_files(const fs::path& folder, const fs::path& prefix, CopyPlan& plan) {
+    for (const fs::directory_entry& each : fs::recursive_directory_iterator(folder))
+        if (each.is_symlink() || each.is_regular_file())
+            plan.emplace(prefix / each.path().lexically_relative(folder), each.path());
+}
+
+// Leaves out what git ignores. The results of earlier builds may point back into the folder.
+CopyPlan sources_in(const fs::path& folder) {
+    CopyPlan plan;
+    const Words listed =
+        items_of(git_says(folder, "ls-files -z --cached --others --exclude-standard"));
+    if (listed.empty()) add_all_files(folder, "", plan);
+    for (const std::string& name : listed) {
+        const fs::file_status status = fs::symlink_status(folder / name);
+        if (fs::is_directory(status))  // a submodule
+            add_all_files(folder / name, name, plan);
+        else if (fs::exists(status))
+            plan.emplace(name, folder / name);
+    }
+    return plan;
+}
+
+std::string content_of(const fs::path& file) {
+    if (fs::is_symlink(file)) return fs::read_symlink(file);
+    const Result<Bytes> bytes = read_file(file);
+    return std::string(bytes ? as_text(bytes.value()) : "");  // the copy will say why not
+}
+
+// The build would take a binary file for its own result, although that has the change's code.
+void add_lacking_text_files(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
+    for (const auto& [name, file] : sources_in(donor)) {
+        if (plan.contains(prefix / name)) continue;
+        if (content_of(file).find('\0') == std::string::npos) plan.emplace(prefix / name, file);
+    }
+}
+
+// `mvn install` and its like would replace the change's library in the user's own repository.
+std::string variables_for_base(const fs::path& top) {
+    std::string variables;
+    for (const char* name : {"MAVEN_OPTS", "GRADLE_OPTS", "SBT_OPTS"})
+        variables += fmt::format(R"( {0}="${0} "{1})", name,
+                                 shell_word("-Dmaven.repo.local=" + (top / ".m2").string()));
+    return variables;
+}
+
+}  // namespace
+
+std::optional<std::string> commit_named(const std::string& revision, const fs::path& folder) {
+    constexpr std::string_view shared = "...";
+    const bool is_shared = revision.ends_with(shared);
+    const std::string name = revision.substr(0, revision.size() - (is_shared ? shared.size() : 0));
+    const auto commit = git_says(
+        folder, "rev-parse --verify --quiet --end-of-options " + shell_word(name + "^{commit}"));
+    return commit && is_shared ? git_says(folder, "merge-base HEAD " + *commit) : commit;
+}
+
+Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& folder) {
+    const std::string name = "commit-" + commit;
+    BuildCache cache;
+    if (!cache.find(name)) cache.lock(name);
+    if (!cache.find(name)) {
+        const fs::path repository = git_says(folder, "rev-parse --show-toplevel").value_or("");
+        const fs::path target = cache.begin_entry() / "files";  // so that no entry is empty
+        if (const auto error = export_commit(repository, commit, target)) return *error;
+        cache.end_entry(name);
+    }
+    return BaseFiles{*cache.find(name) / "files",
+                     git_says(folder, "rev-parse --show-prefix").value_or(""), commit};
+}
+
+// Many builds remember their folder, so this one runs only after the entry has got its name.
+Result<fs::path> built_copy(const BaseFiles& base, const std::string& build,
+                            const fs::path& donor) {
+    CopyPlan plan;
+    if (base.commit.empty())
+        plan = sources_in(base.top);
+    else
+        add_all_files(base.top, "", plan);
+    if (!donor.empty()) add_lacking_text_files(donor, base.below, plan);
+    std::uint64_t hash = hash_text(fmt::format("{} {} {} {}", build, base.below.string(),
+                                               variables_of_builds(), hash_of_sources()));
+    for (const auto& [name, file] : plan)
+        hash = hash_text(content_of(file), hash_text(name.string(), hash));
+
+    const std::string name = fmt::format("base-{:016x}", hash);
+    BuildCache cache;
+    cache.lock(name);
+    if (!cache.find(name)) {
+        const fs::path top = cache.begin_entry() / "files";
+        fs::create_directories(top / base.below);
+        for (const auto& [path, file] : plan) {
+            fs::create_directories((top / path).parent_path());
+            fs::copy(file, top / path, fs::copy_options::copy_symlinks);
+            // A folder of Go's modules is read-only.
+            if (!fs::is_symlink(file))
+                fs::permissions(top / path, fs::perms::owner_write, fs::perm_options::add);
+        }
+        cache.end_entry(name);
+    }
+    const fs::path entry = *cache.find(name);
+    const fs::path folder = entry / "files" / base.below;
+    if (build.empty() || fs::exists(entry / "built")) return folder;
+    print_err("building the base in {}\n", folder.string());
+    if (!run_build(build, folder, variables_for_base(entry)))
+        return about("--base",
+                     fmt::format("its build has failed in {}; name a base that builds, or "
+                                 "test without one: --base none",
+                                 folder.string()));
+    write_file(entry / "built", "");
+    return folder;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,159 @@
+// Runs the twins in a worker, and puts their difference into words.
+#include "tools/whitewater/campaign/base/first_difference.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "scenarios/failure/words.hpp"
+#include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/campaign/base/twin.hpp"
+#include "tools/whitewater/campaign/workers/pool.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/guest/captured_output.hpp"
+
+namespace whitewater::tools {
+
+inline auto fields_of(FirstDifference& of) {
+    return std::tie(of.event, of.lines, of.sentence);
+}
+
+namespace {
+
+constexpr std::size_t longest_line = 160;
+
+// Returns the lines of `all` that are left after those of `others` were each taken out once.
+Words without_lines(Words all, const Words& others) {
+    for (const std::string& each : others)
+        if (const auto found = std::find(all.begin(), all.end(), each); found != all.end())
+            all.erase(found);
+    return all;
+}
+
+// Returns a few of the lines. The first one has the label.
+std::string labelled(std::string_view label, const Words& lines) {
+    constexpr std::size_t most_lines = 4;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(lines.size(), most_lines + 1); ++i) {
+        const bool is_rest = i == most_lines && lines.size() > most_lines + 1;
+        text += fmt::format("{:<12} {}\n", i == 0 ? label : "",
+                            is_rest ? fmt::format("and {} more", lines.size() - i)
+                                    : scenarios::cut_to(printable(lines[i]), longest_line));
+    }
+    return text;
+}
+
+FirstDifference in_words(TwinCall call, const sim::Record& event) {
+    for (CallAnswer* each : {&call.change, &call.base})
+        if (!each->status.empty()) each->actions.push_back(each->status);
+    Words only_change = without_lines(call.change.actions, call.base.actions);
+    Words only_base = without_lines(call.base.actions, call.change.actions);
+    const Words both = without_lines(call.change.actions, only_change);
+    for (Words* each : {&only_change, &only_base})
+        if (each->empty()) each->emplace_back("nothing else");
+    const std::string input =
+        fmt::format("at {}, {} {}", scenarios::full_time(event.time), name_of(call.server),
+                    call.is_tick ? "gets a tick" : call.input);
+    const auto in_one_line = [](const Words& actions) {
+        return scenarios::cut_to(fmt::format("{}", fmt::join(actions, "; ")), 2 * longest_line);
+    };
+    return {event.seq,
+            labelled("the call:", {input}) + labelled("both:", both) +
+                labelled("the change:", only_change) + labelled("  it logs:", call.change.log) +
+                labelled("the base:", only_base) + labelled("  it logs:", call.base.log),
+            fmt::format("The first difference from the base: {}. The change: {}. The base: {}.",
+                        input, in_one_line(only_change), in_one_line(only_base))};
+}
+
+// Counts the calls of a worker as the bytes of a file, which outlives it.
+class CallCounter {
+  public:
+    std::uint64_t count() const {
+        return static_cast<std::uint64_t>(::lseek(file_.file(), 0, SEEK_END));
+    }
+    void set(std::uint64_t calls) const {
+        CHECK(::ftruncate(file_.file(), static_cast<off_t>(calls)) == 0, "cannot count the calls");
+    }
+
+  private:
+    CapturedOutput file_;
+};
+
+class TwinRun {
+  public:
+    TwinRun(const scenarios::Scenario& scenario, const SimulationOptions& options)
+        : scenario_(scenario), options_(options) {}
+
+    struct Found {
+        FirstDifference difference;
+        std::uint64_t call = 0;  // counted from 1
+        bool is_tick = false;
+    };
+
+    // From the call `free_from` on, the versions may have other deadlines. If the change ends the
+    // process, the run is repeated to ask only the base in that call.
+    std::optional<Found> find(std::uint64_t free_from) {
+        const Task task = [&](const Assignment&) { return answer(free_from); };
+        const Assignment assignment{0, scenario_.setup.seed, nullptr};
+        fatal_call_ = 0;
+        Outcome outcome = outcome_alone(task, assignment);
+        if (outcome.death) {
+            fatal_call_ = counter_.count();
+            outcome = outcome_alone(task, assignment);
+        }
+        if (outcome.death || outcome.answer.empty()) return std::nullopt;
+        Reader from(outcome.answer);
+        FirstDifference difference = read_value<FirstDifference>(from);
+        return Found{std::move(difference), counter_.count(), read_value<bool>(from)};
+    }
+
+  private:
+    Bytes answer(std::uint64_t free_from) const {
+        sim::Trace trace;  // without one, adapters don't log
+        std::uint64_t calls = 0;
+        sim::Record event;
+        const auto turn = [&] {
+            // An audited scenario first runs without a trace. Any other call follows an event.
+            if (trace.records.empty()) return Twins::Turn::only_change;
+            event = trace.records.back();
+            counter_.set(++calls);
+            if (calls == fatal_call_) return Twins::Turn::only_base;
+            return calls < free_from ? Twins::Turn::both : Twins::Turn::both_in_their_own_time;
+        };
+        Twins twins(options_.guest->raft(), options_.base->raft(), turn);
+        scenarios::RunOptions how = run_options(options_);
+        how.seed = scenario_.setup.seed;
+        how.trace = &trace;
+        how.consensus = twins.factory();
+        scenarios::run(scenario_, how);
+        Bytes bytes;
+        if (!twins.difference()) return bytes;
+        Writer to(bytes);
+        write_value(in_words(*twins.difference(), event), to);
+        write_value(twins.difference()->is_tick, to);
+        return bytes;
+    }
+
+    const scenarios::Scenario& scenario_;
+    const SimulationOptions& options_;
+    CallCounter counter_;
+    std::uint64_t fatal_call_ = 0;
+};
+
+}  // namespace
+
+// A difference in a tick may only be one of timing, so the search goes on behind it. If it finds
+// nothing there, the timing is all that differs, as for a server that never stands again.
+std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
+                                                   const SimulationOptions& options) {
+    if (!options.base->raft().obstacle(scenario).empty()) return std::nullopt;
+    TwinRun run(scenario, options);
+    const auto exact = run.find(UINT64_MAX);
+    if (!exact) return std::nullopt;
+    return (exact->is_tick ? run.find(exact->call) : exact).value_or(*exact).difference;
+}
+
+}  // namespace whitewater::tools

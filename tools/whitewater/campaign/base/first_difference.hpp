@@ -1,0 +1,26 @@
+// Finds the first call of a run that two versions of a Raft answer differently.
+//
+// A server is a function of its inputs. So each server of the change gets a twin that runs the
+// base. The twin gets the same inputs, and its actions have no effect. The difference is often the
+// wrong decision, but it may be a harmless one, so it decides no verdict.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tools/whitewater/campaign/simulation_options.hpp"
+
+namespace whitewater::tools {
+
+struct FirstDifference {
+    sim::Seq event = 0;    // of the change's trace: the input of the call, or the event before it
+    std::string lines;     // the input, and what each version did and logged; printable
+    std::string sentence;  // the same without the logs
+};
+
+// Returns nullopt if the base answers all calls alike, or if it can't run the scenario.
+// REQUIRES: the options have a guest and a base.
+std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
+                                                   const SimulationOptions& options);
+
+}  // namespace whitewater::tools

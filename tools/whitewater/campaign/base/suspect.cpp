@@ -1,0 +1,151 @@
+// Matches the findings of two versions, and keeps the scores of their pairs.
+#include "tools/whitewater/campaign/base/suspect.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+
+#include "raft/safety/findings.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Finding;
+using scenarios::RunResult;
+
+namespace {
+
+constexpr std::int64_t score_of_new = 12;
+constexpr std::int64_t score_of_old = -6;
+// Until then, a suspect gets only fresh seeds.
+constexpr std::int64_t pairs_before_related_seeds = 8;
+
+bool is_crash(const std::string& id) {
+    const std::string_view check = raft::check_in(id);
+    return check == "assertion" || check == "crash" || check == "exit" || check == "failure";
+}
+
+// Returns "append" for "exit.panic_no_entry_in_append_5c0e1f7a", or else an empty string.
+std::string place_of_crash(const std::string& id) {
+    constexpr std::string_view before = "_in_";
+    constexpr std::size_t digits = 8;
+    const std::size_t start = id.rfind(before);
+    if (start == std::string::npos) return {};
+    const std::string place = id.substr(start + before.size());
+    const std::size_t end = place.find_last_not_of("0123456789abcdef");
+    const bool has_hash =
+        end + 1 + digits == place.size() && end < place.size() && place[end] == '_';
+    return has_hash ? place.substr(0, end) : place;
+}
+
+// A fix lets runs go on that the base never survived, and they may reach another old bug.
+bool has_ended_before(const RunResult& run, const Finding& finding) {
+    return !run.findings.empty() && run.figures.ended < finding.at;
+}
+
+}  // namespace
+
+std::string kin_of(const std::string& id) {
+    if (raft::check_in(id) == "recovery") return "recovery";
+    const std::string place = is_crash(id) ? place_of_crash(id) : "";
+    return place.empty() ? id : "a crash in " + place;
+}
+
+const Finding* match_in(const RunResult& run, const std::string& id, sim::Seq event) {
+    const std::string kin = kin_of(id);
+    for (const Finding& each : run.findings) {
+        const bool is_same_crash =
+            event != 0 && each.event == event && is_crash(id) && is_crash(each.id);
+        if (is_same_crash || kin_of(each.id) == kin) return &each;
+    }
+    return nullptr;
+}
+
+// Each point halves the chance of a false verdict, so twice as many suspects take one more.
+Scoreboard::Scoreboard(std::vector<Suspect>& suspects) {
+    std::size_t open = 0;
+    for (Suspect& each : suspects) {
+        Kin& kin = kins_[kin_of(each.id)];
+        kin.is_in_base |= each.attribution == Attribution::old;
+        if (each.attribution == Attribution::old) continue;
+        kin.suspects.push_back(&each);
+        ++open;
+    }
+    enough_ = score_of_new + static_cast<std::int64_t>(std::bit_width(open / 2));
+}
+
+Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) {
+    const Pairs& pairs = suspect.pairs;
+    const bool is_rare = pairs.count >= pairs_before_related_seeds &&
+                         pairs_before_related_seeds * pairs.with_change < pairs.count;
+    return is_rare && round % 4 != 0 ? Seeding::related : Seeding::fresh;
+}
+
+void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
+                     const RunResult& base) {
+    if (!is_open(suspect)) return;
+    Kin& kin = kins_.at(kin_of(suspect.id));
+    const Finding* const found = match_in(change, suspect.id);
+    const bool is_in_base = match_in(base, suspect.id, found ? found->event : 0) != nullptr;
+    kin.is_in_base |= is_in_base;
+    // Related seeds keep some of the luck by which the change has failed. So they can't convict it
+    // of a failure that the base has, too.
+    const bool is_fair = suspect.obstacle.empty() && (seeding == Seeding::fresh || !kin.is_in_base);
+    const bool is_cut_short = found != nullptr && !is_in_base && has_ended_before(base, *found);
+    const bool is_in_change = found != nullptr && (is_in_base || is_fair) && !is_cut_short;
+    if (is_cut_short) ++suspect.cut_short;
+    for (Pairs* each : {&suspect.pairs, &kin.pairs})
+        *each = {each->count + 1, each->with_change + (is_in_change ? 1 : 0),
+                 each->with_base + (is_in_base ? 1 : 0)};
+
+    if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
+    const bool is_new_by_kin = !kin.is_in_base && kin.pairs.score() >= enough_;
+    if (!is_in_change || (suspect.pairs.score() < enough_ && !is_new_by_kin)) return;
+    if (is_new_by_kin) suspect.pairs = kin.pairs;
+    suspect.attribution = Attribution::is_new;
+    kin.is_new = true;
+}
+
+bool Scoreboard::is_open(const Suspect& suspect) const {
+    return suspect.attribution == Attribution::unattributed && !kins_.at(kin_of(suspect.id)).is_new;
+}
+
+double Scoreboard::weight_of(const Suspect& suspect) const {
+    const std::vector<Suspect*>& kin = kins_.at(kin_of(suspect.id)).suspects;
+    const auto open = std::count_if(kin.begin(), kin.end(), [](const Suspect* each) {
+        return each->attribution == Attribution::unattributed;
+    });
+    const std::int64_t points = std::clamp<std::int64_t>(suspect.pairs.score(), 0, 8);
+    return static_cast<double>(std::int64_t{1} << points) / static_cast<double>(open);
+}
+
+bool Scoreboard::is_leading(const Suspect& suspect) const {
+    return suspect.pairs.with_base == 0 && suspect.pairs.with_change >= 2;
+}
+
+void Scoreboard::close() {
+    for (auto& [name, kin] : kins_)
+        for (Suspect* each : kin.suspects) {
+            if (each->attribution != Attribution::unattributed) continue;
+            if (each->pairs.score() < 0) each->attribution = Attribution::old;
+            // If the base has the failure, too, this run may have had the old bug.
+            if (!kin.is_new || kin.is_in_base) continue;
+            each->attribution = Attribution::is_new;
+            each->pairs = kin.pairs;
+        }
+}
+
+std::string evidence_for(const Suspect& suspect, const char* change, const char* base) {
+    if (suspect.is_in_same_run) return fmt::format("In the same run, {} has it, too.", base);
+    if (!suspect.obstacle.empty() && suspect.attribution != Attribution::old)
+        return fmt::format("Its scenario doesn't fit {}: {}.", base, suspect.obstacle);
+    const Pairs& pairs = suspect.pairs;
+    if (suspect.attribution == Attribution::unattributed && suspect.cut_short > pairs.with_change)
+        return fmt::format(
+            "With most seeds that repeat it, {} has ended earlier in another failure.", base);
+    if (pairs.count == 0) return "The comparison ended before it got to other seeds.";
+    return fmt::format("Of {} other seeds, {} had it with {}, and {} with {}.", pairs.count, change,
+                       pairs.with_change, base, pairs.with_base);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,111 @@
+// Varies the seed of a run, and passes trials to workers.
+#include "tools/whitewater/campaign/base/trials.hpp"
+
+#include <algorithm>
+
+#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/adapters/options.hpp"
+#include "sim/base/hash.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+
+inline auto fields_of(Trial& of) {
+    return std::tie(of.run, of.known, of.most_events, of.seeding, of.number);
+}
+
+namespace {
+
+// Makes the longest delay up to a quarter longer, which moves nearly every event.
+void stretch(Range<Duration>& delays, std::uint64_t draw) {
+    delays.max.us += delays.max.us * static_cast<std::int64_t>(draw % 256) / 1'024;
+}
+
+// Removes the options that the Raft lacks.
+void drop_unknown_options(Scenario& scenario, const Guest& guest) {
+    std::erase_if(scenario.setup.options, [&guest](const auto& option) {
+        return !scenarios::option_mistake(&guest.raft().adapter(), option.first, option.second)
+                    .empty();
+    });
+}
+
+}  // namespace
+
+std::string obstacle_for(const Guest& guest, Scenario scenario) {
+    if (std::string obstacle = guest.raft().obstacle(scenario); !obstacle.empty()) return obstacle;
+    const std::vector<Diagnostic> mistakes = option_mistakes(&guest.raft().adapter(), scenario);
+    return mistakes.empty() ? "" : mistakes[0].message.substr(0, mistakes[0].message.find(';'));
+}
+
+Trials::Trials(std::shared_ptr<Guest> version, OriginalOf original_of,
+               const SimulationOptions& options)
+    : version_(std::move(version)), original_of_(std::move(original_of)), options_(options) {
+    crew_.set_task(task());
+}
+
+Trials::Prepared Trials::prepare(const Trial& trial) const {
+    auto [scenario, options] = original_of_(trial.run);
+    options.guest = version_;
+    drop_unknown_options(scenario, *version_);
+    scenarios::RunOptions how = scenarios::knowing(run_options(options), trial.known);
+    how.max_events = std::min(how.max_events, trial.most_events);
+    const std::uint64_t draw = combine(scenario.setup.seed, trial.number);
+    if (trial.seeding == Seeding::fresh) scenario.setup.seed = draw;
+    if (trial.seeding == Seeding::related) {
+        stretch(scenario.setup.network.latency, draw);
+        stretch(scenario.setup.disk.sync, draw >> 8U);
+        how.consensus = [create = how.consensus, draw](raft::Settings settings) {
+            settings.seed = draw;
+            return create(settings);
+        };
+    }
+    return {std::move(scenario), std::move(how)};
+}
+
+Task Trials::task() const {
+    return [this](const Assignment& assignment) {
+        Reader from(assignment.input);
+        const auto [scenario, options] = prepare(read_value<Trial>(from));
+        if (!obstacle_for(*version_, scenario).empty()) return to_bytes(ScenarioAnswer());
+        return to_bytes(
+            simulate(scenario, {options}, {0, scenario.setup.seed, assignment.should_stop}));
+    };
+}
+
+std::vector<RunResult> Trials::run(const std::vector<Trial>& trials,
+                                   const std::function<void()>& report) {
+    if (trials.empty()) return {};
+    const std::vector<SeedRange> work{{0, 0, trials.size() - 1}};
+    const PoolOptions how{.jobs = options_.jobs,
+                          .is_interrupted = options_.is_interrupted,
+                          .report = [&report](const Activity&) { report(); },
+                          .input_of =
+                              [&trials](std::uint64_t position) {
+                                  Bytes input;
+                                  Writer to(input);
+                                  write_value(trials[position], to);
+                                  return input;
+                              }};
+    Pool pool = version_->is_program() ? Pool(work, crew_, how) : Pool(work, task(), how);
+    std::vector<RunResult> results;
+    while (const std::optional<Outcome> outcome = pool.next()) {
+        RunResult result = answer_of(*outcome).result;
+        if (was_interrupted(result) || options_.is_interrupted()) break;
+        if (outcome->death) {
+            const auto [scenario, options] = prepare(trials[outcome->seed]);
+            judge_death(scenario, options, {0, scenario.setup.seed, options_.is_interrupted},
+                        result);
+            judge_for(options).conclude(result);
+        }
+        result.standard_error.clear();
+        results.push_back(std::move(result));
+        report();
+    }
+    return results;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,196 @@
+// Passes each call to both versions, and compares the words for their actions.
+#include "tools/whitewater/campaign/base/twin.hpp"
+
+#include <algorithm>
+#include <exception>
+#include <filesystem>
+#include <memory>
+
+#include "raft/consensus.hpp"
+#include "scenarios/runner/adapters/options.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::CallPart;
+
+namespace {
+
+// The functions of an adapter don't know what they belong to.
+Twins* current_twins = nullptr;
+const scenarios::TappedAdapter* current_change = nullptr;
+
+template <class... Arguments>
+void ignore_action(ww_harness* /*harness*/, Arguments... /*arguments*/) {}
+
+ww_harness harness_without_effects() {
+    ww_harness h{};
+    h.struct_size = sizeof h;
+    const auto mute = [](auto&... function) { ((function = ignore_action), ...); };
+    mute(h.save, h.send, h.apply, h.refuse, h.serve_read, h.fail, h.take_snapshot, h.restore,
+         h.report, h.log, h.leave, h.stall, h.report_status, h.crashed, h.change_file, h.recovered,
+         h.intend, h.settle, h.loaded, h.halt, h.unobservable, h.warn, h.answer, h.observe);
+    // If the change hasn't asked for the state in this call, the two differ anyway.
+    h.state = [](ww_harness*, std::uint64_t) { return current_change->state_of_call(); };
+    return h;
+}
+
+// Also lets the tap see the status.
+ww_status status_of(const scenarios::TappedAdapter& adapter, void* server) {
+    ww_status status{};
+    status.struct_size = sizeof status;
+    if (server != nullptr) adapter.functions.status(server, &status);
+    return status;
+}
+
+// Returns what the call throws, which is the end of a program.
+std::exception_ptr failure_of(const std::function<void()>& call, CallAnswer& answer) {
+    try {
+        call();
+        return nullptr;
+    } catch (const raft::ConsensusFailure& failure) {
+        const auto is_crash = [](const std::string& each) { return each.starts_with("crash"); };
+        if (std::none_of(answer.actions.begin(), answer.actions.end(), is_crash))
+            answer.actions.push_back("crash: " + failure.sentence);
+        return std::current_exception();
+    }
+}
+
+}  // namespace
+
+struct Twins::Server {
+    void* change = nullptr;
+    void* base = nullptr;
+    ww_harness harness = harness_without_effects();  // of the base
+    std::string folder{};                            // its copy of the files, if there are any
+    std::uint64_t clock_us = 0;                      // of the base, which may be ahead
+    std::array<std::string, 2> statuses{};           // the latest of the change and of the base
+};
+
+Twins::Twins(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
+             std::function<Turn()> turn)
+    : turn_(std::move(turn)),
+      change_(side_of(change, call_.change)),
+      base_(side_of(base, call_.base)),
+      raft_(functions()) {
+    current_twins = this;
+    current_change = &change_.tapped;
+}
+
+Twins::Side Twins::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer) {
+    const auto note = [this, &answer](const CallPart& part) {
+        if (part.kind == CallPart::Kind::call) {
+            if (call_.input.empty()) call_.input = part.text;  // only the change knows the message
+            call_.server = part.node;
+        } else if (part.kind == CallPart::Kind::remark) {
+            answer.log.push_back(part.text);
+        } else if (part.text.starts_with("status: ")) {
+            answer.status = part.text;
+        } else if (!part.text.starts_with("stall ")) {  // that is the kit's choice
+            answer.actions.push_back(part.text);
+        }
+    };
+    return {raft.adapter(), scenarios::tap_adapter(raft.adapter().functions(), note)};
+}
+
+ww_raft Twins::functions() {
+    ww_raft both = change_.tapped.functions;
+    both.start = [](ww_harness* harness, const ww_start* from) {
+        return current_twins->start(harness, *from);
+    };
+    both.step = [](void* server, const ww_event* event) {
+        current_twins->step(*static_cast<Server*>(server), *event);
+    };
+    both.status = [](void* server, ww_status* status) {
+        current_change->functions.status(static_cast<Server*>(server)->change, status);
+    };
+    both.crash = [](void* given) {
+        const std::unique_ptr<Server> server(static_cast<Server*>(given));
+        current_change->functions.crash(server->change);
+        if (server->base != nullptr) current_twins->base_.tapped.functions.crash(server->base);
+        std::error_code none;
+        if (!server->folder.empty()) std::filesystem::remove_all(server->folder, none);
+    };
+    both.stacks = nullptr;
+    return both;
+}
+
+void* Twins::start(ww_harness* harness, const ww_start& from) {
+    auto server = std::make_unique<Server>();
+    if (from.folder != nullptr && *from.folder != '\0') {
+        server->folder = std::string(from.folder) + "-base";
+        std::filesystem::copy(from.folder, server->folder,
+                              std::filesystem::copy_options::recursive);
+    }
+    call(
+        *server, [&] { server->change = change_.tapped.start(harness, &from); },
+        [&] { start_base(*server, from); });
+    return server->change == nullptr ? nullptr : server.release();
+}
+
+// The base may have other options, or the same in another order.
+void Twins::start_base(Server& server, ww_start from) {
+    Words chosen;
+    const std::vector<raft::guest::Option> declared = change_.adapter.options();
+    for (std::size_t i = 0; i < declared.size(); ++i)
+        if (scenarios::option_mistake(&base_.adapter, declared[i].name, from.options[i]).empty())
+            chosen.push_back(declared[i].name + "=" + from.options[i]);
+    const Words values = scenarios::option_values(base_.adapter.options(), chosen);
+    std::vector<const char*> options;
+    for (const std::string& each : values) options.push_back(each.c_str());
+    from.options = options.data();
+    from.option_count = static_cast<std::uint32_t>(options.size());
+    if (!server.folder.empty()) from.folder = server.folder.c_str();
+    server.base = base_.tapped.start(&server.harness, &from);
+}
+
+void Twins::step(Server& server, const ww_event& event) {
+    const auto step_change = [&] { change_.tapped.functions.step(server.change, &event); };
+    if (server.base == nullptr) return step_change();
+    call(server, step_change, [&] { step_base(server, event); });
+}
+
+void Twins::step_base(Server& server, ww_event event) {
+    // Enough for a library that counts ticks of 10 ms to reach any election timeout.
+    constexpr int most_ticks = 1'000;
+    call_.is_tick = event.kind == WW_TICK;
+    const bool is_forgiven = present_turn_ == Turn::both_in_their_own_time && call_.is_tick;
+    if (is_forgiven && call_.change.is_empty()) return;
+    server.clock_us = std::max(server.clock_us, event.now_us);
+    for (int ticks = 0; ticks < most_ticks; ++ticks) {
+        event.now_us = server.clock_us;
+        base_.tapped.functions.step(server.base, &event);
+        const std::uint64_t deadline = status_of(base_.tapped, server.base).next_tick_us;
+        if (!is_forgiven || !call_.base.is_empty() || deadline <= server.clock_us) return;
+        server.clock_us = deadline;
+    }
+}
+
+void Twins::call(Server& server, const std::function<void()>& change,
+                 const std::function<void()>& base) {
+    const Turn turn = present_turn_ = turn_();
+    if (turn == Turn::only_change) return change();
+    call_ = {};
+    std::exception_ptr end_of_change;
+    if (turn == Turn::only_base)
+        call_.change.actions = {"crash: the process ends"};
+    else
+        end_of_change = failure_of(change, call_.change);
+    if (turn != Turn::only_base && !end_of_change) status_of(change_.tapped, server.change);
+    if (!failure_of(base, call_.base)) status_of(base_.tapped, server.base);
+
+    if (!call_.change.status.empty()) server.statuses[0] = call_.change.status;
+    if (!call_.base.status.empty()) server.statuses[1] = call_.base.status;
+    const Words& actions = call_.change.actions;
+    if (server.statuses[0] == server.statuses[1] &&
+        std::is_permutation(actions.begin(), actions.end(), call_.base.actions.begin(),
+                            call_.base.actions.end())) {
+        if (end_of_change) std::rethrow_exception(end_of_change);
+        return;
+    }
+    call_.change.status = server.statuses[0];
+    call_.base.status = server.statuses[1];
+    if (!difference_) difference_ = call_;
+    throw raft::ConsensusFailure{"failure", "the versions differ"};
+}
+
+}  // namespace whitewater::tools

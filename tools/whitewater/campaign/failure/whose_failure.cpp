@@ -1,0 +1,108 @@
+// Gives one failure a whole comparison.
+#include "tools/whitewater/campaign/failure/whose_failure.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "tools/whitewater/campaign/base/base.hpp"
+#include "tools/whitewater/campaign/base/comparison.hpp"
+#include "tools/whitewater/campaign/base/first_difference.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/support/progress.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Project;
+using scenarios::Scenario;
+
+namespace {
+
+// Returns the project here, if this is its Raft.
+std::optional<Project> project_of(const scenarios::RaftSource& raft) {
+    const std::optional<std::string> file = scenarios::find_project();
+    if (!file) return std::nullopt;
+    const Result<Project> project = scenarios::read_project(*file);
+    if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
+    return project.value();
+}
+
+// The failure gets the events of `patience` tests.
+Suspect compared(const SavedVerdict& saved, const Scenario& original,
+                 const SimulationOptions& options, std::uint64_t patience) {
+    const scenarios::RunResult result = result_alone(original, options);
+    std::vector<Suspect> only{
+        {.id = saved.symptom.empty() ? saved.id : saved.symptom, .events = result.figures.records}};
+    if (const scenarios::Finding* found = match_in(result, only[0].id))
+        only[0].event = found->event;
+    ProgressLine line;
+    VersionComparison(
+        options,
+        [&](const scenarios::RunId&) {
+            return OriginalRun{original, options};
+        },
+        [&line](double done) { line.show(fmt::format("comparing, {:.0f}%", 100 * done)); })
+        .attribute(only, patience * events_to_compare(*options.guest));
+    line.clear();
+    return only[0];
+}
+
+}  // namespace
+
+bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
+                   const SimulationOptions& options) {
+    const BuildRequest request = build_request_of(parsed);
+    const SavedVerdict& saved = failure.saved;
+    if (!names_raft(parsed) && request.version.empty() && request.checkout.empty()) return false;
+    // The folder of a test program doesn't say where its Raft is.
+    if (saved.raft == options.raft() || (!saved.raft.empty() && saved.source.source.is_empty()))
+        return false;
+    return !is_raft_of(project_with(saved.source.source), options.guest->source());
+}
+
+std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
+                                  const SimulationOptions& options) {
+    const scenarios::RaftSource& source = failure.saved.source.source;
+    std::optional<Project> project = source.is_empty() ? std::nullopt : project_of(source);
+    if (source.file.starts_with('@') && source.checkout.empty() && names_library(source.file))
+        project = project_with(source);
+    const std::string cannot_tell = "can't tell whether this Raft has the failure";
+    if (!project)
+        return cannot_tell +
+               ", because another timing may only have moved it\n  to run the folder's Raft, too, "
+               "and compare the two, name this one with --base\n";
+    const Result<std::shared_ptr<Guest>> finder = open_raft_of(*project, options.terms);
+    if (!finder) return fmt::format("{}: {}\n", cannot_tell, finder.errors().front().message);
+    SimulationOptions both = options;
+    both.base = std::exchange(both.guest, finder.value());
+    const Suspect suspect = compared(failure.saved, original, both, 1);
+    const std::array<std::string, 3> verdicts{cannot_tell, "only the folder's Raft has the failure",
+                                              "this Raft has the failure, too"};
+    return fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
+                       evidence_for(suspect, "the folder's Raft", "this one"));
+}
+
+std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
+                                              const Scenario& original, SimulationOptions options) {
+    // This goes on where a test has stopped, which may have had only this suspect.
+    constexpr std::uint64_t patience = 4;
+    const scenarios::RaftSource source =
+        options.guest ? options.guest->source() : scenarios::RaftSource();
+    const Result<Base> opened =
+        open_base(base, project_of(source).value_or(project_with(source)), options.terms);
+    if (!opened) return opened.errors();
+    options.base = opened.value().guest;
+    print_err("comparing with the base {}\n", opened.value().title);
+    const Suspect suspect = compared(failure.saved, original, options, patience);
+    constexpr std::array verdicts{"can't tell whether the base has the failure",
+                                  "the failure is new", "the failure is old"};
+    print_wrapped(printable_lines(
+        fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
+                    evidence_for(suspect))));
+    if (suspect.attribution != Attribution::is_new) return {};
+    if (const auto difference = first_difference_in(original, options))
+        print_lines("the first difference in the original run:\n" + difference->lines + "\n");
+    return {};
+}
+
+}  // namespace whitewater::tools

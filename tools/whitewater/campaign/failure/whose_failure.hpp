@@ -1,0 +1,28 @@
+// Says whether another version of a Raft has a saved failure, too. A run that it passes doesn't.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tools/whitewater/campaign/failure/to_shrink.hpp"
+
+namespace whitewater::tools {
+
+// Returns true if the options have another Raft than the one with which the failure was found, and
+// not just that one after a change.
+bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
+                   const SimulationOptions& options);
+
+// Compares the Raft of the options with that of the failure's folder, and returns the verdict as
+// lines. A folder may come from a stranger, so this opens its Raft only if that is a release, or
+// the one of the project here.
+std::string verdict_on_other_raft(const FailureFile& failure, const scenarios::Scenario& original,
+                                  const SimulationOptions& options);
+
+// Compares the Raft of the options with this base, and prints the verdict. For a new failure, it
+// adds the first difference. Returns the mistakes in the base.
+std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
+                                              const scenarios::Scenario& original,
+                                              SimulationOptions options);
+
+}  // namespace whitewater::tools

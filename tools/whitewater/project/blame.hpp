@@ -1,0 +1,49 @@
+// Holds the failed runs of a test back, until a comparison with the base has said whose they are.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "tools/whitewater/campaign/base/comparison.hpp"
+#include "tools/whitewater/campaign/runs.hpp"
+#include "tools/whitewater/report/digest.hpp"
+
+namespace whitewater::tools {
+
+// The failures that began with one ID, and have the same attribution.
+struct AttributedFailures {
+    Attribution attribution{};
+    scenarios::FailedRun example;
+    std::string evidence;  // about the example
+    ListedFailure entry;
+};
+
+class Blame {
+  public:
+    // Returns true if it keeps the record for now.
+    bool holds(const RunRecord& record);
+
+    // Returns the records that it has kept, with only their new failures.
+    std::vector<RunRecord> decide(VersionComparison& comparison, std::uint64_t budget);
+
+    // The rest is valid after that.
+
+    // Returns those that are old or unattributed. Each example is the one to look at first.
+    std::vector<AttributedFailures> excused() const;
+    // Returns why the failures with this symptom are new; empty if they weren't compared.
+    std::string evidence_against(const std::string& symptom) const;
+    // Returns "the change altered 6 of 1000 runs".
+    std::string alteration() const;
+
+  private:
+    void take_out_excused(RunRecord& record, std::size_t& position);
+
+    std::vector<RunRecord> held_;
+    std::vector<PassedRun> passed_;
+    std::vector<Suspect> suspects_;               // in the order of the records
+    std::vector<scenarios::FailedRun> failures_;  // one for each suspect
+    Alteration alteration_;
+    std::uint64_t runs_ = 0;
+};
+
+}  // namespace whitewater::tools
