@@ -13,13 +13,13 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - if: hashFiles('go.mod') != ''
-        uses: actions/setup-go@v6
+        uses: actions/setup-go@v7
         with:
-          go-version: '1.26'
+          go-version: '1.27'
       - uses: ./.github/actions/whitewater
         with:
           archive: ''  # fill in the URL or the path of a release's archive
@@ -32,7 +32,7 @@ jobs:
           --out "$RUNNER_TEMP/results" --markdown "$GITHUB_STEP_SUMMARY"
       - name: Upload the failures
         if: failure() || cancelled()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: whitewater-${{ github.run_attempt }}
           path: ${{ runner.temp }}/results
