@@ -1,5 +1,6 @@
 // whitewater replay: repeats a saved failure with today's code, and says whether it is still there.
 #include "tools/whitewater/campaign/failure/replay.hpp"
+#include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/campaign/failure/whose_failure.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -39,8 +40,8 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     const bool debugs = is_given("debug") || is_given("stop-at");
     if (debugs && (is_given("explain") || is_given("html")))
         errors.push_back(about("--debug", "cannot be combined with --explain or --html"));
-    if (debugs && is_given("base"))
-        errors.push_back(about("--debug", "cannot be combined with --base"));
+    const bool has_base = is_given("base") && text_of(parsed, "base") != no_base;
+    if (debugs && has_base) errors.push_back(about("--debug", "cannot be combined with --base"));
     if (!errors.empty()) return report_errors(errors);
     const Result<FailureFile> found =
         read_failure(parsed.files.front(), options.setup, std::nullopt);
@@ -48,7 +49,7 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     const Result<FailureFile> shrunk =
         is_given("original") ? found : shrunk_form(found.value(), options.setup);
     if (!shrunk) return report_errors(shrunk.errors());
-    if (is_given("base") && found.value().folder.empty())
+    if (has_base && found.value().folder.empty())
         return report_errors({about("--base", "needs the folder of a failure")});
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
     if (!debugs && !is_given("original") && !found.value().folder.empty())
@@ -62,11 +63,11 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     options.crew.reset();  // a replay confirms a failure, which takes a fresh program
     if (debugs) return debug_failure(options, event);
     catch_interrupts();
-    if (is_given("base"))
+    if (has_base)
         errors = print_verdict_on_base(text_of(parsed, "base"), found.value(),
                                        options.scenarios.front(), options);
     if (!errors.empty()) return report_errors(errors);
-    const bool is_other = !is_given("base") && is_other_raft(found.value(), parsed, options);
+    const bool is_other = !has_base && is_other_raft(found.value(), parsed, options);
     return replay(found.value(), shrunk.value(), options,
                   is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
 }

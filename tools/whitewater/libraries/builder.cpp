@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <csignal>
 #include <cstdlib>
 
 #include "sim/base/hash.hpp"
@@ -95,11 +96,13 @@ std::string variables_of_builds() {
 }
 
 // Standard output may be JSON, so the build prints to standard error.
-bool run_build(const std::string& script, const fs::path& folder, const std::string& variables) {
-    const std::string whole =
-        fmt::format("export {}{}; exec >&2 </dev/null; set -e; cd {}\n{}", variables_of_builds(),
-                    variables, shell_word(folder), script);
-    return std::system(whole.c_str()) == 0;
+bool run_build(const std::string& script, const fs::path& folder) {
+    const std::string whole = fmt::format("export {}; exec >&2 </dev/null; set -e; cd {}\n{}",
+                                          variables_of_builds(), shell_word(folder), script);
+    const int status = std::system(whole.c_str());
+    // system() has kept Ctrl-C from this process.
+    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT) std::raise(SIGINT);
+    return status == 0;
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {

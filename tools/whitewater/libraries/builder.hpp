@@ -32,10 +32,8 @@ bool is_exact_version(const std::string& version);
 // Returns assignments for a shell, which tell a build where whitewater.h and the kits are.
 std::string variables_of_builds();
 
-// Runs the `build` of a project in the folder, and returns false if it fails. `variables` has
-// further assignments for the shell, each after a space.
-bool run_build(const std::string& script, const std::filesystem::path& folder,
-               const std::string& variables = "");
+// Runs the `build` of a project in the folder, and returns false if it fails.
+bool run_build(const std::string& script, const std::filesystem::path& folder);
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments);

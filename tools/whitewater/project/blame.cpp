@@ -40,6 +40,8 @@ Suspect suspect_of(const FailedRun& failed) {
 bool Blame::holds(const RunRecord& record) {
     const scenarios::RunResult& result = record.result;
     ++runs_;
+    for (const scenarios::Exemption& each : result.exemptions)
+        has_kept_causes_ |= each.id == "kept.known_cause";
     if (std::any_of(record.failures.begin(), record.failures.end(), needs_comparison)) {
         held_.push_back(record);
         return true;
@@ -58,7 +60,13 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
             suspects_.push_back(suspect_of(each));
             failures_.push_back(each);
         }
+    const std::vector<std::size_t> owners = suspect_consequences();
     comparison.attribute(suspects_, budget);
+    for (std::size_t i = 0; i < owners.size(); ++i)
+        if (const Suspect& each = suspects_[failures_.size() + i];
+            each.attribution == Attribution::is_new)
+            suspects_[owners[i]] = each;
+    suspects_.resize(failures_.size());
     alteration_ = comparison.count_altered(passed_);
     // The failed runs count only if all passed ones do, because they are altered more often.
     const bool is_sample = alteration_.repeated < passed_.size();
@@ -71,6 +79,26 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
     std::size_t position = 0;
     for (RunRecord& record : held_) take_out_excused(record, position);
     return std::exchange(held_, {});
+}
+
+// A new bug may begin like an old one, and do worse. So what often follows from a symptom is a
+// suspect, too. Returns the position of its failure for each that is added.
+std::vector<std::size_t> Blame::suspect_consequences() {
+    constexpr std::size_t often = 3;
+    std::map<std::string, std::multimap<std::uint64_t, std::size_t>> runs;  // the shortest first
+    for (std::size_t i = 0; i < failures_.size(); ++i)
+        for (const std::string& id : failures_[i].signs.later)
+            runs[id].emplace(suspects_[i].events, i);
+    std::vector<std::size_t> owners;
+    for (const auto& [id, all] : runs)
+        for (auto each = all.begin(); all.size() >= often && each != std::next(all.begin(), often);
+             ++each) {
+            const Suspect owner = suspects_[each->second];
+            suspects_.push_back(
+                {.run = owner.run, .id = id, .known = owner.known, .events = owner.events});
+            owners.push_back(each->second);
+        }
+    return owners;
 }
 
 // `position` is that of the record's first suspect, and then that of the next record's.
@@ -94,7 +122,7 @@ std::vector<AttributedFailures> Blame::excused() const {
     std::map<std::pair<Attribution, std::string>, std::vector<std::size_t>> groups;
     for (std::size_t i = 0; i < suspects_.size(); ++i)
         if (suspects_[i].attribution != Attribution::is_new)
-            groups[{suspects_[i].attribution, suspects_[i].id}].push_back(i);
+            groups[{suspects_[i].attribution, failures_[i].finding.id}].push_back(i);
     std::vector<AttributedFailures> all;
     for (const auto& [key, members] : groups) {
         const auto rank = [this](std::size_t i) {
@@ -121,9 +149,13 @@ std::vector<AttributedFailures> Blame::excused() const {
 }
 
 std::string Blame::evidence_against(const std::string& symptom) const {
-    for (const Suspect& each : suspects_)
-        if (each.attribution == Attribution::is_new && each.id == scenarios::id_in(symptom))
-            return evidence_for(each);
+    for (std::size_t i = 0; i < suspects_.size(); ++i) {
+        const Suspect& each = suspects_[i];
+        if (each.attribution != Attribution::is_new || failures_[i].signs.symptom != symptom)
+            continue;
+        return (each.id == scenarios::id_in(symptom) ? "" : "It leads to " + each.id + ". ") +
+               evidence_for(each);
+    }
     return {};
 }
 
@@ -131,9 +163,12 @@ std::string Blame::alteration() const {
     const auto [repeated, altered] = alteration_;
     const std::string runs =
         counted(repeated, "run") + (repeated < runs_ ? " that the base has repeated" : "");
-    if (altered > 0) return fmt::format("the change altered {} of {}", altered, runs);
+    if (altered > 0 || has_kept_causes_ || repeated == 0)
+        return fmt::format("the change altered {} of {}", altered, runs);
     return fmt::format(
-        "the change altered none of {}: it is a pure refactoring, or no run reaches it", runs);
+        "the change altered none of {}: it is a pure refactoring, no run reaches it, or the base "
+        "runs its code",
+        runs);
 }
 
 }  // namespace whitewater::tools

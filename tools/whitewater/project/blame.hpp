@@ -10,7 +10,7 @@
 
 namespace whitewater::tools {
 
-// The failures that began with one ID, and have the same attribution.
+// The failures with the same ID and attribution.
 struct AttributedFailures {
     Attribution attribution{};
     scenarios::FailedRun example;
@@ -36,6 +36,7 @@ class Blame {
     std::string alteration() const;
 
   private:
+    std::vector<std::size_t> suspect_consequences();
     void take_out_excused(RunRecord& record, std::size_t& position);
 
     std::vector<RunRecord> held_;
@@ -44,6 +45,7 @@ class Blame {
     std::vector<scenarios::FailedRun> failures_;  // one for each suspect
     Alteration alteration_;
     std::uint64_t runs_ = 0;
+    bool has_kept_causes_ = false;  // the base doesn't repeat those runs
 };
 
 }  // namespace whitewater::tools

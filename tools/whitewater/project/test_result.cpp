@@ -49,7 +49,8 @@ std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
 Words notes_on_base(const TestPlan& plan, const Blame& blame,
                     const std::vector<ListedFailure>& excused) {
     if (plan.options.base == nullptr) return {};
-    Words notes{blame.alteration()};
+    Words notes;
+    if (!plan.options.is_interrupted()) notes.push_back(blame.alteration());
     std::set<std::string> harm;
     for (const ListedFailure& each : excused) {
         if (each.status != Status::unattributed) continue;

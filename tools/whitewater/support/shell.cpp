@@ -25,7 +25,8 @@ std::optional<std::string> output_in(const std::filesystem::path& folder,
 
 std::optional<std::string> git_says(const std::filesystem::path& folder,
                                     const std::string& arguments) {
-    std::optional<std::string> output = output_in(folder, "git 2> /dev/null " + arguments);
+    std::optional<std::string> output =
+        output_in(folder, fmt::format("{} && git 2> /dev/null {}", forget_git, arguments));
     if (output && output->ends_with('\n')) output->pop_back();
     return output;
 }

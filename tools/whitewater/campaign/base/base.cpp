@@ -59,7 +59,9 @@ class BaseOpener {
             if (!files) return files.errors();
             return titled(open_in(files.value()), fmt::format("{} ({:.7})", name_, *commit));
         }
-        if (fs::is_directory(name_, none)) return titled(open_in({fs::absolute(name_)}), name_);
+        if (fs::equivalent(name_, folder_, none) || fs::equivalent(name_, change_.file, none))
+            return about("--base", fmt::format("{} is the change itself", name_));
+        if (fs::is_directory(name_, none)) return titled(open_in(files_of_folder()), name_);
         if (fs::is_regular_file(name_, none)) return titled(Guest::open(name_, terms_), name_);
         if (is_library_ && looks_like_version(name_))
             return titled(Guest::build(change_.file, {.version = name_}, terms_), name_);
@@ -79,10 +81,18 @@ class BaseOpener {
                         name_, is_option ? "" : error.place.file + ": ", error.message));
     }
 
+    // The user may name the top of another checkout, although the project lies below that.
+    BaseFiles files_of_folder() const {
+        const fs::path top = fs::absolute(name_);
+        const fs::path below = git_says(folder_, "rev-parse --show-prefix").value_or("");
+        return {top, fs::is_directory(top / below) ? below : fs::path()};
+    }
+
     std::string why_unknown() const {
         const std::optional<std::string> shallow =
             git_says(folder_, "rev-parse --is-shallow-repository");
         const char* remedy = "check the name, or get it with 'git fetch'";
+        if (name_.ends_with("...")) remedy = "it must exist, and share a commit with HEAD";
         if (!shallow) remedy = "git is missing, or can't read a repository here";
         if (shallow == "true")
             remedy =
@@ -109,11 +119,15 @@ class BaseOpener {
 
         Result<Project> base = has_project ? scenarios::read_project(own_file) : project_;
         if (!base) return base.errors();
+        if (const auto mistake = absolute_path_in(base.value())) return *mistake;
         // A base from before the project's first test needs the adapter that the change adds.
-        const Result<fs::path> folder =
+        const auto copy =
             built_copy(files, base.value().build.text, has_project ? fs::path() : folder_);
-        if (!folder) return folder.errors();
-        base.value().file = folder.value() / scenarios::project_file;
+        if (!copy) return copy.errors();
+        // If both builds install to one place, at least the change must be what the test runs.
+        if (copy.value().is_fresh && project_.build && !run_build(project_.build.text, folder_))
+            return project_.build.mistake("this command has failed");
+        base.value().file = copy.value().folder / scenarios::project_file;
         const RaftSource raft = raft_of(base.value());
         if (raft.is_empty()) return about(own_file, "it names no Raft");
         if (is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty())
@@ -136,6 +150,15 @@ class BaseOpener {
         if (guest || raft.file == change_.file || !names_library(raft.file)) return guest;
         print_err("the change's adapter doesn't fit the base, so that gets its own\n");
         return Guest::build(raft.file, request, terms_);
+    }
+
+    // The base would build or run the change's files.
+    std::optional<Diagnostic> absolute_path_in(const Project& base) const {
+        const std::string here = (fs::weakly_canonical(folder_) / "").string();
+        for (const scenarios::ProjectValue& each : {base.build, base.command, base.raft})
+            if (each.text.find(here) != std::string::npos && !names_library(each.text))
+                return about(here, "the base names this folder of the change; use relative paths");
+        return std::nullopt;
     }
 
     std::optional<Diagnostic> shares_code_with(const RaftSource& raft) const {

@@ -6,6 +6,7 @@
 #include <map>
 #include <sstream>
 
+#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/campaign/source_hash.hpp"
 #include "tools/whitewater/libraries/build_cache.hpp"
@@ -33,9 +34,9 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
                                         const fs::path& target) {
     const fs::path index = target / ".whitewater-index";
     const std::string git = fmt::format(
-        "GIT_INDEX_FILE={} git -c core.splitIndex=false -c core.sparseCheckout=false "
+        "{} && GIT_INDEX_FILE={} git -c core.splitIndex=false -c core.sparseCheckout=false "
         "-c core.fsmonitor=false -c core.hooksPath=/dev/null",
-        shell_word(index));
+        forget_git, shell_word(index));
     fs::create_directories(target);
     if (!output_in(repository,
                    fmt::format("{0} read-tree {1} && {0} checkout-index -a --prefix={2}", git,
@@ -88,21 +89,23 @@ std::string content_of(const fs::path& file) {
     return std::string(bytes ? as_text(bytes.value()) : "");  // the copy will say why not
 }
 
-// The build would take a binary file for its own result, although that has the change's code.
-void add_lacking_text_files(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
+// Any other file may be the changed Raft. The build would take a binary file for its own result.
+void add_lacking_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
     for (const auto& [name, file] : sources_in(donor)) {
-        if (plan.contains(prefix / name)) continue;
+        const bool is_ours =
+            scenarios::has_any(name.string(), {"whitewater", "adapter", "Adapter"});
+        if (!is_ours || plan.contains(prefix / name)) continue;
         if (content_of(file).find('\0') == std::string::npos) plan.emplace(prefix / name, file);
     }
 }
 
 // `mvn install` and its like would replace the change's library in the user's own repository.
-std::string variables_for_base(const fs::path& top) {
-    std::string variables;
+std::string preamble_of_build(const fs::path& top) {
+    std::string variables = fmt::format("{}; export", forget_git);
     for (const char* name : {"MAVEN_OPTS", "GRADLE_OPTS", "SBT_OPTS"})
         variables += fmt::format(R"( {0}="${0} "{1})", name,
                                  shell_word("-Dmaven.repo.local=" + (top / ".m2").string()));
-    return variables;
+    return variables + "\n";
 }
 
 }  // namespace
@@ -131,14 +134,14 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
 }
 
 // Many builds remember their folder, so this one runs only after the entry has got its name.
-Result<fs::path> built_copy(const BaseFiles& base, const std::string& build,
-                            const fs::path& donor) {
+Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
+                             const fs::path& donor) {
     CopyPlan plan;
     if (base.commit.empty())
         plan = sources_in(base.top);
     else
         add_all_files(base.top, "", plan);
-    if (!donor.empty()) add_lacking_text_files(donor, base.below, plan);
+    if (!donor.empty()) add_lacking_adapter(donor, base.below, plan);
     std::uint64_t hash = hash_text(fmt::format("{} {} {} {}", build, base.below.string(),
                                                variables_of_builds(), hash_of_sources()));
     for (const auto& [name, file] : plan)
@@ -161,15 +164,15 @@ Result<fs::path> built_copy(const BaseFiles& base, const std::string& build,
     }
     const fs::path entry = *cache.find(name);
     const fs::path folder = entry / "files" / base.below;
-    if (build.empty() || fs::exists(entry / "built")) return folder;
+    if (build.empty() || fs::exists(entry / "built")) return BuiltCopy{folder};
     print_err("building the base in {}\n", folder.string());
-    if (!run_build(build, folder, variables_for_base(entry)))
+    if (!run_build(preamble_of_build(entry) + build, folder))
         return about("--base",
                      fmt::format("its build has failed in {}; name a base that builds, or "
                                  "test without one: --base none",
                                  folder.string()));
     write_file(entry / "built", "");
-    return folder;
+    return BuiltCopy{folder, true};
 }
 
 }  // namespace whitewater::tools

@@ -27,9 +27,15 @@ std::optional<std::string> commit_named(const std::string& revision,
 // Returns the files of a commit of the folder's repository, with those of its submodules.
 Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesystem::path& folder);
 
+struct BuiltCopy {
+    std::filesystem::path folder;
+    bool is_fresh = false;  // the build has run just now
+};
+
 // Returns the folder of the base in a copy, after `build` has run there once. If there is a
-// `donor`, the copy first gets the text files of that folder that it lacks.
-Result<std::filesystem::path> built_copy(const BaseFiles& base, const std::string& build,
-                                         const std::filesystem::path& donor);
+// `donor`, the copy first gets the text files of that folder that it lacks, and whose paths have
+// the word "whitewater" or "adapter".
+Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
+                             const std::filesystem::path& donor);
 
 }  // namespace whitewater::tools

@@ -43,7 +43,7 @@ struct VersionComparison::Contender {
 };
 
 std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
-    std::vector<Suspect>& suspects) {
+    std::vector<Suspect>& suspects, Scoreboard& board) {
     std::vector<Trial> trials;
     trials.reserve(suspects.size());
     for (const Suspect& each : suspects)
@@ -52,12 +52,8 @@ std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
     std::vector<Contender> contenders;
     for (std::size_t i = 0; i < results.size(); ++i) {
         Suspect& suspect = suspects[i];
-        if (const scenarios::Finding* same = match_in(results[i], suspect.id, suspect.event)) {
-            suspect.attribution = Attribution::old;
-            suspect.is_in_same_run = true;
-            suspect.is_moved = suspect.event != 0 && same->event != suspect.event;
-            continue;
-        }
+        board.add_original(suspect, results[i]);
+        if (suspect.is_in_same_run) continue;
         suspect.obstacle = obstacle_for(*options_.base, original_of_(suspect.run).scenario);
         const std::uint64_t of_base = results[i].figures.records;
         if (of_base == 0 && !suspect.obstacle.empty()) continue;
@@ -95,8 +91,8 @@ std::vector<std::pair<VersionComparison::Contender*, Trial>> VersionComparison::
 }
 
 void VersionComparison::attribute(std::vector<Suspect>& suspects, std::uint64_t budget) {
-    std::vector<Contender> contenders = repeat_with_base(suspects);
     Scoreboard board(suspects);
+    std::vector<Contender> contenders = repeat_with_base(suspects, board);
     const auto report = [&] {
         report_(std::min(1.0, static_cast<double>(spent_) / static_cast<double>(budget)));
     };

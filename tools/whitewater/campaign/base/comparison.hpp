@@ -52,7 +52,7 @@ class VersionComparison {
   private:
     struct Contender;
 
-    std::vector<Contender> repeat_with_base(std::vector<Suspect>& suspects);
+    std::vector<Contender> repeat_with_base(std::vector<Suspect>& suspects, Scoreboard& board);
     std::vector<std::pair<Contender*, Trial>> next_round(std::vector<Contender>& contenders,
                                                          const Scoreboard& board,
                                                          std::uint64_t budget);

@@ -19,6 +19,8 @@ constexpr std::int64_t score_of_new = 12;
 constexpr std::int64_t score_of_old = -6;
 // Until then, a suspect gets only fresh seeds.
 constexpr std::int64_t pairs_before_related_seeds = 8;
+// If the base never gets as far as the failure, this many pairs show that.
+constexpr std::int64_t enough_cut_short = 48;
 
 bool is_crash(const std::string& id) {
     const std::string_view check = raft::check_in(id);
@@ -43,35 +45,52 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
     return !run.findings.empty() && run.figures.ended < finding.at;
 }
 
-}  // namespace
-
 std::string kin_of(const std::string& id) {
-    if (raft::check_in(id) == "recovery") return "recovery";
-    const std::string place = is_crash(id) ? place_of_crash(id) : "";
-    return place.empty() ? id : "a crash in " + place;
+    return raft::check_in(id) == "recovery" ? "recovery" : id;
 }
 
-const Finding* match_in(const RunResult& run, const std::string& id, sim::Seq event) {
-    const std::string kin = kin_of(id);
-    for (const Finding& each : run.findings) {
-        const bool is_same_crash =
-            event != 0 && each.event == event && is_crash(id) && is_crash(each.id);
-        if (is_same_crash || kin_of(each.id) == kin) return &each;
+}  // namespace
+
+const Finding* match_in(const RunResult& run, const std::string& id) {
+    for (const Finding& each : run.findings)
+        if (kin_of(each.id) == kin_of(id)) return &each;
+    return nullptr;
+}
+
+Scoreboard::Scoreboard(std::vector<Suspect>& suspects) {
+    for (Suspect& each : suspects) {
+        kins_[kin_of(each.id)].suspects.push_back(&each);
+        ids_of_change_.insert(each.id);
+    }
+}
+
+// A crash in other words has another ID. It is the same crash if it has once come at the same
+// event, or if it has the same place. But a crash that the change still has in its old words is
+// another one.
+const Finding* Scoreboard::match_in_base(const RunResult& base, const std::string& id,
+                                         sim::Seq event) {
+    if (const Finding* same = match_in(base, id); same != nullptr || !is_crash(id)) return same;
+    for (const Finding& each : base.findings) {
+        if (!is_crash(each.id) || ids_of_change_.contains(each.id)) continue;
+        if (event != 0 && each.event == event) same_crashes_.emplace(id, each.id);
+        const std::string place = place_of_crash(id);
+        if (same_crashes_.contains({id, each.id}) ||
+            (!place.empty() && place == place_of_crash(each.id)))
+            return &each;
     }
     return nullptr;
 }
 
-// Each point halves the chance of a false verdict, so twice as many suspects take one more.
-Scoreboard::Scoreboard(std::vector<Suspect>& suspects) {
-    std::size_t open = 0;
-    for (Suspect& each : suspects) {
-        Kin& kin = kins_[kin_of(each.id)];
-        kin.is_in_base |= each.attribution == Attribution::old;
-        if (each.attribution == Attribution::old) continue;
-        kin.suspects.push_back(&each);
-        ++open;
+void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
+    const Finding* const same = match_in_base(base, suspect.id, suspect.event);
+    if (same == nullptr) {
+        ++compared_;
+        return;
     }
-    enough_ = score_of_new + static_cast<std::int64_t>(std::bit_width(open / 2));
+    kins_.at(kin_of(suspect.id)).is_in_base = true;
+    suspect.attribution = Attribution::old;
+    suspect.is_in_same_run = true;
+    suspect.is_moved = suspect.event != 0 && same->event != suspect.event;
 }
 
 Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) {
@@ -86,7 +105,8 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
     if (!is_open(suspect)) return;
     Kin& kin = kins_.at(kin_of(suspect.id));
     const Finding* const found = match_in(change, suspect.id);
-    const bool is_in_base = match_in(base, suspect.id, found ? found->event : 0) != nullptr;
+    for (const Finding& each : change.findings) ids_of_change_.insert(each.id);
+    const bool is_in_base = match_in_base(base, suspect.id, found ? found->event : 0) != nullptr;
     kin.is_in_base |= is_in_base;
     // Related seeds keep some of the luck by which the change has failed. So they can't convict it
     // of a failure that the base has, too.
@@ -99,15 +119,20 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
                  each->with_base + (is_in_base ? 1 : 0)};
 
     if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
-    const bool is_new_by_kin = !kin.is_in_base && kin.pairs.score() >= enough_;
-    if (!is_in_change || (suspect.pairs.score() < enough_ && !is_new_by_kin)) return;
+    // Each point halves the chance of a false verdict, so twice as many suspects take one more.
+    const auto enough = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
+    const bool is_new_by_kin = !kin.is_in_base && kin.pairs.score() >= enough;
+    if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_kin)) return;
     if (is_new_by_kin) suspect.pairs = kin.pairs;
     suspect.attribution = Attribution::is_new;
     kin.is_new = true;
 }
 
 bool Scoreboard::is_open(const Suspect& suspect) const {
-    return suspect.attribution == Attribution::unattributed && !kins_.at(kin_of(suspect.id)).is_new;
+    const bool is_hopeless =
+        suspect.cut_short >= enough_cut_short && suspect.pairs.with_change == 0;
+    return suspect.attribution == Attribution::unattributed && !is_hopeless &&
+           !kins_.at(kin_of(suspect.id)).is_new;
 }
 
 double Scoreboard::weight_of(const Suspect& suspect) const {

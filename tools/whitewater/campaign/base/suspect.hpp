@@ -48,14 +48,9 @@ struct Suspect {
     std::int64_t cut_short = 0;  // pairs in which the base didn't get as far as the failure
 };
 
-// Returns the same text for IDs that two versions may give to one bug. Crashes match by their
-// place, because their words may have changed. It is chance how a stalled cluster fails to recover.
-std::string kin_of(const std::string& id);
-
-// Returns the finding of the run that matches this one, or null. A crash also matches any other
-// crash at the same event, because not each has a place.
-const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::string& id,
-                                   sim::Seq event = 0);
+// Returns the finding of the run with this ID, or null. All IDs of `recovery` match, because it is
+// chance how a stalled cluster fails to recover.
+const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::string& id);
 
 // How the seed of a pair relates to that of the suspect's run.
 enum class Seeding : std::uint8_t {
@@ -68,9 +63,11 @@ enum class Seeding : std::uint8_t {
 
 class Scoreboard {
   public:
-    // The suspects must outlive this object. Those that are old already count as the base's.
+    // The suspects must outlive this object.
     explicit Scoreboard(std::vector<Suspect>& suspects);
 
+    // Scores the base's run with the original seed. That comes before all pairs.
+    void add_original(Suspect& suspect, const scenarios::RunResult& base);
     // Returns how the suspect's next pair should be seeded.
     static Seeding seeding_for(const Suspect& suspect, std::uint64_t round);
     // Scores a pair, which may decide this suspect, and others of its kin.
@@ -88,6 +85,7 @@ class Scoreboard {
     void close();
 
   private:
+    // The suspects whose IDs match.
     struct Kin {
         std::vector<Suspect*> suspects;
         Pairs pairs;  // of all of them, so that a bug is found even if no scenario repeats it often
@@ -95,8 +93,13 @@ class Scoreboard {
         bool is_new = false;
     };
 
+    const scenarios::Finding* match_in_base(const scenarios::RunResult& base, const std::string& id,
+                                            sim::Seq event);
+
     std::map<std::string, Kin> kins_;
-    std::int64_t enough_ = 0;  // the score of a new failure
+    std::size_t compared_ = 0;  // the suspects that need other seeds
+    std::set<std::string> ids_of_change_;
+    std::set<std::pair<std::string, std::string>> same_crashes_;  // of the change and of the base
 };
 
 // Returns the evidence as a sentence, with these words for the two versions.

@@ -33,8 +33,11 @@ Suspect compared(const SavedVerdict& saved, const Scenario& original,
     const scenarios::RunResult result = result_alone(original, options);
     std::vector<Suspect> only{
         {.id = saved.symptom.empty() ? saved.id : saved.symptom, .events = result.figures.records}};
-    if (const scenarios::Finding* found = match_in(result, only[0].id))
-        only[0].event = found->event;
+    const scenarios::Finding* const found = match_in(result, only[0].id);
+    if (found != nullptr) only[0].event = found->event;
+    // Without it, the failure was probably mended, and many seeds would show nothing.
+    const std::uint64_t events = events_to_compare(*options.guest);
+    const std::uint64_t budget = found == nullptr ? events / 16 : patience * events;
     ProgressLine line;
     VersionComparison(
         options,
@@ -42,7 +45,7 @@ Suspect compared(const SavedVerdict& saved, const Scenario& original,
             return OriginalRun{original, options};
         },
         [&line](double done) { line.show(fmt::format("comparing, {:.0f}%", 100 * done)); })
-        .attribute(only, patience * events_to_compare(*options.guest));
+        .attribute(only, budget);
     line.clear();
     return only[0];
 }
