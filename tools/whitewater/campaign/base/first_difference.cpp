@@ -106,7 +106,7 @@ class TwinRun {
         }
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
         Reader from(outcome.answer);
-        FirstDifference difference = read_value<FirstDifference>(from);
+        auto difference = read_value<FirstDifference>(from);
         return Found{std::move(difference), counter_.count(), read_value<bool>(from)};
     }
 

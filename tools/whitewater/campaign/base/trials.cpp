@@ -35,7 +35,7 @@ void drop_unknown_options(Scenario& scenario, const Guest& guest) {
 
 }  // namespace
 
-std::string obstacle_for(const Guest& guest, Scenario scenario) {
+std::string obstacle_for(const Guest& guest, const Scenario& scenario) {
     if (std::string obstacle = guest.raft().obstacle(scenario); !obstacle.empty()) return obstacle;
     const std::vector<Diagnostic> mistakes = option_mistakes(&guest.raft().adapter(), scenario);
     return mistakes.empty() ? "" : mistakes[0].message.substr(0, mistakes[0].message.find(';'));

@@ -28,7 +28,7 @@ struct Trial {
 
 // Returns why this Raft can't run the scenario as the change does; empty if it can. It still runs
 // the scenario if it only lacks an option.
-std::string obstacle_for(const Guest& guest, scenarios::Scenario scenario);
+std::string obstacle_for(const Guest& guest, const scenarios::Scenario& scenario);
 
 class Trials {
   public:

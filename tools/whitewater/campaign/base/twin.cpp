@@ -92,7 +92,7 @@ Twins::Side Twins::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer)
     return {raft.adapter(), scenarios::tap_adapter(raft.adapter().functions(), note)};
 }
 
-ww_raft Twins::functions() {
+ww_raft Twins::functions() const {
     ww_raft both = change_.tapped.functions;
     both.start = [](ww_harness* harness, const ww_start* from) {
         return current_twins->start(harness, *from);

@@ -59,7 +59,7 @@ class Twins {
     };
 
     Side side_of(const scenarios::GuestRaft& raft, CallAnswer& answer);
-    ww_raft functions();
+    ww_raft functions() const;
     void* start(ww_harness* harness, const ww_start& from);
     void start_base(Server& server, ww_start from);
     void step(Server& server, const ww_event& event);
