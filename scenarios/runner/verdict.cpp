@@ -7,6 +7,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the table has 11 rows
 struct VerdictRow {
     Verdict verdict;
     const char* name;
