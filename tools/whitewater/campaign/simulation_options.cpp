@@ -68,16 +68,15 @@ std::string started_by(const std::string& command) {
 
 // A user who forgets --raft tests Whitewater's own Raft, and sees it pass.
 void mention_other_raft_of_project(const Guest* guest) {
-    const std::optional<std::string> file = scenarios::find_project();
-    if (!file) return;
-    const Result<scenarios::Project> project = scenarios::read_project(*file);
-    if (!project) return;  // only `test` needs it
-    const scenarios::RaftSource named = raft_of(project.value());
+    const std::optional<scenarios::Project> project = readable_project();
+    if (!project) return;
+    const scenarios::RaftSource named = raft_of(*project);
     const scenarios::RaftSource used = guest == nullptr ? scenarios::RaftSource() : guest->source();
-    if (named.is_empty() || is_raft_of(project.value(), used)) return;
+    if (named.is_empty() || is_raft_of(*project, used)) return;
     print_err(
         "note: this tests {}, but {} names another Raft; for that, use 'whitewater test', or {}\n",
-        guest == nullptr ? "Whitewater's own Raft" : guest->title(), *file, raft_words(named));
+        guest == nullptr ? "Whitewater's own Raft" : guest->title(), project->file,
+        raft_words(named));
 }
 
 // Reads the options whose values are counts.
@@ -228,6 +227,13 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program()) options.crew = std::make_shared<Crew>();
     return std::nullopt;
+}
+
+std::optional<scenarios::Project> readable_project() {
+    const std::optional<std::string> file = scenarios::find_project();
+    if (!file) return std::nullopt;
+    const Result<scenarios::Project> project = scenarios::read_project(*file);
+    return project ? std::optional(project.value()) : std::nullopt;
 }
 
 bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used) {

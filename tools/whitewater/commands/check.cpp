@@ -108,10 +108,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
 
 // Returns an error if --html or --order can't be written, or would have several histories.
 std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& all) {
-    std::vector<OutputFile> outputs;
-    for (const char* name : {"html", "order"})
-        if (parsed.options.count(name) != 0)
-            outputs.push_back({fmt::format("--{}", name), text_of(parsed, name)});
+    const std::vector<OutputFile> outputs = outputs_given(parsed, {"html", "order"});
     if (!outputs.empty() && all.each.size() + (all.logs.files.empty() ? 0 : 1) > 1)
         return about(outputs.front().option, "give only one history");
     const std::vector<Diagnostic> clashes = output_errors(all.files, outputs);

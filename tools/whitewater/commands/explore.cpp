@@ -77,10 +77,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
 // Returns the mistakes in the names of the JUnit and Markdown files, which must not replace
 // `inputs` or a scenario.
 std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
-    std::vector<OutputFile> outputs;
-    for (const char* name : {"junit", "markdown"})
-        if (is_given(parsed, name))
-            outputs.push_back({std::string("--") + name, text_of(parsed, name)});
+    const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
     if (outputs.empty()) return {};
     const Words files = paths_of(find_scenarios(parsed.files).value());
     inputs.insert(inputs.end(), files.begin(), files.end());

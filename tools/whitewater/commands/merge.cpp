@@ -127,10 +127,7 @@ int merge_command(const Words& words) {
                     "DIR may also contain them. "
                     "The campaign doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    std::vector<OutputFile> outputs;
-    for (const char* name : {"junit", "html", "markdown"})
-        if (parsed.options.count(name) != 0)
-            outputs.push_back({std::string("--") + name, text_of(parsed, name)});
+    const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "html", "markdown"});
     const Result<Words> shards = shards_in(parsed.files);
     if (!shards) return report_errors(shards.errors());
     for (const std::string& path : shards.value())

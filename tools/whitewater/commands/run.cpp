@@ -54,16 +54,6 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
     return errors;
 }
 
-// Returns the errors of output files that would overwrite something.
-std::vector<Diagnostic> clashes(const po::variables_map& given,
-                                const std::vector<ScenarioFile>& files) {
-    std::vector<OutputFile> outputs;
-    for (const char* name : {"trace", "html", "junit", "markdown"})
-        if (given.count(name) != 0)
-            outputs.push_back({std::string("--") + name, given[name].as<std::string>()});
-    return output_errors(paths_of(files), outputs);
-}
-
 // Replaces a failure's folder by its shrunk scenario, and adds the folder's seed, options, and
 // Raft.
 std::vector<Diagnostic> take_from_folder(Parsed& parsed, RunCommandOptions& options) {
@@ -98,7 +88,8 @@ int run_command(const Words& words) {
         print_diagnostic(about(parsed.files.front(), "warning: " + lacking));
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
-    if (const auto errors = clashes(parsed.options, files.value()); !errors.empty())
+    const auto outputs = outputs_given(parsed, {"trace", "html", "junit", "markdown"});
+    if (const auto errors = output_errors(paths_of(files.value()), outputs); !errors.empty())
         return report_errors(errors);
     Result<std::vector<scenarios::Scenario>> loaded = load_scenarios(files.value(), options.setup);
     if (!loaded) return report_errors(loaded.errors());

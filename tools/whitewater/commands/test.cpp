@@ -60,11 +60,7 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     for (const scenarios::KeptFailure& kept : plan.kept)
         for (const auto& file : fs::recursive_directory_iterator(kept.folder, none))
             inputs.push_back(file.path());
-    std::vector<OutputFile> outputs;
-    for (const char* name : {"junit", "markdown"})
-        if (parsed.options.count(name) != 0)
-            outputs.push_back({std::string("--") + name, text_of(parsed, name)});
-    return output_errors(inputs, outputs);
+    return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
 
 // Returns true if results would mix with what no test has written. A test leaves its lock.

@@ -19,6 +19,14 @@ bool is_one_file(const std::string& a, const std::string& b) {
     return end_of_links(a) == end_of_links(b);
 }
 
+std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options) {
+    std::vector<OutputFile> outputs;
+    for (const std::string& name : options)
+        if (parsed.options.count(name) != 0)
+            outputs.push_back({"--" + name, text_of(parsed, name.c_str())});
+    return outputs;
+}
+
 std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,
                                       Dash dash) {
     std::vector<Diagnostic> errors;

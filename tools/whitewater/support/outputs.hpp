@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::tools {
 
@@ -15,6 +15,9 @@ struct OutputFile {
     std::string option;
     std::string name;
 };
+
+// Returns the files of those of these options that the command line has.
+std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options);
 
 // The meaning of the file name "-".
 enum class Dash : std::uint8_t { is_standard_output, is_refused };

@@ -144,6 +144,13 @@ std::string without_first_comment(std::string_view scenario) {
     return std::string(scenario);
 }
 
+Words without_lines(Words all, const Words& others) {
+    for (const std::string& each : others)
+        if (const auto found = std::find(all.begin(), all.end(), each); found != all.end())
+            all.erase(found);
+    return all;
+}
+
 std::size_t terminal_width(int descriptor) {
     winsize size{};
     if (isatty(descriptor) == 0) return 0;

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/failure/words.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -35,6 +35,9 @@ std::string with_wrapped_comment(std::string_view scenario, std::size_t width);
 
 // Returns a shrunk scenario without its first comment, which states the finding.
 std::string without_first_comment(std::string_view scenario);
+
+// Returns the lines of `all` that are left after those of `others` were each taken out once.
+Words without_lines(Words all, const Words& others);
 
 // Returns the width of the terminal behind the descriptor, or 0 if it is not a terminal. 1 is
 // standard output.

@@ -14,6 +14,7 @@
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/guest/captured_output.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -24,14 +25,6 @@ inline auto fields_of(FirstDifference& of) {
 namespace {
 
 constexpr std::size_t longest_line = 160;
-
-// Returns the lines of `all` that are left after those of `others` were each taken out once.
-Words without_lines(Words all, const Words& others) {
-    for (const std::string& each : others)
-        if (const auto found = std::find(all.begin(), all.end(), each); found != all.end())
-            all.erase(found);
-    return all;
-}
 
 // Returns a few of the lines. The first one has the label.
 std::string labelled(std::string_view label, const Words& lines) {

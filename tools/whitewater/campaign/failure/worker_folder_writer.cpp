@@ -15,7 +15,6 @@
 
 namespace whitewater::tools {
 
-using scenarios::RunId;
 using scenarios::RunResult;
 using scenarios::Scenario;
 using scenarios::Shrunk;
@@ -81,15 +80,11 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
 
 // Shrinking can slip from a new bug to an old one with the same ID.
 bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
-    if (options_.base == nullptr) return false;
-    Trials base(
-        options_.base,
-        [&](const RunId&) {
-            return OriginalRun{shrunk.scenario, options_};
-        },
-        options_);
-    const std::vector<RunResult> results = base.run({{.most_events = UINT64_MAX}}, [] {});
-    if (results.empty() || match_in(results[0], shrunk.finding.id) == nullptr) return false;
+    if (!options_.base || !obstacle_for(*options_.base, shrunk.scenario).empty()) return false;
+    SimulationOptions of_base = options_;
+    of_base.guest = options_.base;
+    if (match_in(result_alone(shrunk.scenario, of_base), shrunk.finding.id) == nullptr)
+        return false;
     progress_.clear();
     print_err("the base fails the shrunk run, too, so the folder keeps the original one\n");
     return true;

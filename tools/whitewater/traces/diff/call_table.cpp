@@ -1,9 +1,8 @@
 // Formats what a server did in each run after the same input.
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "sim/base/printable.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 #include "tools/whitewater/traces/diff/diff.hpp"
 
 namespace whitewater::tools {
@@ -56,18 +55,12 @@ std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
     };
     add("  waiting", messages_that_waited(a, input.a));
     add("  input", {a.describe(input.a)});
-    std::vector<std::string> only_a;
-    std::vector<std::string> only_b = actions_after(b, input.b);
-    for (const std::string& action : actions_after(a, input.a)) {
-        const auto same = std::find(only_b.begin(), only_b.end(), action);
-        if (same == only_b.end()) {
-            only_a.push_back(action);
-            continue;
-        }
-        only_b.erase(same);
-        add("  both", {action});
-    }
+    const Words of_a = actions_after(a, input.a);
+    const Words of_b = actions_after(b, input.b);
+    const Words only_a = without_lines(of_a, of_b);
+    const Words only_b = without_lines(of_b, of_a);
     if (only_a.empty() && only_b.empty()) return {};
+    add("  both", without_lines(of_a, only_a));
     add("* only A", only_a);
     add("* only B", only_b);
     return rows;
