@@ -25,7 +25,6 @@ bool needs_comparison(const FailedRun& failed) {
            verdict != Verdict::nondeterministic && verdict != Verdict::interrupted;
 }
 
-// The judge says that the rest of a failure follows from its symptom, so that stands for all of it.
 Suspect suspect_of(const FailedRun& failed) {
     const std::string id = scenarios::id_in(failed.signs.symptom);
     return {.run = failed.run,
@@ -33,6 +32,11 @@ Suspect suspect_of(const FailedRun& failed) {
             .event = id == failed.finding.id ? failed.finding.event : 0,
             .known = failed.behind,
             .events = failed.signs.events};
+}
+
+// The failures of a run have different symptoms.
+std::pair<RunId, std::string> key_of(const FailedRun& failed) {
+    return {failed.run, failed.signs.symptom};
 }
 
 }  // namespace
@@ -54,91 +58,89 @@ bool Blame::holds(const RunRecord& record) {
 }
 
 std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_t budget) {
+    std::vector<Suspect*> suspects;
     for (const RunRecord& record : held_)
-        for (const FailedRun& each : record.failures) {
-            if (!needs_comparison(each)) continue;
-            suspects_.push_back(suspect_of(each));
-            failures_.push_back(each);
-        }
-    const std::vector<std::size_t> owners = suspect_consequences();
-    comparison.attribute(suspects_, budget);
-    for (std::size_t i = 0; i < owners.size(); ++i)
-        if (const Suspect& each = suspects_[failures_.size() + i];
-            each.attribution == Attribution::is_new)
-            suspects_[owners[i]] = each;
-    suspects_.resize(failures_.size());
+        for (const FailedRun& each : record.failures)
+            if (needs_comparison(each)) cases_.insert({key_of(each), {each, suspect_of(each)}});
+    for (auto& each : cases_) suspects.push_back(&each.second.suspect);
+    std::vector<std::pair<Suspect, Case*>> consequences = frequent_consequences();
+    for (auto& each : consequences) suspects.push_back(&each.first);
+    comparison.attribute(suspects, budget);
+    for (const auto& [consequence, origin] : consequences)
+        if (consequence.attribution == Attribution::is_new) origin->suspect = consequence;
+
     alteration_ = comparison.count_altered(passed_);
     // The failed runs count only if all passed ones do, because they are altered more often.
-    const bool is_sample = alteration_.repeated < passed_.size();
-    std::map<RunId, bool> is_altered;
-    for (const Suspect& each : suspects_)
-        if (!is_sample) is_altered[each.run] |= !each.is_in_same_run || each.is_moved;
-    for (const auto& each : is_altered)
-        alteration_ = {alteration_.repeated + 1, alteration_.altered + (each.second ? 1 : 0)};
-
-    std::size_t position = 0;
-    for (RunRecord& record : held_) take_out_excused(record, position);
+    if (alteration_.repeated == passed_.size()) count_altered_failures();
+    for (RunRecord& record : held_) take_out_excused(record);
     return std::exchange(held_, {});
 }
 
 // A new bug may begin like an old one, and do worse. So what often follows from a symptom is a
-// suspect, too. Returns the position of its failure for each that is added.
-std::vector<std::size_t> Blame::suspect_consequences() {
+// suspect, too.
+std::vector<std::pair<Suspect, Blame::Case*>> Blame::frequent_consequences() {
     constexpr std::size_t often = 3;
-    std::map<std::string, std::multimap<std::uint64_t, std::size_t>> runs;  // the shortest first
-    for (std::size_t i = 0; i < failures_.size(); ++i)
-        for (const std::string& id : failures_[i].signs.later)
-            runs[id].emplace(suspects_[i].events, i);
-    std::vector<std::size_t> owners;
-    for (const auto& [id, all] : runs)
+    std::map<std::string, std::multimap<std::uint64_t, Case*>> cases;  // the shortest runs first
+    for (auto& [key, each] : cases_)
+        for (const std::string& id : each.failure.signs.later)
+            cases[id].emplace(each.suspect.events, &each);
+    std::vector<std::pair<Suspect, Case*>> consequences;
+    for (const auto& [id, all] : cases)
         for (auto each = all.begin(); all.size() >= often && each != std::next(all.begin(), often);
              ++each) {
-            const Suspect owner = suspects_[each->second];
-            suspects_.push_back(
-                {.run = owner.run, .id = id, .known = owner.known, .events = owner.events});
-            owners.push_back(each->second);
+            Suspect consequence = each->second->suspect;
+            consequence.id = id;
+            consequence.event = 0;
+            consequence.is_consequence = true;
+            consequences.emplace_back(consequence, each->second);
         }
-    return owners;
+    return consequences;
 }
 
-// `position` is that of the record's first suspect, and then that of the next record's.
-void Blame::take_out_excused(RunRecord& record, std::size_t& position) {
+void Blame::count_altered_failures() {
+    std::map<RunId, bool> is_altered;
+    for (const auto& [key, each] : cases_)
+        is_altered[each.suspect.run] |= !each.suspect.is_in_same_run || each.suspect.is_moved;
+    alteration_.repeated += is_altered.size();
+    for (const auto& each : is_altered) alteration_.altered += each.second ? 1 : 0;
+}
+
+void Blame::take_out_excused(RunRecord& record) const {
     std::vector<FailedRun> rest;
+    std::vector<scenarios::Exemption>& excuses = record.result.exemptions;
     for (const FailedRun& each : record.failures) {
-        const Suspect* suspect = needs_comparison(each) ? &suspects_[position++] : nullptr;
-        if (suspect == nullptr || suspect->attribution == Attribution::is_new)
+        const Attribution attribution = needs_comparison(each)
+                                            ? cases_.at(key_of(each)).suspect.attribution
+                                            : Attribution::is_new;
+        if (attribution == Attribution::is_new)
             rest.push_back(each);
-        else if (suspect->attribution == Attribution::old)
-            record.result.exemptions.push_back(
-                {"base.old", each.finding.id, "the base has it, too"});
+        else if (attribution == Attribution::old)
+            excuses.push_back({"base.old", each.finding.id, "the base has it, too"});
         else
-            record.result.exemptions.push_back(
+            excuses.push_back(
                 {"base.unattributed", each.finding.id, "it is open whether the base has it"});
     }
     record.fail_only_for(rest, "a failure that isn't new");
 }
 
 std::vector<AttributedFailures> Blame::excused() const {
-    std::map<std::pair<Attribution, std::string>, std::vector<std::size_t>> groups;
-    for (std::size_t i = 0; i < suspects_.size(); ++i)
-        if (suspects_[i].attribution != Attribution::is_new)
-            groups[{suspects_[i].attribution, failures_[i].finding.id}].push_back(i);
+    std::map<std::pair<Attribution, std::string>, std::vector<const Case*>> groups;
+    for (const auto& [key, each] : cases_)
+        if (each.suspect.attribution != Attribution::is_new)
+            groups[{each.suspect.attribution, each.failure.finding.id}].push_back(&each);
+    const auto rank = [](const Case* each) {
+        return std::pair(urgency_of(each->failure.finding), -each->suspect.pairs.score());
+    };
     std::vector<AttributedFailures> all;
     for (const auto& [key, members] : groups) {
-        const auto rank = [this](std::size_t i) {
-            return std::tuple(urgency_of(failures_[i].finding), -suspects_[i].pairs.score(), i);
-        };
-        const std::size_t first = *std::min_element(
-            members.begin(), members.end(), [&](auto a, auto b) { return rank(a) < rank(b); });
-        const FailedRun& example = failures_[first];
+        const auto& [example, suspect] = **std::ranges::min_element(members, {}, rank);
         std::set<std::string> ids;
-        for (const std::size_t i : members) ids.merge(ids_of(failures_[i]));
+        for (const Case* each : members) ids.merge(ids_of(each->failure));
         ids.erase(example.finding.id);
         const bool is_old = key.first == Attribution::old;
         all.push_back(
-            {key.first,
-             example,
-             evidence_for(suspects_[first]),
+            {example,
+             evidence_for(suspect),
              {.status = is_old ? ListedFailure::Status::old : ListedFailure::Status::unattributed,
               .finding = example.finding,
               .other_ids = {ids.begin(), ids.end()},
@@ -149,12 +151,11 @@ std::vector<AttributedFailures> Blame::excused() const {
 }
 
 std::string Blame::evidence_against(const std::string& symptom) const {
-    for (std::size_t i = 0; i < suspects_.size(); ++i) {
-        const Suspect& each = suspects_[i];
-        if (each.attribution != Attribution::is_new || failures_[i].signs.symptom != symptom)
-            continue;
-        return (each.id == scenarios::id_in(symptom) ? "" : "It leads to " + each.id + ". ") +
-               evidence_for(each);
+    for (const auto& [key, each] : cases_) {
+        const Suspect& suspect = each.suspect;
+        if (suspect.attribution != Attribution::is_new || key.second != symptom) continue;
+        const bool is_symptom = suspect.id == scenarios::id_in(symptom);
+        return (is_symptom ? "" : "It leads to " + suspect.id + ". ") + evidence_for(suspect);
     }
     return {};
 }

@@ -12,7 +12,6 @@ namespace whitewater::tools {
 
 // The failures with the same ID and attribution.
 struct AttributedFailures {
-    Attribution attribution{};
     scenarios::FailedRun example;
     std::string evidence;  // about the example
     ListedFailure entry;
@@ -36,13 +35,18 @@ class Blame {
     std::string alteration() const;
 
   private:
-    std::vector<std::size_t> suspect_consequences();
-    void take_out_excused(RunRecord& record, std::size_t& position);
+    struct Case {
+        scenarios::FailedRun failure;
+        Suspect suspect;
+    };
+
+    std::vector<std::pair<Suspect, Case*>> frequent_consequences();
+    void count_altered_failures();
+    void take_out_excused(RunRecord& record) const;
 
     std::vector<RunRecord> held_;
     std::vector<PassedRun> passed_;
-    std::vector<Suspect> suspects_;               // in the order of the records
-    std::vector<scenarios::FailedRun> failures_;  // one for each suspect
+    std::map<std::pair<RunId, std::string>, Case> cases_;  // by run and symptom
     Alteration alteration_;
     std::uint64_t runs_ = 0;
     bool has_kept_causes_ = false;  // the base doesn't repeat those runs

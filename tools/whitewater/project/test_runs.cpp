@@ -205,10 +205,10 @@ void TestRuns::compare_with_base() {
 
 std::vector<ListedFailure> TestRuns::list_excused() {
     std::vector<ListedFailure> entries;
-    for (auto& [attribution, example, evidence, entry] : blame_.excused()) {
+    for (auto& [example, evidence, entry] : blame_.excused()) {
         entry.first_run = pipeline_.summary().run_name(example.run);
         entry.command = without_comment(plan_, entry.command);
-        if (attribution == Attribution::unattributed) {
+        if (entry.status == ListedFailure::Status::unattributed) {
             entry.folder = pipeline_.save_apart(
                 example, folder_named_after(example.finding, folder_.path() + "/unattributed"));
             entry.notes = {evidence,

@@ -37,21 +37,24 @@ struct VersionComparison::Contender {
     std::uint64_t pairs = 0;        // that were begun
     std::uint64_t spent = 0;
 
+    // With the same faults, the failure comes at about the same time, or not at all.
     Trial trial(Seeding seeding) const {
-        return {suspect->run, suspect->known, most_events, seeding, pairs};
+        const bool ends_early = seeding == Seeding::close && suspect->event != 0;
+        const std::uint64_t limit = ends_early ? 2 * suspect->event + 2'000 : most_events;
+        return {suspect->run, suspect->known, std::min(limit, most_events), seeding, pairs};
     }
 };
 
 std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
-    std::vector<Suspect>& suspects, Scoreboard& board) {
+    const std::vector<Suspect*>& suspects, Scoreboard& board) {
     std::vector<Trial> trials;
     trials.reserve(suspects.size());
-    for (const Suspect& each : suspects)
-        trials.push_back({each.run, each.known, limit_after(each.events)});
+    for (const Suspect* each : suspects)
+        trials.push_back({each->run, each->known, limit_after(each->events)});
     const std::vector<RunResult> results = base_.run(trials, [this] { report_(0); });
     std::vector<Contender> contenders;
     for (std::size_t i = 0; i < results.size(); ++i) {
-        Suspect& suspect = suspects[i];
+        Suspect& suspect = *suspects[i];
         board.add_original(suspect, results[i]);
         if (suspect.is_in_same_run) continue;
         suspect.obstacle = obstacle_for(*options_.base, original_of_(suspect.run).scenario);
@@ -84,13 +87,13 @@ std::vector<std::pair<VersionComparison::Contender*, Trial>> VersionComparison::
         ++next.pairs;
         next.spent += next.cost;
         spent_ += next.cost;
-        round.emplace_back(&next, next.trial(Scoreboard::seeding_for(*next.suspect, next.pairs)));
+        round.emplace_back(&next, next.trial(board.seeding_for(*next.suspect, next.pairs)));
         enqueue(next);
     }
     return round;
 }
 
-void VersionComparison::attribute(std::vector<Suspect>& suspects, std::uint64_t budget) {
+void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget) {
     Scoreboard board(suspects);
     std::vector<Contender> contenders = repeat_with_base(suspects, board);
     const auto report = [&] {
@@ -100,34 +103,44 @@ void VersionComparison::attribute(std::vector<Suspect>& suspects, std::uint64_t 
         const auto round = next_round(contenders, board, budget);
         if (round.empty()) break;
         std::vector<Trial> trials;
-        trials.reserve(round.size());
-        for (const auto& each : round) trials.push_back(each.second);
-        const std::vector<RunResult> of_change = change_.run(trials, report);
+        std::vector<Trial> pairs;
+        for (const auto& [contender, trial] : round) {
+            trials.push_back(trial);
+            if (trial.seeding != Seeding::close) pairs.push_back(trial);
+        }
+        const std::vector<RunResult> of_change = change_.run(pairs, report);
         const std::vector<RunResult> of_base = base_.run(trials, report);
-        for (std::size_t i = 0; i < std::min(of_change.size(), of_base.size()); ++i) {
+        if (options_.is_interrupted()) break;
+        auto change = of_change.begin();
+        for (std::size_t i = 0; i < trials.size(); ++i) {
             Contender& contender = *round[i].first;
-            const std::uint64_t cost =
-                of_change[i].figures.records + of_base[i].figures.records + 2 * overhead_of_a_run;
+            std::uint64_t cost = of_base[i].figures.records + overhead_of_a_run;
+            if (trials[i].seeding == Seeding::close) {
+                board.add_close(*contender.suspect, of_base[i]);
+            } else {
+                cost += change->figures.records + overhead_of_a_run;
+                board.add(*contender.suspect, trials[i].seeding, *change++, of_base[i]);
+            }
             contender.spent = contender.spent + cost - contender.cost;
             spent_ = spent_ + cost - contender.cost;
-            board.add(*contender.suspect, trials[i].seeding, of_change[i], of_base[i]);
         }
     }
     board.close();
 }
 
-// Most altered runs tell the same, and then the comparisons need the time.
+// Most altered runs tell the same, so a sample of them is enough. Equal ones get what the
+// comparisons have left of the budget.
 Alteration VersionComparison::count_altered(std::vector<PassedRun> runs) {
-    constexpr std::size_t at_once = 64;
-    const std::uint64_t enough_altered_events = events_to_compare(*options_.guest) / 16;
+    constexpr std::size_t at_once = 32;
+    const std::uint64_t budget = events_to_compare(*options_.guest);
     const auto place = [](const PassedRun& each) {
         return std::pair(combine(each.run.seed, each.run.scenario), each.run);
     };
     std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
     Alteration sum;
     std::uint64_t altered_events = 0;
-    while (sum.repeated < runs.size() && altered_events < enough_altered_events &&
-           !options_.is_interrupted()) {
+    while (sum.repeated < runs.size() && altered_events < budget / 16 &&
+           (sum.repeated == 0 || spent_ < budget) && !options_.is_interrupted()) {
         std::vector<Trial> trials;
         for (std::size_t i = sum.repeated; i < runs.size() && trials.size() < at_once; ++i)
             trials.push_back({runs[i].run, {}, runs[i].events + 1});
@@ -136,6 +149,7 @@ Alteration VersionComparison::count_altered(std::vector<PassedRun> runs) {
         };
         for (const RunResult& result : base_.run(trials, report)) {
             const PassedRun& original = runs[sum.repeated++];
+            spent_ += result.figures.records;
             if (result.fingerprint == original.fingerprint) continue;
             ++sum.altered;
             altered_events += original.events;

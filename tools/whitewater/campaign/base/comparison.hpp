@@ -10,10 +10,10 @@
 
 namespace whitewater::tools {
 
-// Returns the events that a test spends on other seeds, which take about half a minute of one core.
+// Returns the events that a test spends on other seeds, which take up to a minute of one core.
 // Suspects that are about to be new get more.
 inline std::uint64_t events_to_compare(const Guest& guest) {
-    return guest.is_program() ? 8'000'000 : 24'000'000;
+    return guest.is_program() ? 6'000'000 : 24'000'000;
 }
 
 // A run that the change has passed.
@@ -44,7 +44,7 @@ class VersionComparison {
           base_(options.base, original_of, options) {}
 
     // Attributes as many suspects as it can with about this many events.
-    void attribute(std::vector<Suspect>& suspects, std::uint64_t budget);
+    void attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget);
 
     // Repeats the runs with the base. If the change has altered many, it repeats only a sample.
     Alteration count_altered(std::vector<PassedRun> runs);
@@ -52,7 +52,8 @@ class VersionComparison {
   private:
     struct Contender;
 
-    std::vector<Contender> repeat_with_base(std::vector<Suspect>& suspects, Scoreboard& board);
+    std::vector<Contender> repeat_with_base(const std::vector<Suspect*>& suspects,
+                                            Scoreboard& board);
     std::vector<std::pair<Contender*, Trial>> next_round(std::vector<Contender>& contenders,
                                                          const Scoreboard& board,
                                                          std::uint64_t budget);

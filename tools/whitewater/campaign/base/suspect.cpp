@@ -17,8 +17,6 @@ namespace {
 
 constexpr std::int64_t score_of_new = 12;
 constexpr std::int64_t score_of_old = -6;
-// Until then, a suspect gets only fresh seeds.
-constexpr std::int64_t pairs_before_related_seeds = 8;
 // If the base never gets as far as the failure, this many pairs show that.
 constexpr std::int64_t enough_cut_short = 48;
 
@@ -45,6 +43,11 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
     return !run.findings.empty() && run.figures.ended < finding.at;
 }
 
+// Fresh seeds alone would take too long to decide such a failure.
+bool is_rare(const Pairs& pairs) {
+    return pairs.count >= 4 && 8 * pairs.with_change < pairs.count;
+}
+
 std::string kin_of(const std::string& id) {
     return raft::check_in(id) == "recovery" ? "recovery" : id;
 }
@@ -57,10 +60,10 @@ const Finding* match_in(const RunResult& run, const std::string& id) {
     return nullptr;
 }
 
-Scoreboard::Scoreboard(std::vector<Suspect>& suspects) {
-    for (Suspect& each : suspects) {
-        kins_[kin_of(each.id)].suspects.push_back(&each);
-        ids_of_change_.insert(each.id);
+Scoreboard::Scoreboard(const std::vector<Suspect*>& suspects) {
+    for (Suspect* each : suspects) {
+        kins_[kin_of(each->id)].suspects.push_back(each);
+        ids_of_change_.insert(each->id);
     }
 }
 
@@ -93,11 +96,20 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
     suspect.is_moved = suspect.event != 0 && same->event != suspect.event;
 }
 
-Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) {
-    const Pairs& pairs = suspect.pairs;
-    const bool is_rare = pairs.count >= pairs_before_related_seeds &&
-                         pairs_before_related_seeds * pairs.with_change < pairs.count;
-    return is_rare && round % 4 != 0 ? Seeding::related : Seeding::fresh;
+// Related seeds can only convict the change of an ID that the base never has, and close ones can
+// only acquit it.
+Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) const {
+    const Kin& kin = kins_.at(kin_of(suspect.id));
+    if (!is_rare(suspect.pairs) || round % 8 == 0) return Seeding::fresh;
+    const bool is_promising = kin.pairs.with_change >= 2 || round % 8 == 4;
+    return !kin.is_in_base && is_promising ? Seeding::related : Seeding::close;
+}
+
+void Scoreboard::add_close(Suspect& suspect, const RunResult& base) {
+    if (!is_open(suspect) || match_in_base(base, suspect.id, 0) == nullptr) return;
+    kins_.at(kin_of(suspect.id)).is_in_base = true;
+    suspect.attribution = Attribution::old;
+    suspect.is_in_close_run = true;
 }
 
 void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
@@ -130,7 +142,8 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
 
 bool Scoreboard::is_open(const Suspect& suspect) const {
     const bool is_hopeless =
-        suspect.cut_short >= enough_cut_short && suspect.pairs.with_change == 0;
+        (suspect.cut_short >= enough_cut_short && suspect.pairs.with_change == 0) ||
+        (suspect.is_consequence && suspect.pairs.count >= 8 && is_rare(suspect.pairs));
     return suspect.attribution == Attribution::unattributed && !is_hopeless &&
            !kins_.at(kin_of(suspect.id)).is_new;
 }
@@ -154,7 +167,7 @@ void Scoreboard::close() {
             if (each->attribution != Attribution::unattributed) continue;
             if (each->pairs.score() < 0) each->attribution = Attribution::old;
             // If the base has the failure, too, this run may have had the old bug.
-            if (!kin.is_new || kin.is_in_base) continue;
+            if (!kin.is_new || kin.is_in_base || !each->obstacle.empty()) continue;
             each->attribution = Attribution::is_new;
             each->pairs = kin.pairs;
         }
@@ -162,6 +175,8 @@ void Scoreboard::close() {
 
 std::string evidence_for(const Suspect& suspect, const char* change, const char* base) {
     if (suspect.is_in_same_run) return fmt::format("In the same run, {} has it, too.", base);
+    if (suspect.is_in_close_run)
+        return fmt::format("With the same seed and other delays, {} has it, too.", base);
     if (!suspect.obstacle.empty() && suspect.attribution != Attribution::old)
         return fmt::format("Its scenario doesn't fit {}: {}.", base, suspect.obstacle);
     const Pairs& pairs = suspect.pairs;

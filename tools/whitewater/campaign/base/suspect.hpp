@@ -38,10 +38,12 @@ struct Suspect {
     sim::Seq event = 0;             // of that finding; 0: unknown
     std::set<std::string> known{};  // the failures of its run that would hide it
     std::uint64_t events = 0;       // of its run
+    bool is_consequence = false;    // of another suspect; it only matters if it is new
 
     Attribution attribution{};
-    bool is_in_same_run = false;  // the base has it with the original seed, too
-    bool is_moved = false;        // but at another event
+    bool is_in_same_run = false;   // the base has it with the original seed, too
+    bool is_moved = false;         // but at another event
+    bool is_in_close_run = false;  // it has it with that seed and other delays
     // Why the base can't run the scenario as it is. Then only its failures count.
     std::string obstacle{};
     Pairs pairs{};
@@ -59,17 +61,22 @@ enum class Seeding : std::uint8_t {
     // The faults, the clients, and the fates of messages stay. Delays and the Raft's own random
     // choices are drawn again.
     related,
+    // The seed stays, and only the delays are a little longer. The change would mostly repeat its
+    // luck, so only the base runs this.
+    close,
 };
 
 class Scoreboard {
   public:
     // The suspects must outlive this object.
-    explicit Scoreboard(std::vector<Suspect>& suspects);
+    explicit Scoreboard(const std::vector<Suspect*>& suspects);
 
     // Scores the base's run with the original seed. That comes before all pairs.
     void add_original(Suspect& suspect, const scenarios::RunResult& base);
     // Returns how the suspect's next pair should be seeded.
-    static Seeding seeding_for(const Suspect& suspect, std::uint64_t round);
+    Seeding seeding_for(const Suspect& suspect, std::uint64_t round) const;
+    // Scores a run of the base with a close seed.
+    void add_close(Suspect& suspect, const scenarios::RunResult& base);
     // Scores a pair, which may decide this suspect, and others of its kin.
     void add(Suspect& suspect, Seeding seeding, const scenarios::RunResult& change,
              const scenarios::RunResult& base);

@@ -20,9 +20,11 @@ inline auto fields_of(Trial& of) {
 
 namespace {
 
-// Makes the longest delay up to a quarter longer, which moves nearly every event.
+// Makes the longest delay up to a quarter longer, which moves nearly every event. Half of the draws
+// add less than 2%, and keep the run's course for longer.
 void stretch(Range<Duration>& delays, std::uint64_t draw) {
-    delays.max.us += delays.max.us * static_cast<std::int64_t>(draw % 256) / 1'024;
+    const auto share = static_cast<std::int64_t>(draw % 256) >> (draw / 256 % 2 * 4);
+    delays.max.us += 1 + delays.max.us * share / 1'024;
 }
 
 // Removes the options that the Raft lacks.
@@ -55,14 +57,15 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
     how.max_events = std::min(how.max_events, trial.most_events);
     const std::uint64_t draw = combine(scenario.setup.seed, trial.number);
     if (trial.seeding == Seeding::fresh) scenario.setup.seed = draw;
-    if (trial.seeding == Seeding::related) {
+    if (trial.seeding == Seeding::related || trial.seeding == Seeding::close) {
         stretch(scenario.setup.network.latency, draw);
-        stretch(scenario.setup.disk.sync, draw >> 8U);
+        stretch(scenario.setup.disk.sync, draw >> 16U);
+    }
+    if (trial.seeding == Seeding::related)
         how.consensus = [create = how.consensus, draw](raft::Settings settings) {
             settings.seed = draw;
             return create(settings);
         };
-    }
     return {std::move(scenario), std::move(how)};
 }
 

@@ -20,21 +20,18 @@ namespace {
 
 // Returns the project here, if this is its Raft.
 std::optional<Project> project_of(const scenarios::RaftSource& raft) {
-    const std::optional<std::string> file = scenarios::find_project();
-    if (!file) return std::nullopt;
-    const Result<Project> project = scenarios::read_project(*file);
-    if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
-    return project.value();
+    const std::optional<Project> project = readable_project();
+    return project && is_raft_of(*project, raft) ? project : std::nullopt;
 }
 
 // The failure gets the events of `patience` tests.
 Suspect compared(const SavedVerdict& saved, const Scenario& original,
                  const SimulationOptions& options, std::uint64_t patience) {
     const scenarios::RunResult result = result_alone(original, options);
-    std::vector<Suspect> only{
-        {.id = saved.symptom.empty() ? saved.id : saved.symptom, .events = result.figures.records}};
-    const scenarios::Finding* const found = match_in(result, only[0].id);
-    if (found != nullptr) only[0].event = found->event;
+    Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
+                    .events = result.figures.records};
+    const scenarios::Finding* const found = match_in(result, suspect.id);
+    if (found != nullptr) suspect.event = found->event;
     // Without it, the failure was probably mended, and many seeds would show nothing.
     const std::uint64_t events = events_to_compare(*options.guest);
     const std::uint64_t budget = found == nullptr ? events / 16 : patience * events;
@@ -45,9 +42,9 @@ Suspect compared(const SavedVerdict& saved, const Scenario& original,
             return OriginalRun{original, options};
         },
         [&line](double done) { line.show(fmt::format("comparing, {:.0f}%", 100 * done)); })
-        .attribute(only, budget);
+        .attribute({&suspect}, budget);
     line.clear();
-    return only[0];
+    return suspect;
 }
 
 }  // namespace
