@@ -115,14 +115,19 @@ bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenari
     return !problem || write(folder.file(failure_files::verdict), verdict);  // which says why not
 }
 
+bool FolderWriter::save_briefly(const FailureFolder& folder, const Scenario& scenario,
+                                const RunResult& result, const std::string& symptom) {
+    Json verdict = verdict_json(scenario, result, finder_, folder.path());
+    if (!symptom.empty()) verdict["symptom"] = symptom;
+    return begin(folder, with_found_with(print(scenario), finder_.raft), json_line(verdict));
+}
+
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
                         const RunResult& result, const std::string& symptom) {
+    if (!save_briefly(folder, scenario, result, symptom)) return false;
     const std::string text = with_found_with(print(scenario), finder_.raft);
     // Line numbers must refer to the file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
-    Json verdict = verdict_json(scenario, result, finder_, folder.path());
-    if (!symptom.empty()) verdict["symptom"] = symptom;
-    if (!begin(folder, text, json_line(verdict))) return false;
     if (!result.standard_error.empty())
         write(folder.file(failure_files::standard_error), result.standard_error);
     ReportContext context{failure_files::scenario, text};

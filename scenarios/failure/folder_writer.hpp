@@ -39,6 +39,9 @@ class FolderWriter {
     // if something could not be written.
     bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result,
               const std::string& symptom = "");
+    // Does the same, but writes only what other commands need to repeat the run. That takes no run.
+    bool save_briefly(const FailureFolder& folder, const Scenario& scenario,
+                      const RunResult& result, const std::string& symptom);
     // Adds the shrunk run, of which the report, the page, and the command then speak. Returns false
     // if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const FailureFolder& folder, const Shrunk& shrunk);

@@ -133,7 +133,7 @@ void Pipeline::save_and_announce(const RunResult* found) {
 
 std::string Pipeline::save_apart(FailedRun failed, const std::string& stem) {
     failed.folder = free_folder(failed, stem);
-    save(failed, nullptr);
+    save(failed, nullptr, Files::few);
     return failed.folder;
 }
 
@@ -144,7 +144,7 @@ void Pipeline::announce(const FailedRun& failed) {
     last_named_ = failed.finding.id;
 }
 
-void Pipeline::save(const FailedRun& failed, const RunResult* found) {
+void Pipeline::save(const FailedRun& failed, const RunResult* found, Files files) {
     if (examples_.contains(failed.folder)) return;
     auto [scenario, options] = example_of(failed);
     // Saving would remove a shrunk scenario, which somebody may have edited.
@@ -161,8 +161,12 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
         result.findings = {failed.finding};
     }
     line_.clear();
-    WorkerFolderWriter(options, line_)
-        .save(folder, scenario, result, scenarios::id_in(failed.signs.symptom));
+    WorkerFolderWriter writer(options, line_);
+    const std::string symptom = scenarios::id_in(failed.signs.symptom);
+    if (files == Files::all)
+        writer.save(folder, scenario, result, symptom);
+    else
+        writer.save_briefly(folder, scenario, result, symptom);
 }
 
 void Pipeline::shrink_gravest() {

@@ -61,7 +61,8 @@ class Pipeline {
     std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
     // Does the same, and names them.
     void save_and_announce(const scenarios::RunResult* found);
-    // Saves a failure that fails nothing, and returns its folder, whose name begins with `stem`.
+    // Saves a failure that fails nothing, and returns its folder, whose name begins with `stem`. It
+    // gets no report, because that of a long run takes as much time as a hundred other runs.
     std::string save_apart(scenarios::FailedRun failed, const std::string& stem);
     void announce(const scenarios::FailedRun& failed);
 
@@ -91,7 +92,9 @@ class Pipeline {
     const Example& example_of(const scenarios::FailedRun& failed);
     bool searches_harm(const scenarios::FailedRun& failed) const;
     bool is_finished(const scenarios::FailedRun& failed) const;
-    void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found);
+    enum class Files : std::uint8_t { all, few };
+    void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found,
+              Files files = Files::all);
     void shrink(const scenarios::FailedRun& failed);
 
     Summary summary_;

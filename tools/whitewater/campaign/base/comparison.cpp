@@ -129,7 +129,7 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
 }
 
 // Most altered runs tell the same, so a sample of them is enough. Equal ones get what the
-// comparisons have left of the budget.
+// comparisons have left of half the budget.
 Alteration VersionComparison::count_altered(std::vector<PassedRun> runs) {
     constexpr std::size_t at_once = 32;
     const std::uint64_t budget = events_to_compare(*options_.guest);
@@ -140,7 +140,7 @@ Alteration VersionComparison::count_altered(std::vector<PassedRun> runs) {
     Alteration sum;
     std::uint64_t altered_events = 0;
     while (sum.repeated < runs.size() && altered_events < budget / 16 &&
-           (sum.repeated == 0 || spent_ < budget) && !options_.is_interrupted()) {
+           (sum.repeated == 0 || spent_ < budget / 2) && !options_.is_interrupted()) {
         std::vector<Trial> trials;
         for (std::size_t i = sum.repeated; i < runs.size() && trials.size() < at_once; ++i)
             trials.push_back({runs[i].run, {}, runs[i].events + 1});

@@ -13,7 +13,7 @@ namespace whitewater::tools {
 // Returns the events that a test spends on other seeds, which take up to a minute of one core.
 // Suspects that are about to be new get more.
 inline std::uint64_t events_to_compare(const Guest& guest) {
-    return guest.is_program() ? 6'000'000 : 24'000'000;
+    return guest.is_program() ? 4'000'000 : 24'000'000;
 }
 
 // A run that the change has passed.
