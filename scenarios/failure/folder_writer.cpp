@@ -85,6 +85,13 @@ void remove_earlier_failure(const FailureFolder& folder) {
         std::filesystem::remove(inner.path(), may_be_missing);
 }
 
+// `shrink` has no base, so its report shows the first difference that the test has saved.
+void recall_difference(const FailureFolder& folder, RecordedRun& run) {
+    if (!run.first_difference.empty() || !folder.has(failure_files::difference)) return;
+    run.first_difference =
+        "in an earlier form of this run:\n" + folder.text_of(failure_files::difference);
+}
+
 }  // namespace
 
 std::string FolderWriter::text_of(const Shrunk& shrunk) const {
@@ -177,8 +184,9 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         if (!save(inner, harm->scenario, *result)) return false;
         ReportContext of_harm = context_of(*harm);
         of_harm.harm_id = harm->finding.id;
-        const std::optional<RecordedRun> run = save_shrunk(inner, *harm, of_harm, "");
+        std::optional<RecordedRun> run = save_shrunk(inner, *harm, of_harm, "");
         if (!run) return false;
+        recall_difference(folder, *run);
         note =
             printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence)) +
             cutoff;
@@ -234,6 +242,7 @@ bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const cha
     }
     if (!run.first_difference.empty() && !write(folder.file(difference), run.first_difference))
         return false;
+    recall_difference(folder, run);
     remove_found_files(folder.file(found_files));
     if (std::any_of(run.trace.records.begin(), run.trace.records.end(),
                     [](const sim::Record& each) { return each.kind == sim::Kind::file_call; })) {

@@ -208,7 +208,9 @@ std::vector<ListedFailure> TestRuns::list_excused() {
     for (auto& [example, evidence, entry] : blame_.excused()) {
         entry.first_run = pipeline_.summary().run_name(example.run);
         entry.command = without_comment(plan_, entry.command);
-        if (entry.status == ListedFailure::Status::unattributed) {
+        // After Ctrl-C, --resume may still decide it.
+        if (entry.status == ListedFailure::Status::unattributed &&
+            !test_.options.is_interrupted()) {
             entry.folder = pipeline_.save_apart(
                 example, folder_named_after(example.finding, folder_.path() + "/unattributed"));
             entry.notes = {evidence,

@@ -147,15 +147,16 @@ class FindingList {
         std::string facts;
         for (const std::string& fact : finding.facts)
             facts += "<span class=\"fact\">" + html_of(fact, longest_fact) + "</span>";
+        const std::string_view kind = kind_names[static_cast<std::size_t>(finding.kind)];
         list_ += fmt::format(
-            "<details class=\"{0}\"{1}><summary><span class=\"kind\">{0}</span> {5}"
+            "<details class=\"{0}\"{1}><summary><span class=\"kind\">{7}</span> {5}"
             "<code>{2}</code> "
             "<span class=\"rate\">{3}</span> <span class=\"sentence\">{4}</span>{6}</summary>\n"
             "<div class=\"story\">",
-            kind_names[static_cast<std::size_t>(finding.kind)], list_.empty() ? " open" : "",
-            html_of(finding.id, longest_name), rate_of(finding, page_.runs),
-            html_of(finding.sentence),
-            has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "", facts);
+            kind, list_.empty() ? " open" : "", html_of(finding.id, longest_name),
+            rate_of(finding, page_.runs), html_of(finding.sentence),
+            has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "", facts,
+            finding.label.empty() ? kind : finding.label);
         if (!finding.folder.empty()) add_story(finding.folder);
         list_ += finding.command.empty()
                      ? "<p class=\"quiet\">No single run shows this.</p>"

@@ -26,6 +26,7 @@ struct CampaignPage {
         std::string folder{};
         std::string title{};  // its common name
         Words facts{};        // about its cause
+        std::string label{};  // in place of the name of its kind
     };
 
     // A check, a fault, or a feature.

@@ -67,6 +67,18 @@ void add_all_files(const fs::path& folder, const fs::path& prefix, CopyPlan& pla
             plan.emplace(prefix / each.path().lexically_relative(folder), each.path());
 }
 
+// Even if git doesn't ignore them, these marks tell the folders of earlier builds from sources.
+void remove_build_folders(CopyPlan& plan) {
+    Words folders;
+    for (const auto& [name, file] : plan)
+        if (name.has_parent_path() &&
+            (name.filename() == "CMakeCache.txt" || name.filename() == "CACHEDIR.TAG"))
+            folders.push_back(name.parent_path() / "");
+    for (const std::string& folder : folders)
+        std::erase_if(plan,
+                      [&](const auto& each) { return each.first.native().starts_with(folder); });
+}
+
 // Leaves out what git ignores. The results of earlier builds may point back into the folder.
 CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
@@ -80,6 +92,7 @@ CopyPlan sources_in(const fs::path& folder) {
         else if (fs::exists(status))
             plan.emplace(name, folder / name);
     }
+    remove_build_folders(plan);
     return plan;
 }
 
@@ -156,9 +169,10 @@ Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
         for (const auto& [path, file] : plan) {
             fs::create_directories((top / path).parent_path());
             fs::copy(file, top / path, fs::copy_options::copy_symlinks);
-            // A folder of Go's modules is read-only.
-            if (!fs::is_symlink(file))
-                fs::permissions(top / path, fs::perms::owner_write, fs::perm_options::add);
+            if (fs::is_symlink(file)) continue;
+            // A folder of Go's modules is read-only, and `make` must see what is out of date.
+            fs::permissions(top / path, fs::perms::owner_write, fs::perm_options::add);
+            fs::last_write_time(top / path, fs::last_write_time(file));
         }
         cache.end_entry(name);
     }

@@ -88,8 +88,10 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     constexpr std::uint64_t patience = 4;
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();
-    const Result<Base> opened =
-        open_base(base, project_of(source).value_or(project_with(source)), options.terms);
+    const Project project = project_of(source).value_or(project_with(source));
+    if (project.build)
+        print_err("note: only 'whitewater test' runs your build, so this uses its last result\n");
+    const Result<Base> opened = open_base(base, project, options.terms);
     if (!opened) return opened.errors();
     options.base = opened.value().guest;
     print_err("comparing with the base {}\n", opened.value().title);

@@ -102,9 +102,13 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
         Words facts = facts_about(each, Length::complete);
         for (const std::string& fact : {each.reason, each.link})
             if (!fact.empty()) facts.push_back(fact);
-        page.findings.push_back({each.fails() ? kind_on_page(each.finding) : known, each.finding.id,
-                                 each.finding.sentence, each.runs, each.first_run, each.command,
-                                 each.folder, title_of(each), facts});
+        const bool is_open = each.status == ListedFailure::Status::unattributed;
+        if (is_open) facts.insert(facts.end(), each.notes.begin(), each.notes.end());
+        const bool is_compared = is_open || each.status == ListedFailure::Status::old;
+        page.findings.push_back({each.needs_a_look() ? kind_on_page(each.finding) : known,
+                                 each.finding.id, each.finding.sentence, each.runs, each.first_run,
+                                 each.command, each.folder, title_of(each), facts,
+                                 is_compared ? label_of(each) : ""});
     }
     for (const auto& [id, group] : total_.advice)
         page.findings.push_back({advice, id, group.example.sentence, group.runs,
