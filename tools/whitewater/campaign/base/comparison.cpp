@@ -20,8 +20,6 @@ constexpr std::uint64_t budgets_for_leaders = 3;
 // tiny Raft would spend all its time on a failure that doesn't repeat.
 constexpr std::uint64_t budget_per_pair = 30'000;
 
-constexpr const char* too_many_events = "events.too_many";
-
 // Another seed may make a run longer, but one that never ends must not use up the budget.
 std::uint64_t limit_after(std::uint64_t events) {
     return 4 * events + 50'000;
@@ -60,9 +58,12 @@ std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
         suspect.obstacle = obstacle_for(*options_.base, original_of_(suspect.run).scenario);
         const std::uint64_t of_base = results[i].figures.records;
         if (of_base == 0 && !suspect.obstacle.empty()) continue;
-        // If the change never ends a run, a far lower limit shows that, too.
-        const std::uint64_t most_events = limit_after(
-            suspect.id == too_many_events ? of_base : std::max(suspect.events, of_base));
+        // A stall goes on for many times the events of a healthy run. A far lower limit shows it,
+        // too. If another failure has kept the base's run short, only an endless run gets that.
+        const bool is_cut_early =
+            suspect.id == too_many_events || (is_stall(suspect.id) && results[i].findings.empty());
+        const std::uint64_t most_events =
+            limit_after(is_cut_early ? of_base : std::max(suspect.events, of_base));
         const std::uint64_t cost = std::min(suspect.events, most_events) + of_base;
         contenders.push_back({&suspect, most_events, cost + 2 * overhead_of_a_run});
     }
@@ -72,8 +73,11 @@ std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
 std::vector<std::pair<VersionComparison::Contender*, Trial>> VersionComparison::next_round(
     std::vector<Contender>& contenders, const Scoreboard& board, std::uint64_t budget) {
     std::multimap<double, Contender*> queue;
+    const auto budget_for = [&](const Contender& each) {
+        return budget * (board.is_leading(*each.suspect) ? budgets_for_leaders : 1);
+    };
     const auto enqueue = [&](Contender& each) {
-        if (board.is_open(*each.suspect) && each.pairs < budget / budget_per_pair)
+        if (board.is_open(*each.suspect) && each.pairs < budget_for(each) / budget_per_pair)
             queue.emplace(
                 static_cast<double>(each.spent + each.cost) / board.weight_of(*each.suspect),
                 &each);
@@ -82,8 +86,7 @@ std::vector<std::pair<VersionComparison::Contender*, Trial>> VersionComparison::
     std::vector<std::pair<Contender*, Trial>> round;
     while (!queue.empty() && round.size() < pairs_of_a_round) {
         Contender& next = *queue.extract(queue.begin()).mapped();
-        if (spent_ >= budget * (board.is_leading(*next.suspect) ? budgets_for_leaders : 1))
-            continue;
+        if (spent_ >= budget_for(next)) continue;
         ++next.pairs;
         next.spent += next.cost;
         spent_ += next.cost;

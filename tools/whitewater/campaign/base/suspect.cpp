@@ -40,7 +40,12 @@ std::string place_of_crash(const std::string& id) {
 
 // A fix lets runs go on that the base never survived, and they may reach another old bug.
 bool has_ended_before(const RunResult& run, const Finding& finding) {
-    return !run.findings.empty() && run.figures.ended < finding.at;
+    // A step that waits in vain can take longer than all the steps after it.
+    const auto is_later_step = [&finding](const Finding& each) {
+        return finding.where.line != 0 && each.where.line > finding.where.line;
+    };
+    return !run.findings.empty() && run.figures.ended < finding.at &&
+           std::none_of(run.findings.begin(), run.findings.end(), is_later_step);
 }
 
 // Fresh seeds alone would take too long to decide such a failure.
@@ -49,10 +54,14 @@ bool is_rare(const Pairs& pairs) {
 }
 
 std::string kin_of(const std::string& id) {
-    return raft::check_in(id) == "recovery" ? "recovery" : id;
+    return is_stall(id) ? "recovery" : id;
 }
 
 }  // namespace
+
+bool is_stall(const std::string& id) {
+    return raft::check_in(id) == "recovery" || id == too_many_events;
+}
 
 const Finding* match_in(const RunResult& run, const std::string& id) {
     for (const Finding& each : run.findings)
@@ -101,8 +110,9 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
 Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) const {
     const Kin& kin = kins_.at(kin_of(suspect.id));
     if (!is_rare(suspect.pairs) || round % 8 == 0) return Seeding::fresh;
-    const bool is_promising = kin.pairs.with_change >= 2 || round % 8 == 4;
-    return !kin.is_in_base && is_promising ? Seeding::related : Seeding::close;
+    if (kin.pairs.with_change >= 2 && kin.pairs.with_base == 0)
+        return kin.is_in_base ? Seeding::fresh : Seeding::related;
+    return !kin.is_in_base && round % 8 == 4 ? Seeding::related : Seeding::close;
 }
 
 void Scoreboard::add_close(Suspect& suspect, const RunResult& base) {
@@ -116,7 +126,11 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
                      const RunResult& base) {
     if (!is_open(suspect)) return;
     Kin& kin = kins_.at(kin_of(suspect.id));
-    const Finding* const found = match_in(change, suspect.id);
+    const Finding* found = match_in(change, suspect.id);
+    // A change that only sends more messages can reach the limit before a healthy run would end.
+    if (found != nullptr && found->id == too_many_events && suspect.id != too_many_events &&
+        found->at <= base.figures.ended)
+        found = nullptr;
     for (const Finding& each : change.findings) ids_of_change_.insert(each.id);
     const bool is_in_base = match_in_base(base, suspect.id, found ? found->event : 0) != nullptr;
     kin.is_in_base |= is_in_base;
@@ -133,7 +147,7 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
     if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
     // Each point halves the chance of a false verdict, so twice as many suspects take one more.
     const auto enough = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
-    const bool is_new_by_kin = !kin.is_in_base && kin.pairs.score() >= enough;
+    const bool is_new_by_kin = kin.pairs.score() >= enough;
     if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_kin)) return;
     if (is_new_by_kin) suspect.pairs = kin.pairs;
     suspect.attribution = Attribution::is_new;
@@ -158,7 +172,9 @@ double Scoreboard::weight_of(const Suspect& suspect) const {
 }
 
 bool Scoreboard::is_leading(const Suspect& suspect) const {
-    return suspect.pairs.with_base == 0 && suspect.pairs.with_change >= 2;
+    const Pairs& of_kin = kins_.at(kin_of(suspect.id)).pairs;
+    return (suspect.pairs.with_base == 0 && suspect.pairs.with_change >= 2) ||
+           (of_kin.with_base == 0 && of_kin.with_change >= 4);
 }
 
 void Scoreboard::close() {

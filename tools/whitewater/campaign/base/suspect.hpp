@@ -50,8 +50,13 @@ struct Suspect {
     std::int64_t cut_short = 0;  // pairs in which the base didn't get as far as the failure
 };
 
-// Returns the finding of the run with this ID, or null. All IDs of `recovery` match, because it is
-// chance how a stalled cluster fails to recover.
+inline constexpr const char* too_many_events = "events.too_many";
+
+// Returns true for that ID, and for those of `recovery`.
+bool is_stall(const std::string& id);
+
+// Returns the finding of the run with this ID, or null. All stalls match, because it is chance how
+// a stalled cluster fails to recover.
 const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::string& id);
 
 // How the seed of a pair relates to that of the suspect's run.
@@ -86,7 +91,7 @@ class Scoreboard {
     // Returns the suspect's share of the events, relative to the others. Each kin gets the same,
     // and each point doubles it.
     double weight_of(const Suspect& suspect) const;
-    // Returns true if the suspect is on its way to be new, and the base has never had its failure.
+    // Returns true if the suspect or its kin is on its way to be new, and has no pair against it.
     bool is_leading(const Suspect& suspect) const;
     // Decides what can be decided without further pairs.
     void close();

@@ -1,0 +1,67 @@
+// The rule that says whose failure it is, with runs that would be slow or rare to simulate.
+#include <gtest/gtest.h>
+
+#include "tools/whitewater/campaign/base/suspect.hpp"
+
+namespace whitewater::tools::scoreboard_test {
+namespace {
+
+using scenarios::RunResult;
+
+constexpr const char* stall = "recovery.no_service";
+
+// Without an ID, the run has passed.
+RunResult run_until(std::int64_t second, const char* id = nullptr) {
+    RunResult run;
+    run.figures.ended = Time{second * 1'000'000};
+    if (id == nullptr) return run;
+    run.findings.emplace_back().id = id;
+    run.findings.back().at = run.figures.ended;
+    return run;
+}
+
+// The base has a stall of its own, and passes the runs of two others.
+class ThreeStalls : public testing::Test {
+  protected:
+    ThreeStalls() {
+        board.add_original(old, run_until(60, stall));
+        for (Suspect* each : {&first, &second}) board.add_original(*each, run_until(5));
+    }
+
+    void add_pairs(Suspect& suspect, int count, const RunResult& change) {
+        for (int i = 0; i < count; ++i) board.add(suspect, Seeding::fresh, change, run_until(5));
+    }
+
+    Suspect old{.id = stall};
+    Suspect first{.id = stall};
+    Suspect second{.id = stall};
+    Scoreboard board{{&old, &first, &second}};
+};
+
+TEST_F(ThreeStalls, TheScoresOfTwoScenariosAddUp) {
+    add_pairs(first, 7, run_until(60, stall));
+    EXPECT_TRUE(board.is_leading(second));
+    add_pairs(second, 5, run_until(60, stall));
+    EXPECT_EQ(second.attribution, Attribution::unattributed);
+    add_pairs(second, 1, run_until(60, stall));
+    EXPECT_EQ(second.attribution, Attribution::is_new);
+    board.close();
+    EXPECT_EQ(old.attribution, Attribution::old);
+}
+
+TEST_F(ThreeStalls, ARunThatOutlastsTheBaseCountsButABusyOneDoesnt) {
+    add_pairs(first, 20, run_until(4, too_many_events));
+    EXPECT_EQ(first.pairs.with_change, 0);
+    add_pairs(first, 20, run_until(15, too_many_events));
+    EXPECT_EQ(first.attribution, Attribution::is_new);
+}
+
+TEST_F(ThreeStalls, ARareFailureKeepsFreshSeedsWhileOnlyTheChangeHasIt) {
+    add_pairs(first, 40, run_until(5));
+    EXPECT_EQ(board.seeding_for(first, 1), Seeding::close);
+    add_pairs(first, 2, run_until(60, stall));
+    EXPECT_EQ(board.seeding_for(first, 1), Seeding::fresh);
+}
+
+}  // namespace
+}  // namespace whitewater::tools::scoreboard_test
