@@ -69,9 +69,7 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
     for (const auto& [consequence, origin] : consequences)
         if (consequence.attribution == Attribution::is_new) origin->suspect = consequence;
 
-    alteration_ = comparison.count_altered(passed_);
-    // The failed runs count only if all passed ones do, because they are altered more often.
-    if (alteration_.repeated == passed_.size()) count_altered_failures();
+    of_passed_ = comparison.count_altered(passed_);
     for (RunRecord& record : held_) take_out_excused(record);
     return std::exchange(held_, {});
 }
@@ -97,12 +95,13 @@ std::vector<std::pair<Suspect, Blame::Case*>> Blame::frequent_consequences() {
     return consequences;
 }
 
-void Blame::count_altered_failures() {
+Alteration Blame::alteration_of_failed() const {
     std::map<RunId, bool> is_altered;
     for (const auto& [key, each] : cases_)
         is_altered[each.suspect.run] |= !each.suspect.is_in_same_run || each.suspect.is_moved;
-    alteration_.repeated += is_altered.size();
-    for (const auto& each : is_altered) alteration_.altered += each.second ? 1 : 0;
+    Alteration sum{is_altered.size()};
+    for (const auto& each : is_altered) sum.altered += each.second ? 1 : 0;
+    return sum;
 }
 
 void Blame::take_out_excused(RunRecord& record) const {
@@ -161,7 +160,14 @@ std::string Blame::evidence_against(const std::string& symptom) const {
 }
 
 std::string Blame::alteration() const {
-    const auto [repeated, altered] = alteration_;
+    const Alteration of_failed = alteration_of_failed();
+    // Failed runs are altered more often, so they would distort a sample.
+    if (of_passed_.repeated < passed_.size() && of_failed.altered > 0)
+        return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
+                           of_failed.altered, counted(of_failed.repeated, "failed run"),
+                           of_passed_.altered, of_passed_.repeated);
+    const std::uint64_t repeated = of_passed_.repeated + of_failed.repeated;
+    const std::uint64_t altered = of_passed_.altered + of_failed.altered;
     const std::string runs =
         counted(repeated, "run") + (repeated < runs_ ? " that the base has repeated" : "");
     if (altered > 0 || has_kept_causes_ || repeated == 0)

@@ -41,13 +41,13 @@ class Blame {
     };
 
     std::vector<std::pair<Suspect, Case*>> frequent_consequences();
-    void count_altered_failures();
+    Alteration alteration_of_failed() const;
     void take_out_excused(RunRecord& record) const;
 
     std::vector<RunRecord> held_;
     std::vector<PassedRun> passed_;
     std::map<std::pair<RunId, std::string>, Case> cases_;  // by run and symptom
-    Alteration alteration_;
+    Alteration of_passed_;
     std::uint64_t runs_ = 0;
     bool has_kept_causes_ = false;  // the base doesn't repeat those runs
 };

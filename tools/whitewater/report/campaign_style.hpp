@@ -49,8 +49,8 @@ summary::before { content: ""; position: absolute; left: 13px; top: 17px; width:
 [open] > summary::before { rotate: 45deg; }
 summary code { flex: 1 1 16em; }
 details .panel { margin: 0; border: 0; }
-.kind { width: 66px; border: 1px solid; border-radius: 10px; color: var(--tone); font-size: 12px;
-  text-align: center; }
+.kind { min-width: 66px; padding: 0 6px; border: 1px solid; border-radius: 10px; color: var(--tone);
+  font-size: 12px; text-align: center; }
 .sentence, .fact { flex-basis: 100%; }
 .story, .panel { padding: 4px 14px 14px; }
 .story { border-top: 1px solid var(--line); }
