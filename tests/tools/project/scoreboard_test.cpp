@@ -21,7 +21,7 @@ RunResult run_until(std::int64_t second, const char* id = nullptr) {
 }
 
 // The base has a stall of its own, and passes the runs of two others.
-class ThreeStalls : public testing::Test {
+class ThreeStalls : public ::testing::Test {
   protected:
     ThreeStalls() {
         board.add_original(old, run_until(60, stall));
