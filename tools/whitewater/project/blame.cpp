@@ -67,7 +67,9 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
     for (auto& each : consequences) suspects.push_back(&each.first);
     comparison.attribute(suspects, budget);
     for (const auto& [consequence, origin] : consequences)
-        if (consequence.attribution == Attribution::is_new) origin->suspect = consequence;
+        if (consequence.attribution == Attribution::is_new &&
+            origin->suspect.attribution != Attribution::is_new)
+            origin->suspect = consequence;
 
     of_passed_ = comparison.count_altered(passed_);
     for (RunRecord& record : held_) take_out_excused(record);
@@ -132,7 +134,8 @@ std::vector<AttributedFailures> Blame::excused() const {
     };
     std::vector<AttributedFailures> all;
     for (const auto& [key, members] : groups) {
-        const auto& [example, suspect] = **std::ranges::min_element(members, {}, rank);
+        const auto& [example, suspect] = **std::min_element(
+            members.begin(), members.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
         std::set<std::string> ids;
         for (const Case* each : members) ids.merge(ids_of(each->failure));
         ids.erase(example.finding.id);
