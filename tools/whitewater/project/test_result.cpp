@@ -19,9 +19,6 @@ namespace {
 
 using Status = ListedFailure::Status;
 
-// It stands for failures that are counted already.
-constexpr const char* open_verdict = "campaign.unattributed";
-
 std::string title_of_test(const TestPlan& plan) {
     const Seeds seeds = *plan.search.seeds;
     std::string title = plan.options.guest ? plan.options.guest->title() : "Whitewater's own Raft";
@@ -107,7 +104,8 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     });
     for (ListedFailure& each : digest.failures) {
         if (each.status == Status::found) each.status = Status::is_new;
-        if (each.finding.id != open_verdict) ++counts[each.status];
+        // That one stands for failures that are counted already.
+        if (each.finding.id != "campaign.unattributed") ++counts[each.status];
         if (!digest.next.empty() || each.folder.empty()) continue;
         if (each.status == Status::is_new && each.finding.verdict != scenarios::Verdict::usage)
             digest.next =
@@ -154,7 +152,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     };
     if (plan.fails_unattributed && std::any_of(excused.begin(), excused.end(), is_open))
         summary.add_problem(scenarios::make_finding(
-            scenarios::Verdict::undecided, open_verdict,
+            scenarios::Verdict::undecided, "campaign.unattributed",
             "it is open whether the base has all failures, and --fail-unattributed asks for that"));
 
     Digest digest = summary.digest();
