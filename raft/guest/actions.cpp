@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/guest/files/own_store.hpp"
 #include "raft/guest/guest.hpp"
 #include "raft/guest/state/own_snapshots.hpp"
+#include "raft/guest/status_filter.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {
@@ -157,6 +159,7 @@ void Guest::send(const ww_message& message) {
     outgoing.term = {message.term};
     outgoing.index = {message.index};
     outgoing.promise = promise_of(message);
+    filter_->sends(outgoing);
     const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
     const Envelope envelope{settings_.incarnation, ++sent_[to.value],
                             is_vote ? outgoing.term : Term{}, outgoing.kind,
@@ -188,7 +191,19 @@ void Guest::report() {
     // A durable state machine is ahead of the commit index after a restart.
     if (has_own_state())
         status.commit_index = std::max(status.commit_index, std::min(applied, applied_).value);
+    report(status);
+}
+
+void Guest::report(const ww_status& status) {
     call_.report(status, members_.size());
+    if (is_recovering()) return;
+    // A blocking save has ended by the time that this status takes effect.
+    const bool is_saving =
+        store_ ? store_->is_writing()
+               : std::any_of(saves_.begin(), saves_.end(), [](Save each) { return each.id != 0; });
+    filter_->filter(call_.statuses[call_.status_count - 1],
+                    {now_us_, disk_.hard_state(), disk_.log().last().term,
+                     harness_->is_in_call || call_.leaves || is_saving});
 }
 
 void Guest::note(std::string_view line) {
@@ -197,6 +212,7 @@ void Guest::note(std::string_view line) {
 
 void Guest::stall(std::uint64_t duration_us, std::string_view place) {
     CHECK(duration_us < number_limit, "the duration is too long");
+    filter_->stalls_until(now_us_ + static_cast<std::int64_t>(duration_us));
     effects_->stalls.push_back(
         {microseconds(static_cast<std::int64_t>(duration_us)),
          append(as_bytes(settings_.is_recorded ? place : ""), effects_->bytes)});

@@ -10,6 +10,7 @@
 #include "raft/guest/sealed_state.hpp"
 #include "raft/guest/state/own_snapshots.hpp"
 #include "raft/guest/state/request.hpp"
+#include "raft/guest/status_filter.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
@@ -34,6 +35,7 @@ Guest::Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder
       harness_(std::make_unique<Harness>(*this)),
       members_(members_of(Configuration(settings.voters, settings.learners))),
       make_folder_(make_folder),
+      filter_(std::make_unique<StatusFilter>(settings)),
       observer_(settings.self, configuration_of(members_)) {
     if (adapter.needs(WW_NEEDS_ORDERED_LINKS)) links_.emplace();
 }

@@ -35,6 +35,7 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
 class Folder;
 class OwnSnapshots;
 class OwnStore;
+class StatusFilter;
 // Builds a real folder with these files. Throws ConsensusFailure if it can't.
 using FolderMaker = std::shared_ptr<Folder> (*)(const sim::FileTree&);
 
@@ -152,6 +153,7 @@ class Guest final : public Consensus {
     void refuse(std::uint64_t id, NodeId leader);
     void serve_read(std::uint64_t id, Index index);
     void report();
+    void report(const ww_status& status);
     void note(std::string_view line);
     void stall(std::uint64_t duration_us, std::string_view place);
     void fail(std::string name, std::string variant, std::string sentence);
@@ -208,6 +210,7 @@ class Guest final : public Consensus {
     std::unique_ptr<OwnStore> store_;  // null unless the server keeps its own files
     bool stays_member_ = false;  // it halts or shuts down, so Call::leaves only ends its process
     std::unique_ptr<OwnSnapshots> own_snapshots_;  // null unless it has its own state
+    std::unique_ptr<StatusFilter> filter_;
     Observer observer_;
     Call call_;
     std::size_t played_ = 0;  // the count of its actions that have taken effect

@@ -132,8 +132,7 @@ void Harness::add_later_functions() {
         });
     };
     report_status = [](ww_harness* h, const ww_status* given) {
-        Guest::perform(h, "report_status", {},
-                       [&](Guest& g) { g.call_.report(complete(*given), g.members_.size()); });
+        Guest::perform(h, "report_status", {}, [&](Guest& g) { g.report(complete(*given)); });
     };
     state = [](ww_harness* h, std::uint64_t index) {
         ByteView found;

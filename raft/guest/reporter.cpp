@@ -4,14 +4,11 @@
 #include <algorithm>
 #include <span>
 
+#include "raft/guest/status_filter.hpp"
+
 namespace whitewater::raft::guest {
 
 namespace {
-
-bool is_from_a_leader(MessageKind kind) {
-    return kind == MessageKind::append_entries || kind == MessageKind::install_snapshot ||
-           kind == MessageKind::timeout_now;
-}
 
 bool removes_entries(const Observation& change) {
     return change.kind == ObservationKind::truncated ||

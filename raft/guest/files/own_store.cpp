@@ -87,6 +87,7 @@ void OwnStore::change_file(const ww_file_change& given) {
     if (given.error == 0 || change.is_sync()) memory_.folder->follow(change);
     if (given.error != 0) note_disk_error();
     if (guest_.call_.leaves) return;
+    if (change.is_sync() && change.ticket != 0) ++open_syncs_;
     defer(Stage::file, {}, [this, made = std::move(change)]() mutable {
         awaits_sync_ = made.is_sync() && made.ticket == 0;
         guest_.effects_->file_changes.push_back(std::move(made));
@@ -98,6 +99,7 @@ void OwnStore::synced(const Synced& sync) {
         awaits_sync_ = false;
         return guest_.go_on();
     }
+    --open_syncs_;
     const bool has_failed = sync.outcome == SyncOutcome::failed;
     if (has_failed) note_disk_error();
     guest_.accept(Guest::Event{WW_FILE_SYNCED, {}, sync.token.value, {has_failed ? 1U : 0U}});

@@ -27,6 +27,7 @@ class OwnStore {
     void describe(ww_start& start);
     bool has_recovered() const { return has_recovered_; }
     bool awaits_sync() const { return awaits_sync_; }
+    bool is_writing() const { return !open_.empty() || open_syncs_ > 0; }
 
     void change_file(const ww_file_change& given);
     void recovered(const ww_save& found);
@@ -85,6 +86,7 @@ class OwnStore {
     std::deque<std::shared_ptr<Intent>> failed_;  // the latest appends, the newest first
     std::uint64_t last_intent_ = 0;
     std::uint64_t last_of_log_ = 0;  // the last intent that changed entries
+    std::uint64_t open_syncs_ = 0;   // that don't block
     Token last_promise_;
     Refusals refusals_;
     bool has_recovered_ = false;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <deque>
 #include <functional>
 #include <optional>
@@ -64,7 +65,7 @@ class GuestOrder : public ::testing::Test, StateMachine {
 
     std::string step(const Input& input) {
         std::string story;
-        guest_->step(LocalTime{2}, input, effects_);
+        guest_->step(now, input, effects_);
         tell(story);
         while (effects_.has_more) {
             guest_->resume(effects_);
@@ -74,9 +75,11 @@ class GuestOrder : public ::testing::Test, StateMachine {
     }
 
     Script script;
+    LocalTime now{2};
     bool are_commits_true = true;
     ww_status& status = script.status;
     NodeSet counted_votes;
+    Index highest_match;
     std::uint64_t supports = WW_SUPPORTS_MEMBERSHIP;
     Index recounted;  // the last commit while the members were known
 
@@ -94,6 +97,8 @@ class GuestOrder : public ::testing::Test, StateMachine {
         for (const Observation& seen : effects_.observations) {
             add(words_for(seen));
             if (seen.kind == ObservationKind::vote_received) counted_votes.insert(seen.peer);
+            if (seen.kind == ObservationKind::match_advanced)
+                highest_match = std::max(highest_match, seen.entry.index);
             if (seen.kind == ObservationKind::unreported &&
                 seen.detail == static_cast<std::uint8_t>(Evidence::configurations))
                 knows_members_ = false;

@@ -67,7 +67,7 @@ func clone(data []byte) []byte { return append([]byte(nil), data...) }
 
 // checkRecovery finds what a solution leaves out of its bytes, or doesn't read back.
 func (p *Persister) checkRecovery() {
-	status, saved := p.server.look(), p.saved
+	status, saved := p.server.status(), p.saved
 	if term := uint64(status.Term); term < saved.term {
 		p.server.Fail("it lost its term in a restart; check persist and readPersist")
 	} else if term == saved.term && saved.votedFor != 0 && status.vote() != saved.votedFor {
@@ -80,7 +80,7 @@ func (p *Persister) checkRecovery() {
 }
 
 func (p *Persister) flush() {
-	snapshot, status := imageOf(p.snapshot), p.server.look()
+	snapshot, status := imageOf(p.snapshot), p.server.status()
 	if status.Log.length > 0 && status.Log.entry(0).Term == 0 {
 		p.server.Fail("Status.Log begins with a dummy of term 0; leave it out, as in rf.log[1:]")
 	} else if snapshot.Index != uint64(status.SnapshotIndex) {

@@ -34,7 +34,6 @@ type server struct {
 	disk    *Persister
 	applied position
 	offers  chan image // from Whitewater
-	stoodIn int        // the last term in which it had voted for itself
 }
 
 func (s *server) Propose(command []byte) (isRefused bool) {
@@ -130,19 +129,8 @@ func imageOf(snapshot []byte) (decoded image) {
 	return decoded
 }
 
-// look returns the solution's status. A leader that learns of a new term may be interrupted before
-// it has changed its role, so it counts as the leader only of a term in which it has stood.
-func (s *server) look() Status {
-	status := s.status()
-	if status.VotedFor == int(s.ID)-1 {
-		s.stoodIn = status.Term
-	}
-	status.IsLeader = status.IsLeader && status.Term == s.stoodIn
-	return status
-}
-
 func (s *server) Status() ww.Status {
-	status := s.look()
+	status := s.status()
 	told := ww.Status{Role: ww.Follower, Term: uint64(status.Term)}
 	if status.CommitIndex > 0 {
 		told.CommitIndex = uint64(status.CommitIndex)

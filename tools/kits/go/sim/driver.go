@@ -134,7 +134,7 @@ func (d *driver) runAndLeave() {
 		}
 	}
 	if d.server == nil && d.HasFiles() {
-		d.status.Term, d.status.CommitIndex = d.shownTerm, d.snapshotIndex
+		d.status.Term, d.status.CommitIndex = d.term, d.snapshotIndex
 	}
 	d.flushStreams()
 	d.status.NextTick = 0
@@ -154,27 +154,6 @@ func (d *driver) observe() bool {
 	if now.LeaseEnd != 0 { // the division is slow, and this runs after each turn
 		now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
 	}
-	// While a library saves a new term, it has changed only some of its fields, or none.
-	switch leads := now.Role == ww.Leader; {
-	case d.hasEnded && leads && role == ww.Leader && now.Term != term: // that save has failed
-		d.showAsFollower(now.Term)
-	case d.newTerms == 0:
-	case d.HasFiles() && d.shownTerm <= now.Term && now.Term < d.term:
-		// n1 is in term 4, and writes term 5. If that fails, it may stay in term 4.
-		if now.VotesReceived = nil; !leads {
-			now.Leader = 0
-		}
-	case now.Term < d.term || leads && d.votedFor != d.ID:
-		d.showAsFollower(d.term)
-	}
 	return now.Role != role || now.Term != term ||
 		now.CommitIndex != commitIndex || now.MembersIndex != membersIndex
-}
-
-func (d *driver) showAsFollower(term uint64) {
-	now := &d.status
-	now.Term, now.Leader, now.MatchIndex, now.VotesReceived = term, 0, nil, nil
-	if now.Role != ww.Learner {
-		now.Role = ww.Follower
-	}
 }

@@ -38,7 +38,6 @@ type Node struct {
 	term, votedFor uint64          // as last saved
 	lastSave       uint64          // its ID
 	unsynced       []chan struct{} // one for each of the last saves
-	newTerms       int             // the calls of Save that begin a term and haven't returned
 }
 
 func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout time.Duration) *Node {
@@ -77,10 +76,6 @@ func (n *Node) Save(save ww.Save) {
 	if n.server == nil { // it has no status yet, so Whitewater must not see it wait
 		n.SaveAtOnce(save)
 		return
-	}
-	if save.Term > n.term {
-		n.newTerms++
-		defer func() { n.newTerms-- }()
 	}
 	n.lastSave++
 	n.write(save, n.lastSave)

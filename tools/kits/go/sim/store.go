@@ -17,7 +17,6 @@ type store struct {
 	disk          *files.Disk // nil without files
 	hasRecovered  bool
 	snapshotIndex uint64 // as recovered
-	shownTerm     uint64 // the latest one that the checks know from the store
 	lastIntent    uint64 // its ID
 	openIntents   int
 }
@@ -43,7 +42,7 @@ func (n *Node) Recover(read func() (ww.Save, error)) {
 		n.Halt(err)
 	}
 	n.hasRecovered, n.snapshotIndex = true, all.Snapshot.Index
-	n.term, n.votedFor, n.shownTerm = all.Term, all.VotedFor, all.Term
+	n.term, n.votedFor = all.Term, all.VotedFor
 	n.harness.Recovered(all)
 }
 
@@ -58,14 +57,6 @@ func (n *Node) Persist(change ww.Save, write func() error) error {
 		n.misused("the adapter calls Persist before Recover; first say what the store holds")
 	}
 	term, votedFor := n.term, n.votedFor
-	// Whitewater takes up the term of new entries at once, and any other with its promise.
-	if change.FirstIndex != 0 && change.Term != 0 {
-		n.shownTerm = change.Term
-	}
-	if change.Term > n.term {
-		n.newTerms++
-		defer func() { n.newTerms-- }()
-	}
 	if change.Term != 0 {
 		n.term, n.votedFor = change.Term, change.VotedFor
 	}
@@ -76,9 +67,7 @@ func (n *Node) Persist(change ww.Save, write func() error) error {
 	err := write()
 	n.openIntents--
 	n.harness.Settle(change.ID, err)
-	if err == nil && change.Term != 0 {
-		n.shownTerm = change.Term
-	} else if err != nil && change.Term == n.term {
+	if err != nil && change.Term == n.term {
 		n.term, n.votedFor = term, votedFor
 	}
 	return err

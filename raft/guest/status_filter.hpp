@@ -1,0 +1,69 @@
+// Takes from a status whatever may have caught the server halfway through a step.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+
+#include "raft/guest/call.hpp"
+#include "raft/guest/whitewater.h"
+
+namespace whitewater::raft::guest {
+
+// A library changes its term, its role, and its counts one after another, and a status can fall
+// between any two: a thread is interrupted, or waits for a save. No other server sees that state,
+// so it proves nothing. These three parts of a status count only once the server acts on them, or
+// still reports them when it is idle:
+//
+// - An old role in a new term. n1 leads term 1, hears of term 2, sets its term, and signals a
+//   channel before it steps down. Its status says that it leads term 2.
+// - An old term after a new one was saved. n1 saves term 2, and sets its field when that has ended.
+// - Old counts in a new role. n1 stands in term 2 before it has cleared the votes of term 1.
+//
+// The first two become a follower of the new term, because that role claims nothing.
+class StatusFilter {
+  public:
+    // The facts about the server at the moment of a status.
+    struct Moment {
+        std::int64_t now_us = 0;
+        HardState saved;
+        Term last_term;          // of its log
+        bool is_waiting = true;  // the call goes on, or some thread waits for the disk
+    };
+
+    explicit StatusFilter(const Settings& settings)
+        : self_(settings.self), patience_us_(settings.election_min.us) {}
+
+    void sends(const Outgoing& message);
+    void stalls_until(std::int64_t end_us) { awake_us_ = std::max(awake_us_, end_us); }
+    void filter(Call::Status& status, const Moment& moment);
+
+  private:
+    // The parts of a status that a change of term concerns.
+    struct Claim {
+        bool leads = false;
+        Term term;
+        Term saved_term;
+        friend bool operator==(const Claim&, const Claim&) = default;
+    };
+
+    void follow(const Claim& claim, std::int64_t now_us);
+
+    NodeId self_;
+    std::int64_t patience_us_;
+    std::int64_t awake_us_ = 0;  // a thread stalls until then
+    Term asked_in_;              // the last term in which it asked for votes
+    Term led_in_;                // the last term in which it sent what only a leader sends
+    Claim claim_;                // of the last status
+    std::int64_t claimed_since_us_ = 0;
+    std::optional<Term> highest_term_;  // that it has reported, or found on its disk
+    bool has_old_role_ = false;         // it says that it leads, as it did in an earlier term
+};
+
+// Returns true if only a leader sends messages of this kind.
+inline bool is_from_a_leader(MessageKind kind) {
+    return kind == MessageKind::append_entries || kind == MessageKind::install_snapshot ||
+           kind == MessageKind::timeout_now;
+}
+
+}  // namespace whitewater::raft::guest
