@@ -196,7 +196,7 @@ void Checkers::contiguous_log_of_terms(const ObservedServer& s, EntryId entry) {
 // §3.5: a follower deletes an entry only if "an existing entry conflicts with a new one (same index
 // but different terms)". An entry that the leader has, too, doesn't conflict, so a delayed or
 // duplicated AppendEntries must not remove it. Its next write shows whether that is a hazard.
-// Cost: one lookup in the leader's log.
+// Cost: one lookup in the leader's log, and one for each later leader.
 void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     const Election* election = election_in(s.term);
     if (election == nullptr || election->leader == s.self) return;
@@ -205,6 +205,10 @@ void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     count_comparison(Check::removes_only_conflicts);
     const EntryId removed = entry_at(s.log, from);
     if (!leader.log.holds(removed)) return;
+    // n2 follows n1 in term 1, gets the entries of n3 for term 2, and saves them before that term.
+    // They conflict with the sender's. If a later leader lacks an entry, n1 can never commit it.
+    for (auto later = elections_.rbegin(); later->term > s.term; ++later)
+        if (leaders_entry(later->term, from) != removed) return;
     owe(s.owed_to_leader, s, {from, previous(TermRuns::first_difference(s.log, leader.log))},
         event_);
     report_with(Check::removes_only_conflicts, Fact::only_in_memory, [&] {
