@@ -228,9 +228,10 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     const sim::Seq sent =
         machine_.send(message.to, label, bytes.first(bytes.size() - words.size()));
     if (sent != 0)
-        listener_.on_sent({machine_.id(), message.to, message.kind, message.term,
-                           message.precedes_save, message.index},
-                          sent);
+        listener_.on_sent(
+            {machine_.id(), message.to, message.kind, message.term, message.precedes_save,
+             message.index, label.answer == ReplyAnswer::accepted},
+            sent);
 }
 
 raft::Observation Replica::observation(raft::ObservationKind kind) const {

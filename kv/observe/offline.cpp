@@ -103,8 +103,10 @@ class OfflineJudge {
         }
         if (event.kind == sim::Kind::send && is_node(event.node) && is_node(event.peer)) {
             const auto kind = static_cast<raft::MessageKind>(event.label);
+            const bool grants = trace_.details_of(event.seq).find(TraceDetail::outcome) ==
+                                static_cast<std::uint64_t>(MessageOutcome::granted);
             return safety_.sent(
-                {event.node, event.peer, kind, raft::Term{event.term}, false, {event.a}},
+                {event.node, event.peer, kind, raft::Term{event.term}, false, {event.a}, grants},
                 event.time, event.seq);
         }
         if (event.kind == sim::Kind::crash && up_.contains(event.node)) {

@@ -10,6 +10,11 @@ namespace whitewater::raft::guest {
 
 namespace {
 
+bool appends_change(const Observation& change) {
+    return change.kind == ObservationKind::appended &&
+           EntryKind{change.detail} == EntryKind::configuration;
+}
+
 bool removes_entries(const Observation& change) {
     return change.kind == ObservationKind::truncated ||
            change.kind == ObservationKind::snapshot_loaded;
@@ -67,6 +72,7 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     if (is_from_a_leader(message.kind) && message.after <= durable_ &&
         observer_.role() != Role::leader && leads_in(status, message.term))
         observer_.role(status);
+    if (message.kind == MessageKind::request_vote) show_applied_members(status);
     has_sent_ = true;
     const Index shown = message.content ? message.content->commit : Index{};
     // If the message is held, or is ahead of the log that we know, its receiver will be judged.
@@ -113,6 +119,7 @@ void Reporter::reports(const ww_status& status) {
                 may_have_applied ? source_of_members(status).value_or(EntryId{}).index : Index{});
     if (observer_.role() == Role::leader && Term{status.term} != observer_.term())
         observer_.step_down();
+    if (status.role == WW_CANDIDATE) show_applied_members(status);
     observer_.role(status);
     ww_status counted = status;
     counted.commit_index = std::min(claimed_, observer_.commit()).value;
@@ -138,6 +145,8 @@ void Reporter::show_changes(const ww_status& status, Call::Part changes) {
     const auto first = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.begin);
     const auto last = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.end);
     const Term term = last->term;
+    if (observer_.role() == Role::leader && std::any_of(first, last, appends_change))
+        show_applied_members(status);
     if (observer_.role() == Role::leader && !leads_in(status, observer_.term()) &&
         (term > observer_.term() || std::any_of(first, last, removes_entries)))
         observer_.step_down();
@@ -241,6 +250,14 @@ void Reporter::show_members(const ww_status& status) {
                                                  commit < source->index && is_committed(commit))
         observer_.commit(commit, disk_.log(), bootstrapped_);
     observer_.configuration(status, is_first ? EntryId{} : *source);
+}
+
+// n1 applies a joint configuration, and in the same call proposes to leave it. Its status shows the
+// new members only after that, but the checkers must not think that it acted with the old ones.
+void Reporter::show_applied_members(const ww_status& status) {
+    if (!adapter_.supports(WW_APPLIES_MEMBERS)) return;
+    const std::optional<EntryId> source = source_of_members(status);
+    if (source && source->index <= observer_.commit()) show_members(status);
 }
 
 // Returns the entry that the members of the status come from; nullopt if nothing has changed. The

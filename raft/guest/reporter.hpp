@@ -55,6 +55,7 @@ class Reporter {
     bool is_committed(Index index) const;
     Index first_entries() const;
     void show_members(const ww_status& status);
+    void show_applied_members(const ww_status& status);
     std::optional<EntryId> source_of_members(const ww_status& status) const;
     bool may_have_passed_one_before(EntryId source, const ww_status& status) const;
 

@@ -37,6 +37,8 @@ constexpr std::pair<Check, Check> broken_next[] = {
     {latest_configuration, overlapping_quorums},
     {overlapping_quorums, acknowledged_before_durable},
     {one_change_at_a_time, acknowledged_before_durable},
+    {committed_configuration, quorum_recount},
+    {committed_configuration, acknowledged_before_durable},
     {exclusive_lease, exclusive_lease},
 };
 
@@ -58,7 +60,8 @@ Check check_of(const Violation& violation) {
 Stake stake_of(const Violation& hazard) {
     const Check check = check_of(hazard);
     if (check == overlapping_quorums || check == one_change_at_a_time ||
-        check == latest_configuration || check == contiguous_log || check == members_as_requested)
+        check == latest_configuration || check == contiguous_log || check == members_as_requested ||
+        check == committed_configuration)
         return Stake::everything;
     if (check == exclusive_lease || check == read_covers_writes) return Stake::lease;
     if (hazard.entries.empty())

@@ -223,6 +223,21 @@ constexpr JudgeRow all[] = {
      "as long as it hasn't restored that snapshot",
      "Designs.ASnapshotBringsItsMembersOnlyWhenItIsRestored"},
 
+    // n4 is a learner that has missed its promotion, and has the best log. n2 counts it as a voter,
+    // and needs a vote that n4 must refuse. Our Raft ends that by letting n4 stand.
+    {"committed_configuration", refused_a_candidate, lawful,
+     "because a candidate may be waiting for its vote",
+     "CommittedConfiguration.ALearnerMayStandAfterItHasRefusedACandidate"},
+
+    // n2 applies the entry that leaves it as the only voter. In the same call, it wins an election,
+    // and commits more. No status shows the members in between.
+    {"committed_configuration", decides_alone, lawful, "because it is the only voter",
+     "CommittedConfiguration.TheOnlyVoterMayActBeforeItsMembersShow"},
+
+    // n2 has committed the entry that adds the learner n4, and stands before it has applied it.
+    {"committed_configuration", same_voters, advice, "because the voters are the same",
+     "CommittedConfiguration.AWaitingChangeOfLearnersIsOnlyAdvice"},
+
     // -- Files ------------------------------------------------------------------------------------
 
     // n2 can't write its term, and hashicorp/raft panics on purpose. Its promises still count.

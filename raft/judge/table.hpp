@@ -74,9 +74,11 @@ enum class Fact : std::uint8_t {
     not_strict,
     known,
     follows_from_known,
-    transfer_outvoted,  // a transfer of the leadership began an election that its target lost
+    transfer_outvoted,    // a transfer of the leadership began an election that its target lost
+    decides_alone,        // it is the only voter of the committed configuration
+    refused_a_candidate,  // in the term in which it last followed a leader, or in a later one
 };
-static_assert(static_cast<int>(Fact::transfer_outvoted) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(Fact::refused_a_candidate) < 64, "Facts has a bit for each");
 
 // Says what becomes of a finding.
 enum class Ruling : std::uint8_t {

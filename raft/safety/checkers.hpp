@@ -275,6 +275,11 @@ class Checkers {
         return configuration_at(s.log, s.log.last().index).configuration;
     }
 
+    // -- committed_configuration.cpp
+    const ConfigurationEntry* unapplied_change(const ObservedServer& s) const;
+    void committed_configuration_at_election(const ObservedServer& s);
+    void committed_configuration_at_change(const ObservedServer& s, EntryId entry);
+
     // -- leases.cpp
     void leased(ObservedServer& s, Time end);
     void exclusive_lease_at_commit(const ObservedServer& s, Term in);
@@ -319,6 +324,10 @@ class Checkers {
 inline bool is_majority(NodeSet nodes, const Configuration& of) {
     const auto has_most_of = [nodes](NodeSet set) { return (nodes & set).size() * 2 > set.size(); };
     return has_most_of(of.new_voters()) && (!of.is_joint() || has_most_of(of.old_voters()));
+}
+
+inline bool have_same_voters(const Configuration& a, const Configuration& b) {
+    return a.new_voters() == b.new_voters() && a.old_voters() == b.old_voters();
 }
 
 // Returns "n1, n2 and n3", or "n1 and n2 (old) and n3 (new)".

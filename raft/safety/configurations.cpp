@@ -25,10 +25,6 @@ bool majorities_overlap(const Configuration& one, const Configuration& other) {
     return false;
 }
 
-bool have_same_voters(const Configuration& a, const Configuration& b) {
-    return a.new_voters() == b.new_voters() && a.old_voters() == b.old_voters();
-}
-
 }  // namespace
 
 // The checkers take a server's word only for the content of a new entry. Its log tells them which
@@ -71,6 +67,7 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
     for (const NodeId id : s.configuration.members() - o.configuration.members())
         s.followers[id].match = {};
     s.configuration = o.configuration;
+    s.configured = o.entry.index;
     const bool is_in_doubt = may_use_earlier_entry(s, o.entry);
     auto place = std::partition_point(configurations_.begin(), configurations_.end(),
                                       [&o](const auto& each) { return each.id < o.entry; });

@@ -25,7 +25,13 @@ void Checkers::term_changed(ObservedServer& s, Term term) {
 void Checkers::role_changed(ObservedServer& s, const Observation& o) {
     const bool led_already = s.leads_in(o.term);
     term_changed(s, o.term);
-    s.role = o.role;
+    const Role before = std::exchange(s.role, o.role);
+    // Usually, its first request shows that a server stands. But that request may leave before the
+    // status says so, and the only voter sends none.
+    const bool has_asked = o.role == Role::candidate && s.asked_in == o.term;
+    const bool wins_at_once =
+        o.role == Role::leader && before != Role::candidate && s.elected_in != o.term;
+    if (before != o.role && (has_asked || wins_at_once)) committed_configuration_at_election(s);
     if (o.role == Role::follower && is_node(o.peer) && o.peer != s.self) s.followed_in = o.term;
     if (o.role == Role::leader && !led_already) elected(s);
 }

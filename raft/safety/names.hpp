@@ -56,6 +56,7 @@ enum class Check : std::uint8_t {
     keeps_saved_vote,
     members_as_requested,
     agreed_observations,
+    committed_configuration,
 };
 
 // A set of harms: properties that break, and a cluster that stops.
@@ -223,6 +224,12 @@ inline constexpr std::array rows = {
              "all servers observe the same at each position of a sequence, and a subscriber sees "
              "each position once and in order",
              EvidenceSet{}, EvidenceSet{}, harm, Harms{linearizability}},
+    CheckRow{"committed_configuration", "A server ignores a committed change of members", rule,
+             "§4.1, §4.2.2",
+             "a server begins no election once it has committed a configuration without its vote, "
+             "and neither stands nor proposes a change before it has applied a committed one",
+             committed_log | EvidenceSet{members}, EvidenceSet{}, hazard,
+             Harms{election_safety, leader_completeness} | Harms::liveness()},
 };
 
 }  // namespace check_table

@@ -104,6 +104,8 @@ struct ObservedServer {
     std::optional<Term> certain_term{};
     // Its latest fetch in a term that had no leader yet, and the durable entry that this named.
     std::pair<Term, EntryId> early_fetch{};
+    Index configured{};                // the entry that `configuration` is from
+    std::optional<Term> refused_in{};  // the latest term in which it refused a vote or a pre-vote
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

@@ -77,12 +77,17 @@ EntryId Checkers::leaders_entry(Term term, Index index) const {
 void Checkers::sent(const SentMessage& m) {
     const bool is_from_leader =
         m.kind == MessageKind::append_entries || m.kind == MessageKind::install_snapshot;
-    if (!is_from_leader && m.kind != MessageKind::request_vote) return;
     ObservedServer& s = server(m.from);
+    const bool answers_candidate =
+        m.kind == MessageKind::request_vote_reply || m.kind == MessageKind::pre_vote_reply;
+    if (answers_candidate && !m.grants) s.refused_in = s.term;
+    if (!is_from_leader && m.kind != MessageKind::request_vote) return;
     if (is_from_leader && s.elected_in == m.term) s.sent_up_to = std::max(s.sent_up_to, m.index);
     if (m.term > s.requested_in && (is_from_leader || m.term > s.asked_in)) {
         if (!is_from_leader) s.asked_in = m.term;
         if (persisted_before_sent_of_request(s, m)) s.requested_in = m.term;
+        if (!is_from_leader && s.role == Role::candidate && s.term == m.term)
+            committed_configuration_at_election(s);
     }
     if (is_from_leader && !unproven_.empty()) heard_from_leader(m.term, m.to);
 }

@@ -39,6 +39,7 @@ void Checkers::crashed(ObservedServer& s) {
     sequences_.subscribers.erase(s.self);
     s.lease_end = {};
     s.configuration = configurations_.front().configuration;
+    s.configured = {};
     s.log.restart({});
     const bool is_sent_later = s.vote_sent.term >= s.disk.term();
     const CastVote durable{s.disk.term(), s.disk.vote()};

@@ -29,6 +29,7 @@ struct SentMessage {
     Term term;                   // in which it was sent; 0: unknown, so it isn't checked
     bool precedes_save = false;  // see Outgoing
     Index index{};               // of the last entry that it carries
+    bool grants = false;         // a vote or a pre-vote
 };
 
 // A read without a log entry.
@@ -88,6 +89,7 @@ enum class Symptom : std::uint8_t {
 //     snapshots.cpp           state_machine_safety (of snapshots)
 //     configurations.cpp      overlapping_quorums, one_change_at_a_time, latest_configuration,
 //                             members_as_requested
+//     committed_configuration.cpp   the rule of that name
 //     leases.cpp              exclusive_lease
 //     promises.cpp            persisted_before_sent, match_is_acknowledged, monotonic_match
 //     recovery.cpp            durable_state_recovered

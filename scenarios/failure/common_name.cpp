@@ -60,7 +60,8 @@ constexpr CommonName common_name_rows[] = {
      "a server no longer has a term, a vote, or entries that it had"},
     {"double vote", "vote_once_per_term", "a server voted for two candidates in one term"},
     {"unsafe membership",
-     "overlapping_quorums one_change_at_a_time latest_configuration members_as_requested",
+     "overlapping_quorums one_change_at_a_time latest_configuration members_as_requested "
+     "committed_configuration",
      "a server broke a rule for changing the members"},
     {"unsafe lease", "exclusive_lease", "a server led while another one had a lease"},
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},

@@ -49,6 +49,23 @@ TEST_F(GuestOrder, ACommitBeyondMembersThatWereJustAppliedIsNotRecountedByTheOld
     EXPECT_EQ(recounted, Index{1});
 }
 
+TEST_F(GuestOrder, AppliedMembersShowBeforeTheNextChangeOfTheSameCall) {
+    supports |= WW_APPLIES_MEMBERS;
+    lead();
+    call([this](ww_harness& h) {
+        append_configuration(h, 1, 2);
+        status.commit_index = 2;
+    });
+    const std::vector<ww_member> two = {{1, 1}, {2, 1}};
+    EXPECT_EQ(call([&](ww_harness& h) {
+                  status.members = two.data();
+                  status.member_count = 2;
+                  status.members_index = 2;
+                  append_configuration(h, 2, 3);
+              }),
+              "members of 2, append 3, write");
+}
+
 TEST_F(GuestOrder, MembersReturnToTheOldOnesOnlyWithTheSaveThatRemovesTheirEntry) {
     lead();
     const std::vector<ww_member> two = {{1, 1}, {2, 1}};

@@ -38,22 +38,22 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({commits}),
               "leader_completeness durability quorum_recount commits_own_term_only "
               "leader_commits_first commit_within_log apply_within_commit keeps_committed "
-              "monotonic_commit one_change_at_a_time ");
+              "monotonic_commit one_change_at_a_time committed_configuration ");
     EXPECT_EQ(skipped_without({roles}),
               "election_safety leader_append_only leader_completeness durability quorum_recount "
               "counts_votes_sent match_is_acknowledged commits_own_term_only leader_commits_first "
               "removes_only_conflicts monotonic_match one_change_at_a_time exclusive_lease "
-              "keeps_saved_vote ");
+              "keeps_saved_vote committed_configuration ");
     EXPECT_EQ(skipped_without({log}),
               "leader_append_only log_matching leader_completeness durability "
               "persisted_before_sent quorum_recount commits_own_term_only leader_commits_first "
               "commit_within_log acknowledged_before_durable contiguous_log "
               "removes_only_conflicts keeps_committed durable_state_recovered overlapping_quorums "
-              "one_change_at_a_time latest_configuration ");
+              "one_change_at_a_time latest_configuration committed_configuration ");
     EXPECT_EQ(skipped_without({configurations}), "latest_configuration ");
     EXPECT_EQ(skipped_without({members}),
               "quorum_recount acknowledged_before_durable overlapping_quorums one_change_at_a_time "
-              "latest_configuration members_as_requested ");
+              "latest_configuration members_as_requested committed_configuration ");
 }
 
 TEST(Evidence, OfOneServerIsNeededForTheOthers) {
@@ -135,7 +135,7 @@ TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
 
 TEST(Evidence, IsNamedInTheDescription) {
     EXPECT_EQ(describe(checks_skipped_without({votes_received, recovery})),
-              "checked: 31 of 33; not checked: counts_votes_sent (counted votes are unknown), "
+              "checked: 32 of 34; not checked: counts_votes_sent (counted votes are unknown), "
               "durable_state_recovered (Whitewater kept the disk)");
     EXPECT_EQ(reason_for({Check::apply_within_commit, {commits, states}}),
               "commit indexes are unknown, applied entries are unknown");

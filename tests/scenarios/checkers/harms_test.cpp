@@ -116,7 +116,9 @@ TEST(Hazards, OfAnUnwantedRemovalLeavesAServerBehind) {
 }
 
 TEST(Hazards, EachHaveAStory) {
-    std::set<Check> told{members_as_requested};  // above, because its harm is no property
+    // The first is above, because its harm is no property. The second needs a Raft that switches
+    // when it applies, so its story is Conditions.AServerMustApplyItsChangesBeforeItStands.
+    std::set<Check> told{members_as_requested, committed_configuration};
     for (const Story& story : stories())
         for (const Check rule : story.rules) {
             EXPECT_TRUE(check_row(rule).leads_to.contains(story.harm)) << name_of(rule);

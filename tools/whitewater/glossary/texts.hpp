@@ -24,6 +24,11 @@ inline constexpr Row findings[] = {
     {"members_as_requested.voter", "a server became a voter, although nobody asked for that"},
     {"members_as_requested.learner", "a server became a learner, although nobody asked for that"},
     {"members_as_requested.removed", "a server was removed, although nobody asked for that"},
+    {"committed_configuration.no_vote", "a learner or a removed server began an election"},
+    {"committed_configuration.early_election",
+     "a server began an election before it had applied a committed change of members"},
+    {"committed_configuration.early_change",
+     "a leader proposed a change of members before it had applied the previous one"},
     {"agreed_observations.differs", "two observations at one position of a sequence differ"},
     {"agreed_observations.gap", "a subscriber missed a position between two others"},
     {"agreed_observations.missed_first",
@@ -219,6 +224,10 @@ inline constexpr Row remedies[] = {
     {"overlapping_quorums one_change_at_a_time members_as_requested",
      "Derive each configuration from the latest one. Change one voter at a time or use joint "
      "consensus, and wait until the last change and an entry of the leader's term are committed."},
+    {"committed_configuration",
+     "Before each election, also after TimeoutNow, check that the server is a voter. If the Raft "
+     "switches when it applies, refuse to stand or to propose a change while an earlier one "
+     "waits."},
     {"agreed_observations",
      "Let the state depend on nothing but the log, put all of it into each snapshot, and save it "
      "together with its applied index. Check what a restore and a compaction do to open "

@@ -1,0 +1,77 @@
+// Checks that a server heeds the members that it knows to be committed.
+#include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
+
+namespace whitewater::raft {
+
+namespace {
+
+Facts facts_of_waiting(const ObservedServer& s, const ConfigurationEntry& waiting) {
+    return {{Fact::same_voters, have_same_voters(s.configuration, waiting.configuration)},
+            {Fact::decides_alone, is_majority(NodeSet::of(s.self), waiting.configuration)}};
+}
+
+}  // namespace
+
+// Returns the last configuration that the server has committed but not yet applied, or nullptr.
+// Only a Raft that switches when it applies can have one. If no server has applied an entry so far,
+// its members are unknown, so it doesn't count.
+const ConfigurationEntry* Checkers::unapplied_change(const ObservedServer& s) const {
+    if (has({Evidence::configurations})) return nullptr;
+    const ConfigurationEntry& committed = configuration_at(s.log, s.commit);
+    const bool is_behind =
+        committed.id.index > s.configured && committed.configuration != s.configuration;
+    return is_behind ? &committed : nullptr;
+}
+
+// §4.2.2: a removed server must stand until its removal is committed, because it may have the only
+// log that can win. After that, it has no reason to, and a learner never had one (§4.2.1). A leader
+// that loses its vote may go on, because it begins no election.
+//
+// §4.1 lets only neighboring configurations be in use together. A server that switches when it
+// applies is already one behind its log. If it also stands while a committed change waits, it can
+// be two behind, and win with a majority that shares no server with the present one.
+// Cost: two lookups for each election.
+void Checkers::committed_configuration_at_election(const ObservedServer& s) {
+    count_comparison(Check::committed_configuration);
+    const ConfigurationEntry& latest = configuration_at(s.log, s.log.last().index);
+    const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
+    if (!voters.contains(s.self) && latest.id.index <= s.commit) {
+        const Facts facts{{Fact::refused_a_candidate, s.refused_in >= s.followed_in}};
+        return report_with(Check::committed_configuration, facts, [&] {
+            return details({"no_vote", {s.self}},
+                           "{} began an election for term {}, although it has no vote in the "
+                           "configuration '{}', and knew that this was committed.",
+                           s.self, s.term, describe(latest.configuration))
+                .with_danger("It can depose the leader, and lead although nobody wants it to.");
+        });
+    }
+    const ConfigurationEntry* waiting = unapplied_change(s);
+    if (waiting == nullptr) return;
+    report_with(Check::committed_configuration, facts_of_waiting(s, *waiting), [&] {
+        return details({"early_election", {s.self}, {waiting->id}},
+                       "{} began an election for term {} with the configuration '{}', although it "
+                       "had committed '{}' in entry {} and not yet applied it.",
+                       s.self, s.term, describe(s.configuration), describe(waiting->configuration),
+                       waiting->id)
+            .with_danger("It may win with voters that have been replaced.");
+    });
+}
+
+// The same holds for a leader that appends the next change. It still counts the voters from before
+// the waiting one, while its followers may soon use those after the new one.
+// Cost: one lookup for each change.
+void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryId entry) {
+    count_comparison(Check::committed_configuration);
+    const ConfigurationEntry* waiting = unapplied_change(s);
+    if (waiting == nullptr) return;
+    report_with(Check::committed_configuration, facts_of_waiting(s, *waiting), [&] {
+        return details({"early_change", {s.self}, {entry, waiting->id}},
+                       "{}, leader of term {}, proposed a change of members as entry {}, although "
+                       "it had committed '{}' in entry {} and not yet applied it.",
+                       s.self, s.term, entry, describe(waiting->configuration), waiting->id)
+            .with_danger("It may commit that change with voters that have been replaced.");
+    });
+}
+
+}  // namespace whitewater::raft
