@@ -22,7 +22,7 @@ constexpr std::array<std::uint32_t, 5> roles = {WW_FOLLOWER, WW_PRE_CANDIDATE, W
 
 // Takes a step of the core, and keeps its results for act().
 void Server::run(const Event& event) {
-    raft_.step(now_, event, output_);
+    step_core(event);
     for (const Observation& seen : output_.observations) {
         if (seen.kind == ObservationKind::term_changed) votes_ = {};
         if (seen.kind == ObservationKind::vote_received) votes_.insert(seen.peer);
@@ -36,6 +36,21 @@ void Server::run(const Event& event) {
     }
     if (output_.restore) must_restore_ = true;
     reads_.insert(reads_.end(), output_.reads.begin(), output_.reads.end());
+}
+
+// A library with threads sets its term first. It may then be interrupted, or wait for the save of
+// that term, before it changes its role and clears its counts.
+void Server::step_core(const Event& event) {
+    const Role role = raft_.role();
+    const bool may_tear = has(term_first) && (role == Role::leader || role == Role::candidate);
+    ww_status torn{};
+    if (may_tear) status(torn);
+    raft_.step(now_, event, output_);
+    if (!may_tear || raft_.term().value == torn.term || !shows(term_first)) return;
+    torn.struct_size = sizeof torn;
+    torn.term = raft_.term().value;
+    harness_->report_status(harness_, &torn);
+    if (role == Role::leader && output_.persist) leads_until_ = output_.persist->token;
 }
 
 // Only the status shows this index. Messages and commands wait for the commit index of the core.
@@ -125,6 +140,7 @@ void Server::replay_first_members(const ww_start& from) {
 
 void Server::status(ww_status& out) {
     out.role = roles[static_cast<std::size_t>(raft_.role())];
+    if (out.role == WW_FOLLOWER && leads_until_ > raft_.durable()) out.role = WW_LEADER;
     out.leader = raft_.leader().value;
     out.term = raft_.term().value;
     const bool has_only_snapshot = recovered_ > Index{} && raft_.commit() == recovered_;
@@ -132,8 +148,8 @@ void Server::status(ww_status& out) {
     out.commit_index = std::max(out.commit_index, early_commit_.value);
     out.applied_index = applied_.value;
     out.lease_end_us = static_cast<std::uint64_t>(raft_.lease_end().value_or(LocalTime{}).us);
-    if (const LocalTime due = std::min(raft_.deadline(), chores_due_); due != LocalTime::never())
-        out.next_tick_us = static_cast<std::uint64_t>(due.us);
+    const LocalTime due = std::min({raft_.deadline(), chores_due_, memory_.switch_due});
+    if (due != LocalTime::never()) out.next_tick_us = static_cast<std::uint64_t>(due.us);
 
     if (listed_ != raft_.configuration()) members_ = guest::members_of(raft_.configuration());
     listed_ = raft_.configuration();

@@ -37,6 +37,7 @@ std::uint64_t supported() {
     if (!(has(leads_alone) || has(small_commits)) || has(changes_members_anyway))
         flags |= WW_SUPPORTS_MEMBERSHIP | WW_SUPPORTS_LEARNERS | WW_SUPPORTS_JOINT_CONSENSUS;
     if (has(switches_when_applied)) flags |= WW_APPLIES_MEMBERS;
+    if (has(switches_when_applied) && has(switches_slowly)) flags |= WW_SUPPORTS_LATE_APPLYING;
     if (!has(always_pre_vote) && !has(never_pre_vote)) flags |= WW_SUPPORTS_PRE_VOTE;
     if (!has(always_check_quorum) && !has(never_check_quorum)) flags |= WW_SUPPORTS_CHECK_QUORUM;
     return flags;

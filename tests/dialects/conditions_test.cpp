@@ -121,6 +121,57 @@ wait 100ms
 )");
 }
 
+// TimeoutNow arrives after n2 has become a learner.
+TEST(Conditions, ALearnerMustIgnoreALateTransfer) {
+    const std::string late_transfer = R"(nodes 3
+elect n1
+await converged within 2s
+hold timeout_now from n1 to n2
+transfer leadership to n2 for 1ms
+wait 500ms
+members n1 n3 learners n2
+await members = n1 n3 within 2s
+wait 100ms
+release
+wait 500ms
+)";
+    for (const Dialect correct : {Dialect{}, Dialect{switches_when_applied}})
+        expect_found(correct, learner_obeys_transfer, "committed_configuration.no_vote",
+                     late_transfer);
+}
+
+// n3 has committed the entries that add n4 and n5, but applied neither. So it wins with n2 alone,
+// while n1, n4, and n5 elect another leader.
+TEST(Conditions, AServerMustApplyItsChangesBeforeItStands) {
+    const std::string two_behind = R"(nodes 3
+spares 2
+raft pre-vote off check-quorum off
+elect n1
+await converged within 2s
+apply n2 n3 slow by 5s
+members n1 n2 n3 n4 n5
+await members = n1 n2 n3 n4 n5 within 2s
+wait 100ms
+partition n2 n3 | rest
+crash n1
+restart n1
+wait 1s
+)";
+    for (const std::string id : {"committed_configuration.early_election", "election_safety"})
+        expect_found({switches_when_applied, switches_slowly}, stands_before_applying, id,
+                     two_behind);
+}
+
+TEST(Conditions, ALeaderMustApplyAChangeBeforeItProposesTheNext) {
+    expect_found({switches_when_applied, switches_slowly}, proposes_before_applying,
+                 "committed_configuration.early_change", R"(nodes 5
+elect n1
+apply n1 slow by 500ms
+members n1 n2 n3
+wait 2s
+)");
+}
+
 TEST(Conditions, ACommitInMemoryMustNotReachALearner) {
     expect_found({commits_early}, sends_early_commit, "quorum_recount",
                  "nodes 1\nlearners 1\ndisk sync 20ms\nc1 put x 1 -> ok\n");

@@ -18,6 +18,7 @@ constexpr std::array names = {"blocking_saves",
                               "leads_alone",
                               "switches_when_saved",
                               "switches_when_applied",
+                              "switches_slowly",
                               "adds_learners_early",
                               "repeats_members",
                               "small_commits",
@@ -45,6 +46,7 @@ constexpr std::array names = {"blocking_saves",
                               "saves_commit",
                               "more_syncs",
                               "truncates_apart",
+                              "entries_first",
                               "wraps_commands",
                               "batches",
                               "applies_first",
@@ -56,6 +58,7 @@ constexpr std::array names = {"blocking_saves",
                               "reports",
                               "commits_early",
                               "waits_for_reads",
+                              "term_first",
                               "declares_nothing",
                               "changes_members_anyway",
                               "first_entries_differ",
@@ -67,6 +70,9 @@ constexpr std::array names = {"blocking_saves",
                               "promoted_never_stands",
                               "fetches_before_save",
                               "appends_after_vote",
+                              "learner_obeys_transfer",
+                              "stands_before_applying",
+                              "proposes_before_applying",
                               "sends_early_commit"};
 static_assert(names.size() == static_cast<std::size_t>(sends_early_commit) + 1);
 
@@ -110,9 +116,15 @@ struct Companion {
     Habit of;
 };
 constexpr Companion companions[] = {
-    {wraps_commands, first_entries}, {term_zero, paired_terms},
-    {votes_for_leader, pulls},       {waits_for_reads, forwards_writes},
-    {truncates_apart, vote_apart},   {demotes_first, forwards_writes},
+    {wraps_commands, first_entries},
+    {term_zero, paired_terms},
+    {votes_for_leader, pulls},
+    {waits_for_reads, forwards_writes},
+    {truncates_apart, vote_apart},
+    {demotes_first, forwards_writes},
+    {term_first, commit_zero},
+    {entries_first, more_syncs},
+    {switches_slowly, switches_when_applied},
 };
 
 bool is_companion(Habit habit) {

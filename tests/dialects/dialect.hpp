@@ -21,6 +21,7 @@ enum class Habit : std::uint8_t {
     leads_alone,  // without a vote or a new term
     switches_when_saved,
     switches_when_applied,
+    switches_slowly,  // with switches_when_applied: as long after the commit as applying takes
     adds_learners_early,
     repeats_members,  // each term begins with an unchanged configuration
     small_commits,    // half of an even number of voters commit
@@ -50,6 +51,7 @@ enum class Habit : std::uint8_t {
     saves_commit,
     more_syncs,
     truncates_apart,
+    entries_first,  // it saves a new leader's entries, and then its term
     wraps_commands,
     batches,  // handles several messages, saves once, and then sends and applies
 
@@ -63,6 +65,7 @@ enum class Habit : std::uint8_t {
     reports,          // its status between actions, and members_index
     commits_early,    // in its status, a leader counts its own copy before that is saved
     waits_for_reads,  // until it has applied their index, and then passes 0
+    term_first,  // its status has a new term while it still has the old role and the old counts
     declares_nothing,
 
     // These are bugs, so no dialect draws them. Each breaks the condition of a habit.
@@ -76,7 +79,10 @@ enum class Habit : std::uint8_t {
     promoted_never_stands,  // only_voters_stand
     fetches_before_save,    // pulls
     appends_after_vote,     // batches
-    sends_early_commit,     // commits_early
+    learner_obeys_transfer,
+    stands_before_applying,  // switches_slowly
+    proposes_before_applying,
+    sends_early_commit,  // commits_early
 };
 using enum Habit;
 

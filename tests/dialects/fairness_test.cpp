@@ -144,6 +144,33 @@ TEST(FirstEntries, MayAddTheInitialMembersOneByOne) {
     exemptions_of("nodes 3\nc1 put x 1 -> ok\ncrash all\n");
 }
 
+// n1 hears of a later term when the partition ends.
+TEST(ATornStatus, MakesNoSecondLeader) {
+    speak({term_first});
+    shown = {};
+    exemptions_of("nodes 3\nraft check-quorum off\nelect n1\nisolate n1\nwait 1s\nheal\nwait 1s\n");
+    EXPECT_TRUE(shown.has(term_first));
+}
+
+// n2 replaces an entry of n1, which still leads term 1, before it has saved the term of n3.
+TEST(EntriesBeforeTheirTerm, ConflictWithTheSenderAndNotWithTheOldLeader) {
+    speak({entries_first});
+    shown = {};
+    exemptions_of(R"(nodes 5
+raft check-quorum off
+elect n1
+c1 put x 1 -> ok
+partition n1 n2 | n3 n4 n5
+c1 put x 2 via n1
+wait 20ms
+heal
+isolate n1
+drop request_vote from all to n2
+wait 1s
+)");
+    EXPECT_TRUE(shown.has(entries_first));
+}
+
 TEST(OnlyVotersStand, SoAStepThatAwaitsAnotherLeaderIsNotApplicable) {
     speak({only_voters_stand});
     const std::string stuck =

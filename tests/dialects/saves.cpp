@@ -120,7 +120,11 @@ void Found::add_first_entries(const ww_start& from) {
 }
 
 Saves::Saves(ww_harness* harness, const Raft& raft, Index saved)
-    : harness_(harness), raft_(raft), term_(raft.term()), last_(saved) {}
+    : harness_(harness),
+      raft_(raft),
+      term_(raft.term()),
+      vote_(raft.hard_state().vote),
+      last_(saved) {}
 
 std::uint64_t Saves::id_of(Token token) const {
     if (has(blocking_saves) || token == Token{}) return 0;
@@ -190,6 +194,16 @@ std::vector<ww_save> Saves::parts_before(ww_save& whole) const {
         parts.back().term = term;
         parts.back().voted_for = 0;
     };
+    const bool follows_new_leader = whole.term > term_.value && whole.voted_for == 0 &&
+                                    whole.entry_count > 0 && raft_.role() != Role::leader;
+    if (follows_new_leader && whole.snapshot.index == 0 && shows(entries_first)) {
+        ww_save& entries = parts.emplace_back(hard_state());
+        entries.term = term_.value;
+        entries.voted_for = vote_.value;
+        entries.first_index = std::exchange(whole.first_index, 0);
+        entries.entries = std::exchange(whole.entries, nullptr);
+        entries.entry_count = std::exchange(whole.entry_count, 0);
+    }
     if (whole.term > term_.value + 1 && shows(two_terms)) add_term(whole.term - 1);
     if (whole.term > term_.value && whole.voted_for != 0 && shows(vote_apart)) add_term(whole.term);
     const bool replaces = whole.first_index != 0 && whole.first_index <= last_.value;
@@ -239,6 +253,7 @@ ww_save Saves::hard_state() const {
 
 void Saves::save(const ww_save& save) {
     term_ = {save.term};
+    vote_ = {save.voted_for};
     harness_->save(harness_, &save);
 }
 

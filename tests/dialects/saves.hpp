@@ -62,6 +62,7 @@ class Saves {
     ww_harness* harness_;
     const raft::Raft& raft_;
     raft::Term term_;   // that was last saved
+    NodeId vote_;       // with it
     raft::Index last_;  // of the saved log
     std::optional<Write> open_;
     raft::Token added_;

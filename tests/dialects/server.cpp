@@ -92,6 +92,7 @@ Server::Server(ww_harness* harness, const ww_start& from, Found found)
 void Server::step(const ww_event& event) {
     memory = &memory_;
     now_ = {static_cast<std::int64_t>(event.now_us)};
+    memory_.apply_delay = microseconds(static_cast<std::int64_t>(event.apply_delay_us));
     if (has(applies_late)) apply();
     if (keeps(event)) {
         if (kept_.empty()) chores_due_ = now_ + chores_delay;

@@ -42,6 +42,7 @@ class Server {
 
     // actions.cpp
     void run(const raft::Event& event);
+    void step_core(const raft::Event& event);
     void commit_in_memory();
     void act();
     void answer_reads();
@@ -67,6 +68,7 @@ class Server {
     raft::Index led_up_to_;             // its commit index at the last early tick
     std::uint64_t snapshot_every_ = 0;  // it takes the harness's first offer as its pace
     raft::Index early_commit_;
+    raft::Token leads_until_;  // its status says so until this write is durable
     bool is_unsaved_ = false;  // its first entries are only in memory
     std::vector<KeptMessage> kept_;
     LocalTime chores_due_ = LocalTime::never();

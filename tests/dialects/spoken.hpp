@@ -36,8 +36,10 @@ inline raft::Term next_pair(raft::Term term, NodeId candidate) {
 struct Memory {
     raft::Index known_commit;                       // from the disk; for the first step
     std::vector<raft::ConfigurationEntry> waiting;  // in the log, but not yet in use
-    int attempts = 0;                               // to be elected, since it last followed or led
-    bool resumes = false;                           // it is to lead again in the next step
+    Duration apply_delay;
+    LocalTime switch_due = LocalTime::never();  // for those that wait, and are committed
+    int attempts = 0;                           // to be elected, since it last followed or led
+    bool resumes = false;                       // it is to lead again in the next step
 };
 inline Memory* memory = nullptr;  // of the server that takes a step
 
