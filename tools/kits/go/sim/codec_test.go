@@ -15,6 +15,7 @@ import (
 	"testing"
 	"testing/quick"
 	"time"
+	"unsafe"
 )
 
 type tree struct {
@@ -138,6 +139,36 @@ func TestPrivateFieldsArrive(t *testing.T) {
 	}
 }
 
+func TestFunctionsAndChannelsAreSkippedAtAnyDepth(t *testing.T) {
+	type request struct {
+		Call    func()
+		done    chan int
+		behind  *chan int
+		list    []func()
+		pair    [2]chan int
+		waiters map[int]chan int
+		boxed   []any
+		term    int
+	}
+	with := func(call func(), done chan int) request {
+		return request{call, done, &done, []func(){call}, [2]chan int{done},
+			map[int]chan int{1: done}, []any{call, done, &request{done: done}}, 3}
+	}
+	sent, without := with(func() {}, make(chan int)), with(nil, nil)
+	if got := copyOf(sent); !reflect.DeepEqual(got, without) {
+		t.Errorf("got %#v", got)
+	}
+	sent.boxed = nil
+	// Earlier versions gave these bytes to a request whose functions and channels were nil.
+	if data := Encode(sent); !bytes.Equal(data, []byte{1, 2, 2, 2, 0, 6}) {
+		t.Errorf("got the bytes %v", data)
+	}
+	target := request{done: make(chan int)}
+	if Decode(Encode(sent), &target); target.done == nil || target.done == sent.done {
+		t.Error("the target has lost its own channel")
+	}
+}
+
 func TestNilAndEmptyStayApart(t *testing.T) {
 	expectToArrive(t, everything{})
 	expectToArrive(t, everything{Data: []byte{}, Votes: map[string][]int{}, Commands: []any{}})
@@ -181,9 +212,10 @@ func TestEncodeRefusesTwoTypesOfOneName(t *testing.T) {
 }
 
 func TestCodecNamesItsMisuse(t *testing.T) {
-	type request struct{ done func() }
-	expectPanic(t, "sim.request.done can't hold a func()", func() { Encode(request{func() {}}) })
-	expectPanic(t, "can't hold a chan int", func() { Encode([]chan int{make(chan int)}) })
+	type request struct{ at unsafe.Pointer }
+	somewhere := unsafe.Pointer(t)
+	expectPanic(t, "sim.request.at can't hold a unsafe.P", func() { Encode(request{somewhere}) })
+	expectPanic(t, "can't hold a unsafe.Pointer", func() { Encode([]unsafe.Pointer{somewhere}) })
 	expectPanic(t, "can't hold a reflect.", func() { Encode([]any{reflect.TypeOf([]int{})}) })
 	expectPanic(t, "a nil *sim.tree", func() { Encode((*tree)(nil)) })
 	expectPanic(t, "a sim.tree, points to nothing", func() { Decode(nil, tree{}) })

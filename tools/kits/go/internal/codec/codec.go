@@ -18,7 +18,7 @@ type Codec struct {
 }
 
 var (
-	// Exact carries the whole value, or panics.
+	// Exact carries all but functions and channels, or panics.
 	Exact = newCodec()
 
 	// LikeGob leaves out private fields, functions, and channels, and makes empty slices nil. The
@@ -113,7 +113,9 @@ func (c *Codec) choose(self *coder) (encoder, decoder) {
 		return c.forInterface(self)
 	case reflect.Struct:
 		return c.forStruct(self)
-	case reflect.Func, reflect.Chan, reflect.UnsafePointer:
+	case reflect.Func, reflect.Chan: // like a struct without fields, they need no bytes
+		return c.forFields(reflect.TypeOf(struct{}{}))
+	case reflect.UnsafePointer:
 		return forZeroOnly(self, "a message")
 	default:
 		return forNumber(self.of)

@@ -56,7 +56,7 @@ func (c *Codec) forFields(t reflect.Type) (encoder, decoder) {
 func (c *Codec) sends(f reflect.StructField) bool {
 	if c == LikeGob {
 		isVisible := f.IsExported() || f.Anonymous && f.Type.Kind() == reflect.Struct
-		return isVisible && !isLocal(f.Type)
+		return isVisible && f.Type.Kind() != reflect.UnsafePointer
 	}
 	// A message of protobuf caches a pointer to the description of its type, which is no data.
 	isCache := f.Type.Name() == "MessageState" &&
@@ -64,13 +64,9 @@ func (c *Codec) sends(f reflect.StructField) bool {
 	return !isCache
 }
 
-func isLocal(t reflect.Type) bool {
-	return t.Kind() == reflect.Func || t.Kind() == reflect.Chan || t.Kind() == reflect.UnsafePointer
-}
-
-// coderOfField lets a panic name the field, because "func()" alone is hard to find.
+// coderOfField lets a panic name the field, because "unsafe.Pointer" alone is hard to find.
 func (c *Codec) coderOfField(owner reflect.Type, f reflect.StructField) *coder {
-	if !isLocal(f.Type) {
+	if f.Type.Kind() != reflect.UnsafePointer {
 		return c.coderOf(f.Type)
 	}
 	self := &coder{of: f.Type}
