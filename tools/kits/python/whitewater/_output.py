@@ -3,6 +3,7 @@ import asyncio
 import io
 import logging
 import sys
+import time
 import warnings
 from typing import Any
 
@@ -54,6 +55,8 @@ def origin_of(coroutine: Any) -> str:
 def install() -> None:
     sys.stdout = sys.stderr = io.TextIOWrapper(
         Trace(2, "w", closefd=False), "utf-8", "backslashreplace", write_through=True)
+    # For relativeCreated. The module has read the real clock, before the kit could replace that.
+    setattr(logging, "_startTime", time.time_ns() if sys.version_info >= (3, 13) else time.time())
     logging.root.setLevel(logging.INFO)
     setattr(logging.Logger, "callHandlers", log)
     # The interpreter calls this for its warning. No filter of warnings can hide it here.

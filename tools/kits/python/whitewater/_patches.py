@@ -47,13 +47,13 @@ def event_loop() -> object:
 
 
 def replacements() -> dict[object, Callable[..., object]]:
-    strftime, uuid1, as_completed = time.strftime, uuid.uuid1, asyncio.as_completed
+    strftime, asctime, as_completed = time.strftime, time.asctime, asyncio.as_completed
     table: dict[object, Callable[..., object]] = {
         time.strftime: lambda format, when=None: strftime(format, when or time.localtime()),
+        time.asctime: lambda when=None: asctime(when or time.localtime()),
+        os.times: lambda: os.times_result((now(), 0.0, 0.0, 0.0, now())),
         os.urandom: urandom,
         os.getrandom: urandom,
-        uuid.uuid1: lambda node=None, clock_seq=None: uuid1(node or int.from_bytes(urandom(6)),
-                                                            clock_seq),
         asyncio.get_event_loop: event_loop,
         asyncio.new_event_loop: event_loop,
         asyncio.set_event_loop: lambda loop: None,
@@ -66,6 +66,9 @@ def replacements() -> dict[object, Callable[..., object]]:
         table[getattr(time, name + "_ns")] = lambda clock_id=0: round(now() * 1e6) * 1000
     for convert in time.gmtime, time.localtime, time.ctime:
         table[convert] = lambda when=None, real=convert: real(now() if when is None else when)
+    for make in uuid.uuid1, getattr(uuid, "uuid6", uuid.uuid1):  # they would ask for a MAC address
+        table[make] = lambda node=None, clock_seq=None, real=make: real(
+            node or int.from_bytes(urandom(6)), clock_seq)
     for name in random.__all__:
         if hasattr(random.Random, name):
             table[getattr(random, name)] = partial(draw, name)
@@ -94,4 +97,7 @@ def install() -> None:
     # The class refuses setattr(), and a subclass in its place would break isinstance() and pickle.
     methods: dict[str, Any] = gc.get_referents(vars(datetime.datetime))[0]
     methods["now"] = methods["utcnow"] = classmethod(datetime_now)
+    # From Python 3.15 on, this one no longer calls time.time().
+    methods = gc.get_referents(vars(datetime.date))[0]
+    methods["today"] = classmethod(lambda cls: cls.fromtimestamp(now()))
     sys._clear_type_cache()
