@@ -89,9 +89,13 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
         return !is_of_adapter(warning) &&
                std::count(result.warnings.begin(), result.warnings.end(), warning) == 0;
     });
-    for (const std::string& each : result.warnings)
-        if (is_of_adapter(each) && std::none_of(warnings.begin(), warnings.end(), is_of_adapter))
+    for (const std::string& each : result.warnings) {
+        const auto is_alike = [&](const std::string& kept) {
+            return is_of_adapter(kept) && remedy_in(kept) == remedy_in(each);
+        };
+        if (is_of_adapter(each) && std::none_of(warnings.begin(), warnings.end(), is_alike))
             warnings.push_back(each);
+    }
     std::set<std::string> counted;
     for (const Exemption& each : result.exemptions)
         if (counted.insert(each.id + each.under).second)

@@ -1,6 +1,9 @@
 // The part of a result that comes from the servers' own files.
 #pragma once
 
+#include <algorithm>
+#include <string>
+
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/run.hpp"
 
@@ -9,6 +12,12 @@ namespace whitewater::scenarios {
 // Begins each warning of an adapter. Unlike one about a scenario, it matters if a single run has
 // it.
 inline constexpr const char* adapter_says = "the adapter says: ";
+
+// Returns the remedy of an adapter's warning, which follows its last semicolon, or "". A summary
+// has one warning for each remedy, because the rest may name another file in each run.
+inline std::string remedy_in(const std::string& warning) {
+    return warning.substr(std::min(warning.rfind(';'), warning.size()));
+}
 
 // Adds the warnings and halts of the servers, and lets the judge know which findings follow a loss
 // that only POSIX allows.

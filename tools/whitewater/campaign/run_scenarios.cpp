@@ -290,6 +290,10 @@ class Runner {
                 for (const std::string& each : last.warnings)
                     print_out("  warning: {}\n", printable(each));
             explain(last.seed);
+        } else {
+            for (const std::string& each : last.warnings)
+                if (each.starts_with(scenarios::adapter_says))
+                    print_out("warning: {}\n", printable(each));
         }
     }
 

@@ -151,7 +151,9 @@ void Summary::add_notes(Digest& digest) const {
     if (plan_.scenarios.empty() && !plan_.left_out.empty())
         digest.notes.push_back(fmt::format("not applicable to {}: {}: {}", plan_.raft_title,
                                            plan_.left_out[0].what, plan_.left_out[0].reason));
-    const Words warned = warnings();
+    Words warned;  // about scenarios. An adapter's warning may tell of a lost check, so it stays.
+    for (const std::string& each : warnings())
+        (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
     if (warned.size() == 1) digest.notes.push_back(warned.front());
     if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
     add_note("advice", digest.advice, digest.notes);

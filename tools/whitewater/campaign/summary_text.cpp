@@ -1,6 +1,8 @@
 // Describes a campaign in full, for --verbose and for CI servers.
 #include <fmt/ranges.h>
 
+#include <set>
+
 #include "scenarios/judge/substance.hpp"
 #include "scenarios/runner/observers/own_files.hpp"
 #include "sim/base/printable.hpp"
@@ -81,13 +83,13 @@ std::string Summary::line_of(const Problem& problem) const {
 
 Words Summary::warnings() const {
     Words all;
-    bool has_adapters = false;
+    std::set<std::string> remedies;
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
         for (const std::string& warning : tallies_[i].warnings)
             if (!warning.starts_with(scenarios::adapter_says))
                 all.push_back(
                     fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
-            else if (!std::exchange(has_adapters, true))
+            else if (remedies.insert(scenarios::remedy_in(warning)).second)
                 all.push_back("warning: " + warning);
     return all;
 }
