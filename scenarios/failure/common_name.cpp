@@ -71,6 +71,7 @@ constexpr CommonName common_name_rows[] = {
      "a server used its files in a way that Whitewater can't follow"},
     {"unsupported call", "adapter.unobservable_call",
      "a server or its adapter did something that Whitewater can't simulate"},
+    {"kit panic", "adapter.kit_panic", "the kit couldn't go on with what the adapter gave it"},
     {"invalid output", "adapter", "the Raft or its adapter broke a rule of whitewater.h"},
     {"failed expectation", "expect always never outcome must property",
      "something that the scenario or the test demands wasn't so"},

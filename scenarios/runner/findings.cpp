@@ -37,6 +37,8 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
+    if (is_of_kit(crash, failure.frames))
+        finding.old_id += " " + std::exchange(finding.id, "adapter.kit_panic");
 }
 
 }  // namespace

@@ -52,6 +52,9 @@ std::string crash_reason(std::string_view kind, std::string_view message);
 // numbers, addresses, times, and data. The ID ends with a hash if its words alone could be those of
 // another bug. `old` is what earlier versions took for the crash. Their IDs become the old IDs.
 void identify(Finding& finding, const CrashReport& crash, const CrashReport& old);
+// Returns true if a kit has caused the crash itself, or has refused what its adapter did. `frames`
+// are those that the guest has reported, if any.
+bool is_of_kit(const CrashReport& crash, const std::vector<std::string>& frames);
 
 // Returns the few lines of a run's standard error that tell most about the finding, indented.
 std::string telling_lines(const Finding& finding, std::string_view standard_error);

@@ -203,4 +203,14 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
     finding.old_id = fmt::format("{}", fmt::join(old_ids, " "));
 }
 
+// Only a kit can tell its code from its stand-ins for a runtime, in which a library may well fail.
+// So it marks its own panic with a first frame. is_helper() skips that, which keeps the former ID.
+// The Go kit can't report frames for a fatal error, or while it makes the first entry.
+bool is_of_kit(const CrashReport& crash, const std::vector<std::string>& frames) {
+    if (!frames.empty()) return frames.front() == "whitewater.panic";
+    return starts_with_any(crash.reason,
+                           {"panic: sim.Encode: ", "fatal error: Status must not block",
+                            "fatal error: a goroutine waits for a real socket"});
+}
+
 }  // namespace whitewater::scenarios

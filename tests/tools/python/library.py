@@ -37,6 +37,10 @@ def constants():
     return [date.today(), time.strftime("%Y"), next(counter), AT_IMPORT, "".join(set("abcdefghij"))]
 
 
+def read_from_none(disk):
+    return disk.entries(None)
+
+
 async def fail(error):
     raise error
 

@@ -4,13 +4,17 @@ A comment with a case and "says" means that it ends as a mistake at that line. W
 ends as a finding. The tests read what the other cases print.
 """
 import asyncio
+import datetime
 import gc
 import json
 import logging
+import os
 import queue
+import random
 import socket
 import threading
 import time
+import uuid
 from dataclasses import replace
 
 import library
@@ -96,6 +100,17 @@ async def draw(server):
           [await each for each in asyncio.as_completed([asyncio.sleep(0, i) for i in range(20)])])
 
 
+async def tell_date(server):
+    print(logging.makeLogRecord({}).relativeCreated // 1000)
+    time.time = lambda: 2e9  # from Python 3.15 on, date.today() gets past it, too
+    print(datetime.date.today(), datetime.datetime.today().year, time.asctime()[-4:],
+          time.gmtime(os.times().elapsed).tm_year, hasattr(uuid, "uuid6") and uuid.uuid6().version)
+
+
+async def call_in_vain(server):  # call_in_vain finds: TimeoutError
+    await ww.call(2, EMPTY, timeout=0)
+
+
 async def count(server):
     assert next(library.counter) == 0
 
@@ -160,11 +175,14 @@ CASES = {name: case for name, case in globals().items() if asyncio.iscoroutinefu
     "logged": lambda s: library.swallow(ValueError("odd")),  # logged finds: ValueError: odd
     "library": lambda s: library.add_to_none(),  # library finds: TypeError
     "gap": lambda s: s.disk.save(first_index=9, entries=[ww.Entry(1, b"x")]),  # gap finds: a gap
+    "choice": lambda s: random.choice([]),  # choice finds: IndexError
+    "read": lambda s: library.read_from_none(s.disk),  # read finds: TypeError
     "fail": lambda s: ww.fail("no way on"),  # fail finds: no way on
     "role": change_status(role="leader"),
     "minus": change_status(commit_index=-1),
     "duration": change_status(next_tick=0.15),
     "far": change_status(next_tick=time.time() * 1000),
+    "huge": change_status(next_tick=10 ** 400),
     "no_tick": change_status(next_tick=None),
 }
 

@@ -66,7 +66,7 @@ func (m *machine) Restore(source io.ReadCloser) error {
 		return err
 	}
 	var restored image
-	sim.Decode(data, &restored)
+	sim.DecodeFromLibrary(data, &restored)
 	m.applied = restored.Index
 	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
 	// one's file, it takes an older one.

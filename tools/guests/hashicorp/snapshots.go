@@ -112,7 +112,7 @@ func (k *snapshot) Close() error {
 
 func (k *snapshot) describe() ww.Snapshot {
 	var written image
-	sim.Decode(k.data, &written)
+	sim.DecodeFromLibrary(k.data, &written)
 	return ww.Snapshot{Index: k.Index, Term: k.Term,
 		State: written.State, Metadata: sim.Encode(k.SnapshotMeta)}
 }

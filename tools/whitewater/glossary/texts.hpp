@@ -87,6 +87,7 @@ inline constexpr Row findings[] = {
      "for the rules that fail now"},
 
     {"adapter.bad_argument", "the adapter called the host with an impossible argument"},
+    {"adapter.kit_panic", "the kit has panicked, most likely at something that the adapter did"},
     {"adapter.members", "the adapter reported an impossible member"},
     {"adapter.message_kind", "send() got a kind of message that doesn't exist"},
     {"adapter.receiver", "send() got an impossible receiver"},
@@ -249,6 +250,8 @@ inline constexpr Row remedies[] = {
      "Read \"The files\" in the failure's REPORT.md. If the server has restarted, open a copy of "
      "its folder in files/ with your store. The manual's files.md says what a disk may lose."},
     {"stop", "Repeat the run with --verbose, and look at what the server's threads wait for."},
+    {"adapter.kit_panic",
+     "Correct the adapter's call of the kit. If its data came from your library, suspect that."},
     {"adapter.unobservable_call",
      "Correct the line that the message names. The guide for your language lists the limits."},
     {"adapter.unobserved_change",

@@ -16,6 +16,8 @@ var activities = map[string]func(*server){"orders": noteOrders, "leftovers": not
 	"stuck": sendToNobody, "panic": readPastTheEnd, "fatal": giveUp, "loop": spin,
 	"status-loop": spinInStatus, "status": keepTheLock, "socket": listen, "poll": poll,
 	"process": noteProcess, "sometimes": failSometimes, "asleep": sleepInKernel,
+	"decode": decodeNothing, "field": readNoField, "restore": restoreNothing,
+	"marshal": marshalBadly, "unmarshal": unmarshalBadly,
 	"defaults": func(*server) { noteDefaults() }}
 
 type server struct {
@@ -31,6 +33,8 @@ func main() {
 		insistOnOwnFile()
 	} else if os.Args[1] == "plain-panic" {
 		ww.Serve(ww.Raft{Name: "probe"}, startPlainly)
+	} else if os.Args[1] == "first-entry" {
+		ww.Serve(ww.Raft{Name: "probe", FirstEntry: encodeNothing}, startPlainly)
 	} else if os.Args[1] == "real-defaults" {
 		noteDefaults()
 		return

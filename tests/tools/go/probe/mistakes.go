@@ -3,12 +3,14 @@
 package main
 
 import (
+	"errors"
 	"log"
 	"math"
 	"net"
 	"sync/atomic"
 	"time"
 
+	"whitewater/sim"
 	"whitewater/ww"
 )
 
@@ -18,6 +20,30 @@ func sendToNobody(*server) {
 }
 
 func readPastTheEnd(s *server) { _ = s.Entries[3] }
+
+func decodeNothing(*server) { sim.Decode(nil, new(int)) }
+
+func readNoField(s *server) { sim.Field[int](s, "missing") }
+
+func encodeNothing([]ww.Member) ww.Entry { return ww.Entry{Data: sim.Encode(nil)} }
+
+func restoreNothing(*server) { sim.DecodeFromLibrary(nil, new(int)) }
+
+// picky is a library's type that fails in its own encoding.
+type picky struct{ panics bool }
+
+func (p picky) MarshalBinary() ([]byte, error) {
+	if p.panics {
+		panic("no bytes")
+	}
+	return nil, nil
+}
+
+func (*picky) UnmarshalBinary([]byte) error { return errors.New("too short") }
+
+func marshalBadly(*server) { sim.Encode(picky{panics: true}) }
+
+func unmarshalBadly(*server) { sim.Decode(sim.Encode(picky{}), new(picky)) }
 
 func startPlainly(*ww.Harness, *ww.Start) ww.Server { panic("no entry 7") }
 

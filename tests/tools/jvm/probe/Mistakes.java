@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import whitewater.Host;
 import whitewater.Message;
+import whitewater.Serial;
 
 /** What ends a server or a run. */
 final class Mistakes {
@@ -45,6 +46,25 @@ final class Mistakes {
 
   static void recurses(Host host) {
     recurses(host);
+  }
+
+  static void usesClosedExecutor(Host host) {
+    var executor = host.newExecutor();
+    executor.shutdown();
+    executor.execute(() -> {});
+  }
+
+  static void recursesThroughKit(Host host) {
+    host.disk().entries();
+    recursesThroughKit(host);
+  }
+
+  static void decodesOtherType(Host host) {
+    Serial.decode(Serial.encode("text"), Long.class);
+  }
+
+  static void sendsNothing(Host host) {
+    host.send(2, null);
   }
 
   static void startsThread(Host host) {

@@ -10,8 +10,9 @@ import (
 
 // Encode returns the bytes of a value, or of the one that it points to. The whole value arrives,
 // with its private fields, the types in its interfaces, and the difference between nil and empty.
-// Otherwise, Encode panics and names the type. It does so for a cycle, and for a function or a
-// channel that isn't nil.
+// Only functions and channels are skipped: Decode leaves such a field of its target as it is, and
+// those in a slice, a map, or an interface, or behind a pointer, arrive as nil. For anything else
+// that can't arrive, such as a cycle or an unsafe.Pointer, Encode panics and names the type.
 //
 // A struct with its own MarshalBinary and UnmarshalBinary decides for itself what it sends. A
 // time.Time keeps its instant, and the name and offset of its zone. As over a real network, the
@@ -22,6 +23,10 @@ func Encode(value any) []byte { return codec.Exact.Encode(value) }
 // Decode sets the value that target points to, which must have the type that Encode got. It returns
 // the bytes that follow, so values can be appended to each other.
 func Decode(data []byte, target any) (rest []byte) { return codec.Exact.Decode(data, target) }
+
+// DecodeFromLibrary is like Decode, for bytes that the library may have damaged, such as a snapshot
+// that it has stored or sent. So a panic counts against the library, and not against the adapter.
+func DecodeFromLibrary(data []byte, target any) (rest []byte) { return Decode(data, target) }
 
 // decoder reads the header that this package puts before each message.
 type decoder []byte

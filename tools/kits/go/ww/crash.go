@@ -5,6 +5,7 @@ package ww
 import (
 	"fmt"
 	"runtime"
+	"strings"
 )
 
 // Crash says why a server can't go on. The ID of the finding has the message without its numbers,
@@ -16,7 +17,8 @@ type Crash struct {
 }
 
 // CrashOf describes the panic with this value. Call it in the deferred function that has recovered
-// the value, because the stack still has the frames of the panic there.
+// the value, because the stack still has the frames of the panic there. If the panic is the kit's
+// own, the first frame is "whitewater.panic", and the library gets no blame.
 func CrashOf(value any) Crash {
 	crash := Crash{Kind: "panic", Message: fmt.Sprint(value)}
 	stack := make([]uintptr, 100)
@@ -29,7 +31,30 @@ func CrashOf(value any) Crash {
 			crash.Frames = nil // the frames above it only handle the panic
 		}
 	}
+	if isKits(crash.Frames) {
+		crash.Frames = append([]string{"whitewater.panic"}, crash.Frames...)
+	}
 	return crash
+}
+
+// isKits returns true if a panic began in the kit, or in the part of Go's runtime that it called.
+// But the codec only notices a bug of n1's library if that cuts its snapshot short, passes labrpc a
+// reply that is no pointer, or refuses in UnmarshalBinary what its own MarshalBinary has written.
+func isKits(frames []string) (hasKit bool) {
+	for _, frame := range frames {
+		if frame == "whitewater/sim.DecodeFromLibrary" || frame == "whitewater/lab.(*End).Call" ||
+			strings.Contains(frame, ".forMarshaler.") {
+			return false
+		}
+		switch frame[:strings.IndexAny(frame+".", "./")] {
+		case "whitewater":
+			hasKit = true
+		case "runtime", "reflect", "internal":
+		default:
+			return hasKit
+		}
+	}
+	return hasKit
 }
 
 // reportPanic is deferred by Serve, which never returns. The panic goes on, so Go prints the stack,

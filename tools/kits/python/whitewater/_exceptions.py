@@ -11,6 +11,8 @@ from typing import NoReturn
 from ._mistakes import KIT, closest, is_users, mistake, place
 from ._pipe import counted, pipe, text
 
+STAND_INS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # for parts of Python
+
 
 def users_frames(error: BaseException) -> list[tuple[FrameType, int]]:
     """Returns the frames and their lines, the innermost first."""
@@ -37,6 +39,21 @@ def is_slip(error: BaseException, frames: list[FrameType]) -> bool:
         files = (frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__))
         return KIT + "_node.py" in files and all(map(is_adapters, frames))
     return isinstance(error, (ImportError, SyntaxError)) or mixes_loops(error)
+
+
+def is_kits(error: BaseException, frames: list[FrameType]) -> bool:
+    """Returns True if the exception arose in the kit, and no library has caused it.
+
+    A library may fail in a stand-in, as with random.choice([]), or recurse until any function
+    overflows. The kit's coroutines pass on what they await, and save() refuses a library's gap.
+    """
+    codes = [frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__)
+             if is_users(frame) or frame.f_code.co_filename.startswith(KIT)]
+    if not codes or isinstance(error, RecursionError) or frames and not is_adapters(frames[0]):
+        return False
+    file, is_gap = codes[-1].co_filename, codes[-1].co_name == "save" and type(error) is IndexError
+    return file.startswith(KIT) and not (
+        file.endswith(STAND_INS) or codes[-1].co_flags & inspect.CO_COROUTINE or is_gap)
 
 
 def remedy_for(error: BaseException) -> str:
@@ -83,8 +100,8 @@ def crash(error: BaseException) -> NoReturn:
     frames = [frame for frame, _ in users_frames(error)]
     if is_slip(error, frames):
         blame_adapter(error)
-    pipe.write(b"F", text(error), text(type(error).__qualname__),
-               counted(text(frame.f_code.co_name) for frame in frames))
+    names = ["whitewater.panic"] * is_kits(error, frames) + [each.f_code.co_name for each in frames]
+    pipe.write(b"F", text(error), text(type(error).__qualname__), counted(map(text, names)))
     trace = error.__traceback__
     while frames and trace and not is_users(trace.tb_frame):
         trace = trace.tb_next

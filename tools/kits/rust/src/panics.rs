@@ -27,7 +27,10 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
     if let Some(location) = panic.location() {
         crate::log(format_args!("panicked at {}", short_place(location)));
     }
-    let names: Vec<_> = callers().iter().map(|name| abi::text(name)).collect();
+    let mut names: Vec<_> = callers().iter().map(|name| abi::text(name)).collect();
+    if panic.location().is_some_and(|location| is_kits(location.file())) {
+        names.insert(0, c"whitewater.panic".into()); // so the library gets no blame
+    }
     let frames: Vec<_> = names.iter().map(|name| name.as_ptr()).collect();
     let crash = abi::Crash {
         struct_size: abi::size::<abi::Crash>(),
@@ -39,6 +42,14 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
     // SAFETY: The strings outlive the call.
     node.act(|h| unsafe { ((*h).crashed)(h, &crash) });
     node.has_ended.set(true);
+}
+
+/// Returns false for the files that stand in for a runtime. A library that takes a lock twice, or
+/// polls a finished future, panics in those.
+fn is_kits(file: &str) -> bool {
+    const STAND_INS: [&str; 4] = ["process/system.rs", "sync/", "task/mod.rs", "task/time.rs"];
+    file.strip_prefix(file!().trim_end_matches("panics.rs"))
+        .is_some_and(|rest| !STAND_INS.iter().any(|name| rest.starts_with(name)))
 }
 
 /// Returns `raft-0.7.0/src/raft.rs:12`, without the folders that differ between machines.

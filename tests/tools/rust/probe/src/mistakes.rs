@@ -16,6 +16,8 @@ pub const DEEDS: &[Deed] = &[
     ("nul-panic", quote_a_nul),
     ("rare-panic", || assert!(!whitewater::random().is_multiple_of(32))),
     ("double-panic", break_twice),
+    ("kit-panic", await_while_reading),
+    ("closure-panic", || disk::with_entries(.., |_| read_past_the_end())),
     ("deadlock", lock_twice),
     ("unwind", || panic::resume_unwind(Box::new(()))),
     ("thread", start_thread),
@@ -50,6 +52,11 @@ fn quote_a_nul() {
 fn break_twice() {
     let _spiteful = crate::tasks::Spiteful;
     panic!("the first one");
+}
+
+fn await_while_reading() {
+    let save = Save::new().begin();
+    disk::with_entries(.., |_| save.now_or_never());
 }
 
 fn lock_twice() {

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /** Finds the user's code on a stack, between that of the JDK and that of the kit. */
 public final class Stack {
   private static final int MOST_METHODS = 30;
-  private static final String FOREIGN =
-      "(javax?|jdk|sun|com\\.sun|kotlin|scala)\\..*|whitewater\\.(internal\\.)?[^.]*";
+  private static final String RUNTIME = "(javax?|jdk|sun|com\\.sun|kotlin|scala)\\..*";
+  private static final String FOREIGN = RUNTIME + "|whitewater\\.(internal\\.)?[^.]*";
 
   private Stack() {}
 
@@ -21,14 +21,28 @@ public final class Stack {
         .orElse("the adapter");
   }
 
-  /** Returns the user's methods in which an exception arose, the innermost first. */
+  /**
+   * Returns the user's methods in which an exception arose, the innermost first. If it is the kit's
+   * own, "whitewater.panic" comes before them, so the library gets no blame.
+   */
   public static List<String> methods(Throwable thrown) {
     Stream<String> names = own(thrown).limit(MOST_METHODS).map(Stack::name);
     if (thrown instanceof StackOverflowError) {
       // The compiler decides where a recursion overflows, so name its methods in a fixed order.
       names = own(thrown).skip(MOST_METHODS).map(Stack::name).distinct().sorted();
     }
-    return names.toList();
+    return (isKits(thrown) ? Stream.concat(Stream.of("whitewater.panic"), names) : names).toList();
+  }
+
+  /**
+   * Returns true if an exception arose in the kit's public package. This one stands in for the JDK,
+   * so a library may fail in it, as with a task for an executor that it has shut down. And a
+   * library's endless recursion may overflow anywhere.
+   */
+  private static boolean isKits(Throwable thrown) {
+    var types = Stream.of(thrown.getStackTrace()).map(StackTraceElement::getClassName);
+    String innermost = types.filter(type -> !type.matches(RUNTIME)).findFirst().orElse("");
+    return innermost.matches("whitewater\\.[^.]*") && !(thrown instanceof VirtualMachineError);
   }
 
   /** Returns the innermost class whose static initializer is running. */
