@@ -4,8 +4,9 @@
 // `whitewater-go build` puts them in their place, for that build only. tools/docs/goroutines.md
 // shows the two small files that a student adds.
 //
-// The checks read messages by the field names of Figure 2 of the Raft paper. As in the course,
-// private fields don't arrive. While a scenario makes the state machine slow, applyCh is read late.
+// The checks read messages by the field names of Figure 2 of the Raft paper, and a warning names
+// each one that is missing. As in the course, private fields don't arrive. While a scenario makes
+// the state machine slow, applyCh is read late.
 package lab
 
 import (

@@ -82,7 +82,8 @@ func (p *Persister) checkRecovery() {
 func (p *Persister) flush() {
 	snapshot, status := imageOf(p.snapshot), p.server.status()
 	if status.Log.length > 0 && status.Log.entry(0).Term == 0 {
-		p.server.Fail("Status.Log begins with a dummy of term 0; leave it out, as in rf.log[1:]")
+		p.server.Crashed(ww.Crash{Frames: []string{"whitewater.panic"}, // the adapter's mistake
+			Message: "Status.Log begins with a dummy of term 0; leave it out, as in rf.log[1:]"})
 	} else if snapshot.Index != uint64(status.SnapshotIndex) {
 		p.server.Fail(fmt.Sprintf("it saved a log that follows index %d, but a snapshot up to %d",
 			status.SnapshotIndex, snapshot.Index))

@@ -4,6 +4,7 @@ package lab
 
 import (
 	"context"
+	"fmt"
 	"reflect"
 	"strings"
 
@@ -25,7 +26,7 @@ const patience = 4 // election timeouts
 // Call calls a method such as "Raft.RequestVote" on the peer, and returns false if no reply came.
 func (e *End) Call(method string, arguments, reply any) bool {
 	method = method[strings.LastIndex(method, ".")+1:]
-	request, _ := describeRequest(method, fieldsOf(arguments))
+	request, _ := e.server.describeRequest(method, fieldsOf(arguments))
 	request.Data = append(codec.LikeGob.Encode(method), codec.LikeGob.Encode(arguments)...)
 	timeout := patience * e.server.ElectionTimeoutMin
 	answer, err := e.server.Call(context.Background(), e.to, request, timeout)
@@ -43,17 +44,10 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 		s.Fail("it called " + name + ", which is no method with arguments and a reply")
 		return request, false
 	}
-	taken, reply := method.Type().In(0), reflect.New(method.Type().In(1).Elem())
-	var arguments reflect.Value
-	if taken.Kind() == reflect.Pointer {
-		arguments = reflect.New(taken.Elem())
-		codec.LikeGob.Decode(data, arguments.Interface())
-	} else {
-		arguments = reflect.New(taken).Elem()
-		codec.LikeGob.Decode(data, arguments.Addr().Interface())
-	}
-	asked, isClear := describeRequest(name, fieldsOf(arguments.Interface())) // before they change
-	method.Call([]reflect.Value{arguments, reply})
+	arguments, reply := reflect.New(method.Type().In(0)), reflect.New(method.Type().In(1).Elem())
+	codec.LikeGob.Decode(data, arguments.Interface())
+	asked, isClear := s.describeRequest(name, fieldsOf(arguments.Interface())) // before they change
+	method.Call([]reflect.Value{arguments.Elem(), reply})
 	answer := s.describeReply(asked, fieldsOf(reply.Interface()))
 	if !isClear && answer.Answer == ww.Accepted {
 		answer.Answer = ww.NotTold
@@ -62,40 +56,77 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	return answer, true
 }
 
-// fields are those of a request or a reply. Only the ones with the names of Figure 2 are read.
-type fields struct{ reflect.Value }
+// fields are those of a request, a reply, an entry, or an ApplyMsg.
+type fields struct {
+	reflect.Value
+	lacks []string // all that was asked for in vain
+}
 
-func fieldsOf(message any) fields { return fields{reflect.Indirect(reflect.ValueOf(message))} }
+func fieldsOf(message any) *fields {
+	value := reflect.ValueOf(message)
+	for value.Kind() == reflect.Pointer {
+		value = value.Elem()
+	}
+	return &fields{Value: value}
+}
 
-func (f fields) named(name string) reflect.Value {
+// named is for a field that may well be missing.
+func (f *fields) named(name string) reflect.Value {
 	if f.Kind() != reflect.Struct {
 		return reflect.Value{}
 	}
 	return f.FieldByName(name)
 }
 
+// required is for a field without which the service can't go on.
+func (f *fields) required(name string) reflect.Value {
+	if !f.named(name).IsValid() {
+		panic(fmt.Sprintf("lab: %v has no field %s", f.Type(), name))
+	}
+	return f.named(name)
+}
+
+func (f *fields) ofKind(name string, kind reflect.Kind) reflect.Value {
+	field := f.named(name)
+	if field.Kind() != kind {
+		f.lacks = append(f.lacks, fmt.Sprint("the ", kind, " ", name))
+	}
+	return field
+}
+
 // number returns 0 if there is no such field.
-func (f fields) number(name string) uint64 {
-	if field := f.named(name); field.CanInt() && field.Int() > 0 {
-		return uint64(field.Int())
-	} else if field.CanUint() {
+func (f *fields) number(name string) uint64 {
+	if field := f.named(name); field.CanUint() {
 		return field.Uint()
+	} else if !field.CanInt() {
+		f.lacks = append(f.lacks, "the integer "+name)
+	} else if field.Int() > 0 {
+		return uint64(field.Int())
 	}
 	return 0
 }
 
-func (f fields) answer(name string) ww.Answer {
-	if field := f.named(name); field.Kind() == reflect.Bool {
+func (f *fields) answer(name string) ww.Answer {
+	if field := f.ofKind(name, reflect.Bool); field.Kind() == reflect.Bool {
 		return ww.AcceptedIf(field.Bool())
 	}
 	return ww.NotTold
 }
 
+// warnOf ends with the type, because a summary has one warning for each remedy.
+func (s *server) warnOf(f *fields) {
+	if len(f.lacks) > 0 && f.IsValid() {
+		s.AddWarning(fmt.Sprintf("checks are lost, because a message lacks %s; for %v, use the "+
+			"names of the Raft paper and the course", strings.Join(f.lacks, " and "), f.Type()))
+	}
+}
+
 // describeRequest returns false if it can't tell what a reply would promise.
-func describeRequest(method string, f fields) (m ww.Message, isClear bool) {
+func (s *server) describeRequest(method string, f *fields) (m ww.Message, isClear bool) {
+	defer s.warnOf(f)
 	m.Term = f.number("Term")
-	switch entries := f.named("Entries"); {
-	case strings.Contains(method, "PreVote") || f.answer("PreVote") == ww.Accepted:
+	switch flag := f.named("PreVote"); {
+	case strings.Contains(method, "PreVote") || flag.Kind() == reflect.Bool && flag.Bool():
 		m.Kind = ww.PreVote
 	case method == "RequestVote":
 		m.Kind = ww.RequestVote
@@ -104,24 +135,31 @@ func describeRequest(method string, f fields) (m ww.Message, isClear bool) {
 		m.Kind, m.Index = ww.InstallSnapshot, f.number("LastIncludedIndex")
 	case strings.HasPrefix(method, "AppendEntr"):
 		m.Kind, m.CommitIndex = ww.AppendEntries, f.number("LeaderCommit")
-		if entries.Kind() != reflect.Slice || !f.named("PrevLogIndex").IsValid() ||
-			!f.named("PrevLogTerm").IsValid() {
+		lacked := len(f.lacks)
+		prevIndex, prevTerm := f.number("PrevLogIndex"), f.number("PrevLogTerm")
+		entries := f.ofKind("Entries", reflect.Slice)
+		if len(f.lacks) > lacked {
 			return m, false
 		}
-		m.PrevIndex, m.PrevTerm = f.number("PrevLogIndex"), f.number("PrevLogTerm")
+		m.PrevIndex, m.PrevTerm = prevIndex, prevTerm
 		m.Index, m.LastTerm = m.PrevIndex+uint64(entries.Len()), m.PrevTerm
 		if entries.Len() > 0 {
-			m.LastTerm = fieldsOf(entries.Index(entries.Len() - 1).Interface()).number("Term")
+			last := fieldsOf(entries.Index(entries.Len() - 1).Interface())
+			m.LastTerm = last.number("Term")
+			s.warnOf(last)
 		}
+	default:
+		f.lacks = append(f.lacks, "a known method in place of "+method)
 	}
 	return m, m.Term != 0
 }
 
-// describeReply leaves out what it can't know, and then Whitewater names the checks that it skips.
-func (s *server) describeReply(request ww.Message, f fields) ww.Message {
+// describeReply leaves out what it can't know.
+func (s *server) describeReply(request ww.Message, f *fields) ww.Message {
 	if request.Kind == ww.OtherMessage {
 		return ww.Message{}
 	}
+	defer s.warnOf(f)
 	m := ww.Message{Kind: request.Kind + 1, Term: f.number("Term")}
 	if request.Kind == ww.AppendEntries {
 		m.Answer = f.answer("Success")

@@ -4,7 +4,6 @@ package lab
 
 import (
 	"fmt"
-	"reflect"
 
 	"whitewater/sim"
 	"whitewater/ww"
@@ -52,7 +51,7 @@ func serve[M any](s *server, messages chan M) {
 		select {
 		case message := <-messages:
 			s.AwaitStateMachine()
-			s.apply(reflect.ValueOf(message))
+			s.apply(fieldsOf(message))
 		case offer = <-s.offers:
 		}
 		if s.canSnapshotAt(offer.Index) {
@@ -79,15 +78,15 @@ func (s *server) canSnapshotAt(index uint64) bool {
 	return index < s.applied.Index
 }
 
-func (s *server) apply(message reflect.Value) {
-	if message.FieldByName("CommandValid").Bool() {
-		command, _ := message.FieldByName("Command").Interface().(string)
-		s.execute(uint64(message.FieldByName("CommandIndex").Int()), command)
-	} else if isValid := message.FieldByName("SnapshotValid"); isValid.IsValid() && isValid.Bool() {
-		s.install(int(message.FieldByName("SnapshotTerm").Int()),
-			int(message.FieldByName("SnapshotIndex").Int()),
-			message.FieldByName("Snapshot").Bytes())
+func (s *server) apply(f *fields) {
+	if f.required("CommandValid").Bool() {
+		command, _ := f.required("Command").Interface().(string)
+		s.execute(uint64(f.required("CommandIndex").Int()), command)
+	} else if f.answer("SnapshotValid") == ww.Accepted {
+		s.install(int(f.required("SnapshotTerm").Int()), int(f.required("SnapshotIndex").Int()),
+			f.required("Snapshot").Bytes())
 	}
+	s.warnOf(f)
 }
 
 // execute gets an empty command for a no-op.
@@ -124,7 +123,7 @@ func (s *server) install(term, index int, snapshot []byte) {
 
 func imageOf(snapshot []byte) (decoded image) {
 	if len(snapshot) > 0 {
-		sim.Decode(snapshot, &decoded)
+		sim.DecodeFromLibrary(snapshot, &decoded)
 	}
 	return decoded
 }

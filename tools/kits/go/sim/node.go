@@ -126,6 +126,9 @@ func (n *Node) State(index uint64) []byte { return n.harness.State(index) }
 // Fail ends the run with a finding that has this reason.
 func (n *Node) Fail(reason string) { n.harness.Fail(reason) }
 
+// AddWarning adds a warning to the result of the run. Put the remedy after a semicolon.
+func (n *Node) AddWarning(sentence string) { n.harness.Warn(sentence) }
+
 // Crashed is like Fail, for a panic that the adapter has recovered: see ww.CrashOf.
 func (n *Node) Crashed(crash ww.Crash) { n.harness.Crashed(crash) }
 

@@ -47,6 +47,9 @@ func (rf *Raft) isCurrent(term int) bool {
 // call runs handle with the lock, if the reply arrives in the term of the request.
 func (rf *Raft) call(peer int, method string, args, reply interface{}, term *int, handle func()) {
 	asked := rf.term
+	if variant == "reply_by_value" {
+		reply = Reply{}
+	}
 	go func() {
 		if rf.peers[peer].Call("Raft."+method, args, reply) {
 			rf.mu.Lock()

@@ -80,6 +80,8 @@ func (rf *Raft) persist() {
 		saved.VotedFor = -1
 	} else if variant == "snapshot_not_saved" {
 		snapshot = nil
+	} else if variant == "snapshot_cut_short" {
+		snapshot = snapshot[:len(snapshot)/2]
 	}
 	var state bytes.Buffer
 	must(gob.NewEncoder(&state).Encode(saved))
