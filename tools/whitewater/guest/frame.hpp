@@ -24,6 +24,9 @@ class FrameWriter {
         extend(5)[4] = static_cast<std::uint8_t>(letter);
     }
     void number(std::uint64_t value) { store_le(value, extend(8)); }
+    void numbers(std::initializer_list<std::uint64_t> values) {
+        for (const std::uint64_t value : values) number(value);
+    }
     void bytes(ww_bytes value) {
         number(value.size);
         std::copy_n(static_cast<const std::uint8_t*>(value.data), value.size, extend(value.size));

@@ -34,62 +34,52 @@ bool starts_apart(const Program& program) {
     return (program.described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
 }
 
-void write_entry(FrameWriter& out, const ww_entry& entry) {
-    out.number(entry.term);
-    out.number(entry.kind);
-    out.number(entry.tag);
-    out.bytes(entry.data);
-}
-
-void write_members(FrameWriter& out, const ww_member* members, std::uint32_t count) {
+// Writes a list of ww_member or of ww_change.
+template <class Pair>
+void write_pairs(FrameWriter& out, const Pair* pairs, std::size_t count) {
     out.number(count);
-    for (std::uint32_t i = 0; i < count; ++i) {
-        out.number(members[i].id);
-        out.number(members[i].voter);
-    }
+    for (const auto& [id, what] : std::span(pairs, count)) out.numbers({id, what});
 }
 
-void write_version_2(FrameWriter& out, const ww_start& start) {
-    out.number(start.batch);
-    out.number(start.inflight);
-    out.number(start.chunk);
-    out.number(start.key_count);
-    for (const ww_key& key : std::span(start.keys, start.key_count)) {
+// Writes an event's data that holds such a list.
+template <class Pair>
+void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
+    const std::size_t count = data.size / sizeof(Pair);
+    out.number(8 + 16 * count);  // the size of `data`
+    write_pairs(out, static_cast<const Pair*>(data.data), count);
+}
+
+// The order is that of the frame `B` in adapters.md.
+void write_start(FrameWriter& out, const ww_start& from) {
+    out.numbers({from.id, from.incarnation, from.seed, from.now_us});
+    write_pairs(out, from.members, from.member_count);
+    out.numbers({from.pre_vote, from.check_quorum, from.election_timeout_min_ms,
+                 from.election_timeout_max_ms, from.heartbeat_interval_ms});
+    out.numbers({from.term, from.voted_for, from.first_index, from.entry_count});
+    for (const ww_entry& entry : std::span(from.entries, from.entry_count)) {
+        out.numbers({entry.term, entry.kind, entry.tag});
+        out.bytes(entry.data);
+    }
+    out.numbers({from.snapshot.index, from.snapshot.term});
+    out.bytes(from.snapshot.state);
+    out.bytes(from.snapshot.metadata);
+    out.numbers({from.keep, from.lease_reads, from.drift_bound_ppm});
+    out.numbers({from.batch, from.inflight, from.chunk, from.key_count});
+    for (const ww_key& key : std::span(from.keys, from.key_count)) {
         out.bytes(key.key);
         out.bytes(key.value);
     }
-    out.number(start.option_count);
-    for (const std::string_view value : std::span(start.options, start.option_count))
-        out.text(value);
-    out.number(start.is_recorded);
-}
-
-void write_version_3(FrameWriter& out, const ww_start& start) {
-    out.number(start.yield_ppm);
-    out.number(start.stall_ppm);
-    out.number(start.longest_stall_us);
-}
-
-void write_version_6(FrameWriter& out, const ww_start& start) {
-    out.text(start.folder == nullptr ? "" : start.folder);
-    out.number(start.file_count);
-    for (const ww_file& file : std::span(start.files, start.file_count)) {
+    out.number(from.option_count);
+    for (const std::string_view value : std::span(from.options, from.option_count)) out.text(value);
+    out.numbers({from.is_recorded, from.yield_ppm, from.stall_ppm, from.longest_stall_us,
+                 from.apply_delay_us});
+    out.text(from.folder == nullptr ? "" : from.folder);
+    out.number(from.file_count);
+    for (const ww_file& file : std::span(from.files, from.file_count)) {
         out.number(file.number);
         out.text(file.path);
     }
-    out.number(start.next_file);
-    out.number(start.disk_faults);
-}
-
-void write_changes(FrameWriter& out, const ww_bytes& data) {
-    const std::span changes(static_cast<const ww_change*>(data.data),
-                            data.size / sizeof(ww_change));
-    out.number(8 + 16 * changes.size());  // the size of `data`
-    out.number(changes.size());
-    for (const ww_change& change : changes) {
-        out.number(change.id);
-        out.number(change.kind);
-    }
+    out.numbers({from.next_file, from.disk_faults, from.snapshot_every});
 }
 
 // The bytes stay valid until the next call.
@@ -98,7 +88,7 @@ ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     const std::shared_ptr<Program>& running = slots[slot].program;
     running->ensure_started();
     running->out().begin('I');
-    write_members(running->out(), members, count);
+    write_pairs(running->out(), members, count);
     FrameReader frame = running->ask('I');
     const ww_entry entry = read_entry(frame);
     running->expect_end(frame);
@@ -116,33 +106,7 @@ void* start_in(const std::shared_ptr<Program>& running, ww_harness* harness, con
     FrameWriter& out = server->program->out();
     out.begin('B');
     out.number(server->number);
-    out.number(from->id);
-    out.number(from->incarnation);
-    out.number(from->seed);
-    out.number(from->now_us);
-    write_members(out, from->members, from->member_count);
-    out.number(from->pre_vote);
-    out.number(from->check_quorum);
-    out.number(from->election_timeout_min_ms);
-    out.number(from->election_timeout_max_ms);
-    out.number(from->heartbeat_interval_ms);
-    out.number(from->term);
-    out.number(from->voted_for);
-    out.number(from->first_index);
-    out.number(from->entry_count);
-    for (std::size_t i = 0; i < from->entry_count; ++i) write_entry(out, from->entries[i]);
-    out.number(from->snapshot.index);
-    out.number(from->snapshot.term);
-    out.bytes(from->snapshot.state);
-    out.bytes(from->snapshot.metadata);
-    out.number(from->keep);
-    out.number(from->lease_reads);
-    out.number(from->drift_bound_ppm);
-    write_version_2(out, *from);
-    write_version_3(out, *from);
-    out.number(from->apply_delay_us);
-    write_version_6(out, *from);
-    out.number(from->snapshot_every);
+    write_start(out, *from);
     out.end();
     execute_answer(*server->program, *server);
     return server.release();
@@ -157,21 +121,13 @@ void step(void* to, const ww_event* event) {
     auto& server = *static_cast<PipeServer*>(to);
     FrameWriter& out = server.program->out();
     out.begin('E');
-    out.number(server.number);
-    out.number(event->kind);
-    out.number(event->peer);
-    out.number(event->now_us);
-    out.number(event->id);
-    if (event->kind == WW_CHANGE_MEMBERS) {
-        const std::size_t count = event->data.size / sizeof(ww_member);
-        out.number(8 + 16 * count);  // the size of `data`
-        write_members(out, static_cast<const ww_member*>(event->data.data),
-                      static_cast<std::uint32_t>(count));
-    } else if (event->kind == WW_CHANGE_STEP) {
-        write_changes(out, event->data);
-    } else {
+    out.numbers({server.number, event->kind, event->peer, event->now_us, event->id});
+    if (event->kind == WW_CHANGE_MEMBERS)
+        write_as_pairs<ww_member>(out, event->data);
+    else if (event->kind == WW_CHANGE_STEP)
+        write_as_pairs<ww_change>(out, event->data);
+    else
         out.bytes(event->data);
-    }
     // An event has its last fields only for programs that ask, so the others pay nothing.
     const auto asks_for = [&server](std::uint64_t features) {
         return (server.program->described().raft().supports & features) != 0;
