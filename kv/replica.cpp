@@ -127,6 +127,7 @@ void Replica::execute_portion() {
     take_read_answers();
     if (!confirmed_.empty()) serve_reads();
     machine_.set_timer(late_ ? std::min(late_->due, effects_.deadline) : effects_.deadline);
+    if (effects_.has_formed) listener_.on_formed(machine_.id());
     if (effects_.has_left) listener_.on_left(machine_.id());
     if (!effects_.has_left && !effects_.exits) return;
     machine_.halt();
@@ -208,7 +209,7 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     if (message.content && !message.promise.is_fetch)
         label.answer = message.content->refusal == raft::Refusal::none ? ReplyAnswer::accepted
                                                                        : ReplyAnswer::rejected;
-    if (message.promise.kind != Promise::Kind::none) {
+    if (message.promise.kind != Promise::Kind::none && !message.is_retransmission) {
         const bool is_vote = message.promise.kind == Promise::Kind::vote;
         raft::Observation promise = observation(is_vote ? raft::ObservationKind::vote_sent
                                                         : raft::ObservationKind::ack_sent);

@@ -41,6 +41,8 @@ class ReplicaListener {
     virtual void on_stopped(NodeId node) = 0;
     // The server has left the cluster, so its process ends next.
     virtual void on_left(NodeId) {}
+    // The server has seen all first members join the cluster.
+    virtual void on_formed(NodeId) {}
     // A thread of its consensus sleeps for this long.
     virtual void on_stall(NodeId, Duration) {}
     virtual void on_notice(const raft::Notice&) {}

@@ -94,6 +94,7 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(end, "end");
     add(size, "size");
     add(leader, "leader", Type::node);
+    add(retransmission, "retransmission", Type::flag);
 }
 
 // Returns the names of the first `count` values of an enum.

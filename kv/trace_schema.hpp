@@ -116,10 +116,11 @@ enum class TraceDetail : std::uint8_t {
     commit,
     next_index,  // of a rejection: where the follower's log ends or its conflicting term begins
     conflict_term,
-    offset,  // of a snapshot's chunk
-    end,     // of the chunk or, in a reply, of what the follower has
-    size,    // of the snapshot
-    leader,  // that a client should try
+    offset,          // of a snapshot's chunk
+    end,             // of the chunk or, in a reply, of what the follower has
+    size,            // of the snapshot
+    leader,          // that a client should try
+    retransmission,  // 1: it repeats an earlier message; only beside other details
 };
 
 // The answer of a reply to a candidate, a leader, or a client (ReplyStatus).

@@ -51,6 +51,7 @@ void Effects::clear() {
     exits = false;
     said.clear();
     farewell = {};
+    has_formed = false;
 }
 
 }  // namespace whitewater::raft

@@ -143,7 +143,8 @@ struct Outgoing {
     std::optional<MessageContent> content{};  // nullopt: this Raft doesn't tell
     std::uint32_t text_size =
         0;  // that many bytes at the end aren't sent, but describe it in traces
-    bool precedes_save = false;  // a blocking save of the same call comes after it
+    bool precedes_save = false;      // a blocking save of the same call comes after it
+    bool is_retransmission = false;  // it repeats an earlier message, so it promises nothing new
 };
 
 struct FileWrite {
@@ -257,7 +258,8 @@ struct Effects {
     std::vector<Notice> notices{};
     bool exits = false;  // like has_left, but it stays a member
     std::vector<std::variant<OwnAnswer, SequenceItem>> said{};  // these follow `applied`
-    ByteRange farewell{};  // only from start(): see sim::Machine::set_farewell()
+    ByteRange farewell{};     // only from start(): see sim::Machine::set_farewell()
+    bool has_formed = false;  // it has seen all first members join the cluster
 
     void clear();
     ByteView view(ByteRange range) const {

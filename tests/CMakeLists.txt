@@ -50,7 +50,7 @@ whitewater_script(stored/ad55aacd/go stored TIER ci COMMAND ${check} go_kit)
 whitewater_script(stored/ad55aacd/jvm stored TIER ci COMMAND ${with_jvm} ${check} jvm_kit)
 whitewater_script(stored/ad55aacd/python stored TIER ci COMMAND ${check} python_kit)
 whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${check} rust_kit)
-foreach(version version_5 version_6 version_7)
+foreach(version version_5 version_6 version_7 version_8)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()
@@ -186,6 +186,10 @@ whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewa
 # Correct Rafts of other families pass, and the bugs that look like them fail.
 whitewater_script(judge tools TIER ci
   COMMAND ${tests}/scenarios/judge/cases/check ${whitewater})
+
+# Servers may form their cluster before the steps begin, and transports may retransmit.
+whitewater_script(adapter_programs tools TIER ci
+  COMMAND ${tests}/scenarios/adapters/programs/check ${whitewater})
 
 # The explanations of stalls and panics name the wrong decision.
 whitewater_script(decisions tools TIER ci

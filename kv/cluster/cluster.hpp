@@ -120,6 +120,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     NodeSet up() const;
     // Returns the servers that are down because they have left the cluster.
     NodeSet departed() const { return departed_; }
+    // Returns the servers that have said that the cluster has formed. Only some guests do.
+    NodeSet formed() const { return formed_; }
     const ServerView& view(NodeId node) const { return views_[node]; }
     bool is_leader(NodeId node) const;
     // Returns the server in `among` that leads the highest term, by its own belief; nullopt if none
@@ -176,6 +178,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_snapshot(std::uint64_t size) override;
     void on_stopped(NodeId node) override;
     void on_left(NodeId node) override { departed_.insert(node); }
+    void on_formed(NodeId node) override { formed_.insert(node); }
     void on_stall(NodeId node, Duration duration) override { emitter_.emit_stall(node, duration); }
     void on_notice(const raft::Notice& notice) override;
     void on_observed(const raft::SequenceItem& item) override;
@@ -202,6 +205,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     NodeSet servers_;
     NodeSet clients_;
     NodeSet departed_;
+    NodeSet formed_;
     ServerViews views_;
     Membership membership_;
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others

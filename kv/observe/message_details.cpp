@@ -32,6 +32,7 @@ void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
     details.clear();
     if (!message.content) return;
     const raft::MessageContent& content = *message.content;
+    if (message.is_retransmission) details.add(retransmission, 1);
     if (message.promise.is_fetch) {
         details.add(last_term, content.last_term.value);
         return;

@@ -9,6 +9,7 @@
 #include "raft/guest/state/own_snapshots.hpp"
 #include "raft/guest/status_filter.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/hash.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -135,6 +136,27 @@ void Guest::save(ww_save save) {
     call_.actions.emplace_back(std::move(saving));
 }
 
+// Remembers a new message, or finds the one that a retransmission repeats. Returns nullopt if there
+// is none.
+//
+// n2 acknowledges entry 5 in term 2, and that message is lost. n2 replaces the entry in term 3, and
+// then its TCP sends the acknowledgement again. That is no false promise: the original was judged
+// when it left, and the network could have delayed it for just as long. So the mark can hide
+// nothing as long as the copy has the same bytes and labels, and waits for the same save.
+std::optional<Guest::Original> Guest::original_of(const ww_message& message) {
+    Original own{.after_save = message.after_save};
+    if (adapter_.supports(WW_RETRANSMITS)) {
+        own.hash = hash_bytes(view_of(message.data), combine(message.term, mix(message.index)));
+        for (const std::uint32_t label : {message.to, message.kind, message.accepted})
+            own.hash = combine(own.hash, label);
+        if (message.is_retransmission == 0) originals_.push_back(own);
+    }
+    if (message.is_retransmission == 0) return own;
+    const auto found = std::find_if(originals_.rbegin(), originals_.rend(),
+                                    [&own](const Original& each) { return each.hash == own.hash; });
+    return found == originals_.rend() ? std::nullopt : std::optional(*found);
+}
+
 void Guest::send(const ww_message& message) {
     CHECK(!is_recovering(), "call recovered() first");
     const NodeId to{message.to};
@@ -149,10 +171,16 @@ void Guest::send(const ww_message& message) {
         return fail("adapter", "receiver", fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
         return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));
+    const std::optional<Original> original = original_of(message);
+    if (!original)
+        return fail("adapter", "retransmission",
+                    fmt::format("send() got a retransmission to {}, but no earlier message of this "
+                                "start was the same, or WW_RETRANSMITS isn't declared",
+                                name_of(to)));
     awaited_ = std::max(awaited_, message.after_save);
     auto& sending =
         std::get<Call::Sending>(call_.actions.emplace_back(std::in_place_type<Call::Sending>));
-    sending.after_save = message.after_save;
+    sending.after_save = std::max(message.after_save, original->after_save);
     Outgoing& outgoing = sending.message;
     outgoing.to = to;
     outgoing.kind = message_kinds[message.kind];
@@ -160,6 +188,7 @@ void Guest::send(const ww_message& message) {
     outgoing.index = {message.index};
     outgoing.promise = promise_of(message);
     filter_->sends(outgoing);
+    outgoing.is_retransmission = message.is_retransmission != 0;
     const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
     const Envelope envelope{settings_.incarnation, ++sent_[to.value],
                             is_vote ? outgoing.term : Term{}, outgoing.kind,

@@ -63,7 +63,8 @@ class Adapter {
                 .has_priorities = supports(WW_PRIORITIES),
                 .learners_never_stand = supports(WW_LEARNERS_NEVER_STAND),
                 .has_own_state = supports(WW_OWN_STATE),
-                .hides_log = supports(WW_HIDDEN_LOG)};
+                .hides_log = supports(WW_HIDDEN_LOG),
+                .limits_bytes = supports(WW_LIMITS_BYTES)};
     }
 
     // These call the adapter. An exception that escapes from it becomes a ConsensusFailure.

@@ -335,6 +335,7 @@ void Guest::go_on() {
 void Guest::conclude() {
     observer_.take(effects_->observations);
     effects_->durable = durable_;
+    effects_->has_formed = has_formed_ && !is_busy();
     const bool has_work =
         is_busy() || saved_ != 0 || !waiting_.empty() || is_early_state_due() || has_open_commit();
     effects_->has_more = failure_ || (has_work && !is_blocked() && !effects_->has_left);

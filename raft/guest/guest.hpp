@@ -91,6 +91,10 @@ class Guest final : public Consensus {
         std::uint64_t id = 0;  // 0: the adapter doesn't want to know when it is durable
         Index last;            // of the log
     };
+    struct Original {  // a message that the server may retransmit
+        std::uint64_t hash = 0;
+        std::uint64_t after_save = 0;
+    };
     // The reason why an applied command is not the next one in the log.
     struct Mismatch {
         const char* variant = "";
@@ -150,6 +154,7 @@ class Guest final : public Consensus {
     OwnStore& own_store();
     void save(ww_save save);
     void send(const ww_message& message);
+    std::optional<Original> original_of(const ww_message& message);
     void refuse(std::uint64_t id, NodeId leader);
     void serve_read(std::uint64_t id, Index index);
     void report();
@@ -218,7 +223,9 @@ class Guest final : public Consensus {
     const StateMachine* state_machine_ = nullptr;
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // messages to each server
     std::optional<OrderedLinks> links_;                // if the adapter needs them
+    std::vector<Original> originals_;                  // only with WW_RETRANSMITS
     std::optional<ConsensusFailure> failure_;
+    bool has_formed_ = false;  // it has called formed()
 
     LocalTime machine_now_;
     std::int64_t clock_offset_ = 0;  // added to the machine's clock, so that it never goes back

@@ -154,6 +154,12 @@ void Harness::add_later_functions() {
     crashed = [](ww_harness* h, const ww_crash* given) {
         Guest::perform(h, "crashed", {}, [&](Guest& g) { g.fail(complete(*given)); });
     };
+    formed = [](ww_harness* h) {
+        Guest::perform(h, "formed", {}, [](Guest& g) {
+            CHECK(g.adapter_.supports(WW_FORMS_CLUSTER), "declare WW_FORMS_CLUSTER");
+            if (!std::exchange(g.has_formed_, true)) g.note("it has seen the cluster form");
+        });
+    };
     stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
         const std::string_view place = given == nullptr ? "" : given;
         Guest::perform(h, "stall", {.bytes = place.size()},

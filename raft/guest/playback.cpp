@@ -77,7 +77,7 @@ void Guest::play(const Call::Sending& sending) {
         if (save.id != 0) message.after = save.token;
     }
     message.bytes = copy_out(message.bytes);
-    if (!hides_log()) reporter_.sends(played_, message);
+    if (!hides_log() && !message.is_retransmission) reporter_.sends(played_, message);
 }
 
 void Guest::play(const Call::Restoring& restoring) {

@@ -5,8 +5,8 @@
 
 namespace whitewater::raft {
 
-// A trait is the condition of a row in table.cpp, and never switches off a property. whitewater.h
-// has a flag for each.
+// A trait is the condition of a row in table.cpp or among the budgets, and never switches off a
+// property. whitewater.h has a flag for each.
 struct Traits {
     bool resumes_term = false;          // a restarted leader may go on leading its term
     bool has_paired_terms = false;      // a term is 64 times a round, plus a candidate
@@ -14,6 +14,7 @@ struct Traits {
     bool learners_never_stand = false;  // a server stands only if it is a voter in its own log
     bool has_own_state = false;         // it answers the clients itself, without sessions
     bool hides_log = false;             // only its status tells of its Raft
+    bool limits_bytes = false;          // a leader also limits the bytes in flight
 };
 
 // Returns the text with "term (3, n2)" in place of "term 194" if terms are pairs.

@@ -64,7 +64,8 @@ std::string message_words(const sim::Record& sent, sim::Details details, const s
     const bool is_answer = details.find(TraceDetail::outcome).has_value();
     if (sent.op != OperationId{})
         return is_answer ? " -> " + answer_words(sent, details, names) : "";
-    const std::string term = sent.term == 0 ? "" : fmt::format(" term {}", sent.term);
+    std::string term = sent.term == 0 ? "" : fmt::format(" term {}", sent.term);
+    if (details.find(TraceDetail::retransmission)) term.insert(0, " (again)");
     if (is_answer) return term + ": " + answer_words(sent, details, names);
     return term + entry_words(sent, details) + chunk_words(details);
 }

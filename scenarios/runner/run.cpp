@@ -55,10 +55,7 @@ class Run {
     }
 
     RunResult run() {
-        if (options_.until)
-            run_until(*options_.until);
-        else
-            run_to_the_end();
+        if (await_formation()) options_.until ? run_until(*options_.until) : run_to_the_end();
         activity_.is_simulating = false;
         conclude();
         if (options_.trace != nullptr)
@@ -82,6 +79,31 @@ class Run {
     }
 
     bool is_ours() const { return options_.raft.empty(); }
+
+    // Waits until the servers have joined each other, if the adapter asks for that. No fault has
+    // happened yet, so they get as long as for a recovery. Returns false if the run has ended.
+    bool await_formation() {
+        if (options_.guest == nullptr || !options_.guest->adapter().supports(WW_FORMS_CLUSTER))
+            return true;
+        const Time limit = RecoveryLimit(scenario_.setup, cluster_, Patience::generous).deadline();
+        const Time end = std::min(limit, options_.until.value_or(limit));
+        const NodeSet members = cluster_.configuration().members();
+        while (!is_finished()) {
+            const NodeSet missing = members - cluster_.formed();
+            if (missing.is_empty()) {
+                steps_.count_time_from_now();
+                return true;
+            }
+            if (cluster_.world().now() >= limit)
+                add(Verdict::liveness, "limit.not_formed",
+                    fmt::format("the cluster hadn't formed after {}, so no step began. The adapter "
+                                "didn't call formed() on {}: {}",
+                                to_text(limit), list_of(missing), describe(cluster_)));
+            if (cluster_.world().now() >= end) break;
+            advance(end);
+        }
+        return false;
+    }
 
     void run_to_the_end() {
         run_steps();
@@ -111,7 +133,7 @@ class Run {
     }
 
     void run_steps() {
-        const Time limit = Time{} + scenario_.setup.limit;
+        const Time limit = cluster_.world().now() + scenario_.setup.limit;
         while (true) {
             advance_steps();
             if (has_failed()) return;

@@ -39,6 +39,9 @@ class StepRunner {
     // `scenario` and `cluster` must outlive this object.
     StepRunner(const Scenario& scenario, kv::Cluster& cluster, std::uint64_t seed);
 
+    // Lets `at 2s`, which names no base, mean 2 s from now.
+    void count_time_from_now() { named_.times[""] = cluster_.world().now(); }
+
     // Checks the active `always` and `never` conditions, and executes every step that can run now.
     void advance() {
         if (cluster_.world().now() >= asleep_until_) wake_up();

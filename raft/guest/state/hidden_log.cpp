@@ -27,6 +27,10 @@ void Guest::show_hidden(const ww_status& status) {
     if (applied != applied_) effects_->applied.push_back({{{}, applied}, EntryKind::noop, {}});
     applied_ = offered_ = applied;
 
+    // If n1 bootstraps alone, that doesn't remove n2 and n3. Restarts and spares come later.
+    if (adapter_.supports(WW_FORMS_CLUSTER) && !has_formed_ && settings_.incarnation == 1 &&
+        !settings_.spares.contains(settings_.self))
+        return;
     // A server that joins or replays its log passes through members that are long gone.
     if (!leads || applied != commit || !adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
     if (status.members == nullptr) return observer_.missing(Evidence::members);

@@ -178,6 +178,8 @@ CASES = {name: case for name, case in globals().items() if asyncio.iscoroutinefu
     "choice": lambda s: random.choice([]),  # choice finds: IndexError
     "read": lambda s: library.read_from_none(s.disk),  # read finds: TypeError
     "fail": lambda s: ww.fail("no way on"),  # fail finds: no way on
+    "formed": lambda s: ww.formed(),
+    "copy": lambda s: ww.send(2, replace(EMPTY, is_retransmission=True)),
     "role": change_status(role="leader"),
     "minus": change_status(commit_index=-1),
     "duration": change_status(next_tick=0.15),

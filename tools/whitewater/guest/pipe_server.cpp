@@ -63,6 +63,7 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.chunk_offset = frame.number();
     message.chunk_end = frame.number();
     message.snapshot_size = frame.number();
+    message.is_retransmission = frame.short_number();
     program.expect_end(frame);
     harness.send(&harness, &message);
 }
@@ -169,7 +170,7 @@ void observe_position(Program& program, FrameReader& frame, ww_harness& harness)
     harness.observe(&harness, &seen);
 }
 
-// Executes a frame about the server's own files or its own state.
+// Executes a frame about the server's own files, state, or cluster.
 void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
     switch (frame.letter()) {
         case 'W':
@@ -191,6 +192,8 @@ void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
             return harness.unobservable(&harness, frame.text().c_str());
         case 'C':
             return harness.warn(&harness, frame.text().c_str());
+        case 'I':
+            return harness.formed(&harness);
         default:
             program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
     }

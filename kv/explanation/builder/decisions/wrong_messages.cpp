@@ -27,6 +27,7 @@ class MessageReader {
         const sim::Details details = run_.index().details(event.seq);
         if (event.kind != Kind::send || details.is_empty() || bad_disks_.contains(event.node))
             return {};
+        if (details.find(TraceDetail::retransmission)) return {};  // the original was read
         if (kind == append_entries) return wrong_append(event);
         if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
         if (kind == append_entries_reply && is_refusal(details)) return wrong_rejection(event);

@@ -168,6 +168,14 @@ final class Habits {
     host.every(Duration.ofMillis(30), () -> host.log("saw start " + host.start().incarnation()));
   }
 
+  static void forms(Host host) {
+    host.formed();
+  }
+
+  static void retransmits(Host host) {
+    host.send(2, new Message(Message.Kind.PLAIN, 0, new byte[1]).retransmission());
+  }
+
   static void logs(Host host) {
     var logger = LoggerFactory.getLogger(Habits.class);
     logger.info("saw {} and {}, {}", 1, new int[] {2}, null);

@@ -132,6 +132,10 @@ func (n *Node) AddWarning(sentence string) { n.harness.Warn(sentence) }
 // Crashed is like Fail, for a panic that the adapter has recovered: see ww.CrashOf.
 func (n *Node) Crashed(crash ww.Crash) { n.harness.Crashed(crash) }
 
+// Formed says that this server has seen all of Members join. With ww.FormsCluster, the steps of a
+// scenario begin once each of those has said so. Later calls have no effect.
+func (n *Node) Formed() { n.harness.Formed() }
+
 // Leave says that the server has left the cluster, and that its process ends.
 func (n *Node) Leave() {
 	n.flushStreams()

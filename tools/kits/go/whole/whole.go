@@ -29,7 +29,8 @@ type Server interface {
 }
 
 // Machine is what one start of a server runs on. It has the settings of ww.Start, and the methods
-// Observe, Subscribe, Logf, Halt, and Leave. Those for messages, saves, and applying aren't for it.
+// Observe, Subscribe, Logf, Formed, Halt, and Leave. Those for messages, saves, and applying aren't
+// for it.
 type Machine struct{ *sim.Node }
 
 // Run starts a program's main function in a new goroutine, with these arguments in os.Args. The

@@ -69,6 +69,10 @@ type Message struct {
 	Text                                       string
 	LastTerm, PrevIndex, PrevTerm, CommitIndex uint64
 	ChunkOffset, ChunkEnd, SnapshotSize        uint64
+
+	// IsRetransmission says that the transport repeats an earlier message of this start, with the
+	// same fields. Whitewater verifies that, and judges only the original. It needs Retransmits.
+	IsRetransmission bool
 }
 
 // Role is the state of a server in the algorithm.
@@ -115,8 +119,11 @@ func (h *Harness) Send(to uint64, m Message) {
 	h.out.begin('M').numbers(to, uint64(m.Kind), uint64(m.Answer)).bytes(m.Data)
 	h.out.numbers(m.Term, m.Index, m.AfterSave).text(m.Text)
 	h.out.numbers(m.LastTerm, m.PrevIndex, m.PrevTerm, m.CommitIndex)
-	if m.ChunkOffset|m.ChunkEnd|m.SnapshotSize != 0 {
+	if m.ChunkOffset|m.ChunkEnd|m.SnapshotSize != 0 || m.IsRetransmission {
 		h.out.numbers(m.ChunkOffset, m.ChunkEnd, m.SnapshotSize)
+	}
+	if m.IsRetransmission { // an older Whitewater refuses the field
+		h.out.flag(true)
 	}
 	h.out.end()
 }
@@ -168,6 +175,10 @@ func (h *Harness) Write(line []byte) (int, error) {
 
 // Leave says that the server has left the cluster, and that its process ends.
 func (h *Harness) Leave() { h.out.begin('G').end() }
+
+// Formed says that this server has seen all of Start.Members join. With FormsCluster, the steps of
+// a scenario begin once each of those has said so. Later calls have no effect.
+func (h *Harness) Formed() { h.out.begin('I').end() }
 
 // Stall tells the trace that a thread sleeps at this place.
 func (h *Harness) Stall(duration time.Duration, place string) {

@@ -87,6 +87,13 @@ const (
 	HiddenLog
 	// SupportsStreams says that the server has connections, so it wants the event PeerEnded.
 	SupportsStreams
+
+	// FormsCluster says that the servers first have to join each other: see Harness.Formed.
+	FormsCluster
+	// Retransmits says that the adapter sets Message.IsRetransmission.
+	Retransmits
+	// LimitsBytes is a trait: a leader also limits the bytes in flight to a follower.
+	LimitsBytes
 )
 
 // Term returns the number that stands for a term with PairedTerms, also in entries.
@@ -132,6 +139,9 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Supports >= FormsCluster {
+		return 8
+	}
 	if r.Supports >= OwnState || r.Needs >= NeedsNewProcess || r.Requests != 0 ||
 		len(r.Operations) > 0 || r.MinHeartbeatsPerElection != 0 {
 		return 7

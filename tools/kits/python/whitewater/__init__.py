@@ -16,8 +16,8 @@ Functions such as send() act for the server that is running. They take effect in
 calls, and a crash can fall between any two. Servers, indexes, and terms count from 1. All times are
 in seconds.
 """
-from ._actions import (answer, apply, apply_delay, call, connect, fail, leave, observe, refuse,
-                       report, restore, send, serve_read, state, take_snapshot, warn)
+from ._actions import (answer, apply, apply_delay, call, connect, fail, formed, leave, observe,
+                       refuse, report, restore, send, serve_read, state, take_snapshot, warn)
 from ._description import Needs, Obeys, Quorum, Raft, Supports, paired_term
 from ._disk import Disk, Entry, EntryKind, Save, Snapshot
 from ._message import Message, MessageKind
@@ -32,6 +32,6 @@ __all__ = [
     "Change", "Disk", "Entry", "EntryKind", "Members", "Message", "MessageKind", "Needs", "Obeys",
     "Outcome", "Quorum", "Raft", "Request", "RequestKind", "Role", "Save", "Server", "Snapshot",
     "Start", "Status", "Supports", "Watch", "answer", "apply", "apply_delay", "call", "connect",
-    "fail", "leave", "observe", "paired_term", "refuse", "report", "restore", "search", "send",
-    "serve", "serve_read", "state", "take_snapshot", "warn",
+    "fail", "formed", "leave", "observe", "paired_term", "refuse", "report", "restore", "search",
+    "send", "serve", "serve_read", "state", "take_snapshot", "warn",
 ]

@@ -128,6 +128,11 @@ def fail(reason: str) -> None:
     _running.required().has_ended = True
 
 
+def formed() -> None:
+    """Says that this server has seen all first members join. For Supports.FORMS_CLUSTER."""
+    act(b"I")
+
+
 def leave() -> None:
     """Ends the server, as after its removal. That is no finding."""
     act(b"G")

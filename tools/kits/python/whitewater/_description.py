@@ -10,7 +10,7 @@ from ._pipe import counted, pack, text
 from ._requests import RequestKind
 from ._status import Members
 
-PROTOCOL_VERSION, HEADER_VERSION = 1, 7
+PROTOCOL_VERSION, HEADER_VERSION = 1, 8
 
 
 class Supports(Flag):
@@ -41,6 +41,9 @@ class Supports(Flag):
     SHUTDOWN = 1 << 23
     OWN_STATE = 1 << 24
     STREAMS = 1 << 26
+    FORMS_CLUSTER = 1 << 27  # see formed()
+    RETRANSMITS = 1 << 28  # see Message.is_retransmission
+    LIMITS_BYTES = 1 << 29
 
 
 class Needs(Flag):

@@ -39,6 +39,7 @@ class Message:
     after_save: holds the message back until this save is durable.
     text: the message in your library's words, for traces.
     chunk_offset, chunk_end, snapshot_size: the bytes of a snapshot that it holds, for Obeys.CHUNK.
+    is_retransmission: the transport repeats an earlier send(), for Supports.RETRANSMITS.
     """
 
     data: bytes
@@ -56,6 +57,7 @@ class Message:
     chunk_offset: int = 0
     chunk_end: int = 0
     snapshot_size: int = 0
+    is_retransmission: bool = False
 
 
 def transmit(to: int, m: Message, header: bytes) -> None:
@@ -75,4 +77,4 @@ def transmit(to: int, m: Message, header: bytes) -> None:
         number("Message.prev_index", m.prev_index), number("Message.prev_term", m.prev_term),
         number("Message.commit_index", m.commit_index),
         number("Message.chunk_offset", m.chunk_offset), number("Message.chunk_end", m.chunk_end),
-        number("Message.snapshot_size", m.snapshot_size))
+        number("Message.snapshot_size", m.snapshot_size), pack(bool(m.is_retransmission)))

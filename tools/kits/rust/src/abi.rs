@@ -2,7 +2,7 @@
 
 use std::ffi::{CString, c_char, c_void};
 
-pub const HEADER_VERSION: u32 = 7;
+pub const HEADER_VERSION: u32 = 8;
 
 /// Returns the value for the field `struct_size`.
 pub const fn size<T>() -> u32 {
@@ -200,6 +200,7 @@ pub struct Message {
     pub chunk_offset: u64,
     pub chunk_end: u64,
     pub snapshot_size: u64,
+    pub is_retransmission: u32,
 }
 
 #[repr(C)]
@@ -253,6 +254,7 @@ pub struct Harness {
     warn: *const c_void,
     pub answer: unsafe extern "C-unwind" fn(*mut Self, &Answer),
     pub observe: unsafe extern "C-unwind" fn(*mut Self, &Observation),
+    pub formed: unsafe extern "C-unwind" fn(*mut Self),
 }
 
 #[repr(C)]

@@ -59,6 +59,13 @@ pub fn fail(reason: impl Display) {
     node::with(|node| node.has_ended.set(true));
 }
 
+/// Says that this server has seen all first members join. With
+/// [`FORMS_CLUSTER`](crate::Supports::FORMS_CLUSTER), the steps begin once each has said so.
+pub fn formed() {
+    // SAFETY: There is no other argument.
+    act(|h| unsafe { ((*h).formed)(h) });
+}
+
 /// Ends the server's process, because it has left the cluster or has shut down. That is no finding.
 pub fn leave() {
     // SAFETY: There is no other argument.

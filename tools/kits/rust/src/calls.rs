@@ -93,7 +93,7 @@ pub fn call(to: u64, mut request: Message) -> Call {
         let id = CallId { incarnation: node.start.incarnation, number: calls.count };
         calls.open.insert(id.number, sender);
         id.append(&mut request.data, REQUEST);
-        request.transmit(node, to);
+        request.transmit(node, to, 0);
         Call { number: id.number, reply }
     })
 }
@@ -131,6 +131,6 @@ impl Reply {
     /// Sends the reply.
     pub fn send(self, mut message: Message) {
         self.id.append(&mut message.data, REPLY);
-        node::with(|node| message.transmit(node, self.to));
+        node::with(|node| message.transmit(node, self.to, 0));
     }
 }

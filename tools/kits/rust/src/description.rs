@@ -166,6 +166,12 @@ flags! {
         SHUTDOWN = 8388608,
         /// It has its own state machine, and handles [`Event::Request`](crate::Event::Request).
         OWN_STATE = 16777216,
+        /// Its servers first have to join each other, and then call [`formed`](crate::formed).
+        FORMS_CLUSTER = 134217728,
+        /// It calls [`retransmit`](crate::retransmit).
+        RETRANSMITS = 268435456,
+        /// A leader also limits the bytes in flight to a follower.
+        LIMITS_BYTES = 536870912,
     }
 }
 

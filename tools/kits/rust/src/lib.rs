@@ -91,7 +91,7 @@ pub mod sync;
 pub mod task;
 
 pub use actions::{
-    apply, apply_delay, fail, is_recorded, leave, log, refuse, restore, serve_read, state,
+    apply, apply_delay, fail, formed, is_recorded, leave, log, refuse, restore, serve_read, state,
     take_snapshot,
 };
 pub use async_server::{Async, AsyncServer};
@@ -100,7 +100,7 @@ pub use description::{Needs, Obeys, Quorum, Raft, Requests, Supports, Switch, pa
 pub use event::{Change, Event, RequestId};
 #[doc(hidden)]
 pub use export::describe_to_harness;
-pub use message::{Message, MessageKind, send};
+pub use message::{Message, MessageKind, retransmit, send};
 pub use own_state::{Observation, Outcome, Request, answer, observe};
 pub use random::{random, random_between};
 pub use search::{Search, search};

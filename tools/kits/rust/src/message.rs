@@ -76,7 +76,7 @@ impl Message {
         Self { kind, term, data: data.into(), ..Self::default() }
     }
 
-    pub(crate) fn transmit(&self, node: &Node, to: u64) {
+    pub(crate) fn transmit(&self, node: &Node, to: u64, is_retransmission: u32) {
         let text = self.text.as_deref().map(abi::text);
         let message = abi::Message {
             struct_size: abi::size::<abi::Message>(),
@@ -95,6 +95,7 @@ impl Message {
             chunk_offset: self.chunk.start,
             chunk_end: self.chunk.end,
             snapshot_size: self.snapshot_size,
+            is_retransmission,
         };
         let size = self.data.len() + self.text.as_ref().map_or(0, String::len);
         // SAFETY: The data and the text outlive the call.
@@ -104,11 +105,21 @@ impl Message {
 
 /// Sends a message to another server. It may be lost or late. It may also arrive twice or out of
 /// order, unless the Raft needs [ordered links](crate::Needs::ORDERED_LINKS).
-pub fn send(to: u64, mut message: Message) {
+pub fn send(to: u64, message: Message) {
+    send_one_way(to, message, 0);
+}
+
+/// Repeats a message that this start of the server has passed to [`send`], as a transport does
+/// after a loss. Whitewater verifies that, and judges only the original.
+pub fn retransmit(to: u64, message: Message) {
+    send_one_way(to, message, 1);
+}
+
+fn send_one_way(to: u64, mut message: Message, is_retransmission: u32) {
     node::with(|node| {
         if node.is_async.get() {
             calls::mark_as_one_way(&mut message);
         }
-        message.transmit(node, to);
+        message.transmit(node, to, is_retransmission);
     });
 }

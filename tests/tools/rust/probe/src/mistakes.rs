@@ -32,6 +32,8 @@ pub const DEEDS: &[Deed] = &[
     ("no-option", || _ = process::start().option("color")),
     ("few-matches", || report(&Status { match_index: vec![0; 2], ..Status::default() })),
     ("few-votes", || report(&Status { votes_received: vec![true; 2], ..Status::default() })),
+    ("formed", whitewater::formed),
+    ("retransmit", || whitewater::retransmit(2, message(1))),
     ("bare-call", || drop(call(2, message(0)))),
     ("bare-timer", || _ = task::sleep(Duration::MAX).now_or_never()),
 ];

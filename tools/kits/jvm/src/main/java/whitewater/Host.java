@@ -178,6 +178,11 @@ public final class Host {
     fate.crashed(thrown);
   }
 
+  /** Says that this server has seen all first members join, for {@link Supports#FORMS_CLUSTER}. */
+  public void formed() {
+    fate.act(new Frame('I'));
+  }
+
   /** Ends a server that has shut down or left the cluster, which is no finding. */
   public void leave() {
     fate.leave();

@@ -56,6 +56,7 @@ public final class Message {
   private long chunkEnd;
   private long snapshotSize;
   private long afterSave;
+  private int isRetransmission;
   private Supplier<String> text = () -> "";
 
   /** Creates a message with the term that it carries, and its data in any encoding. */
@@ -110,6 +111,12 @@ public final class Message {
     return this;
   }
 
+  /** Says that the transport repeats a message that this start has passed to {@link Host#send}. */
+  public Message retransmission() {
+    isRetransmission = 1;
+    return this;
+  }
+
   /** Describes it in the library's words. The supplier runs only if somebody reads them. */
   public Message text(Supplier<String> text) {
     this.text = text;
@@ -121,6 +128,6 @@ public final class Message {
     frame.put(accepted).put(Long.BYTES + data.length).put(call).putRest(data);
     frame.put(term).put(index).put(afterSave).put(isRecorded ? Logging.safely(text) : "");
     frame.put(lastTerm).put(previousIndex).put(previousTerm).put(commitIndex);
-    return frame.put(chunkOffset).put(chunkEnd).put(snapshotSize);
+    return frame.put(chunkOffset).put(chunkEnd).put(snapshotSize).put(isRetransmission);
   }
 }

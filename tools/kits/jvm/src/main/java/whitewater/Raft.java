@@ -27,7 +27,7 @@ import whitewater.internal.Launcher;
  */
 public final class Raft {
   private static final int PROTOCOL_VERSION = 1;
-  private static final int HEADER_VERSION = 7;
+  private static final int HEADER_VERSION = 8;
 
   final Map<String, String> options = new LinkedHashMap<>();
   Function<List<Member>, Entry> initialEntry;

@@ -47,7 +47,13 @@ public enum Supports {
   /** It implements {@link Server#shutDown}. */
   SHUTDOWN(23),
   /** It has its own state machine, and implements {@link Server#request}. */
-  OWN_STATE(24);
+  OWN_STATE(24),
+  /** Its servers first have to join each other, and then call {@link Host#formed}. */
+  FORMS_CLUSTER(27),
+  /** It marks messages with {@link Message#retransmission}. */
+  RETRANSMITS(28),
+  /** A leader also limits the bytes in flight to a follower. */
+  LIMITS_BYTES(29);
 
   final long flag;
 

@@ -1,0 +1,27 @@
+// Tests the frames of header version 8.
+
+package ww
+
+import "testing"
+
+func TestOnlyAnAdapterThatNeedsVersion8DeclaresIt(t *testing.T) {
+	expectEqual(t, Raft{Supports: FormsCluster - 1}.headerVersion(), uint64(7))
+	for flag, bit := range map[Features]int{FormsCluster: 27, Retransmits: 28, LimitsBytes: 29} {
+		expectEqual(t, uint64(flag), uint64(1)<<bit)
+		expectEqual(t, Raft{Supports: flag}.headerVersion(), uint64(8))
+	}
+}
+
+func TestOnlyARetransmissionHasItsField(t *testing.T) {
+	h := &Harness{out: &writer{}}
+	h.Send(2, Message{})
+	plain := len(h.out.take())
+	h.Send(2, Message{IsRetransmission: true})
+	expectEqual(t, string(h.out.take()[plain:]), string(new(writer).numbers(0, 0, 0, 1).data))
+}
+
+func TestFormedIsAFrameWithoutFields(t *testing.T) {
+	h := &Harness{out: &writer{}}
+	h.Formed()
+	expectEqual(t, string(h.out.take()), "\x01\x00\x00\x00I")
+}
