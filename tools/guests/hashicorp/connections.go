@@ -1,9 +1,8 @@
 // Calls that behave as over TCP: each is handled once, a lost message is sent again, and a restart
 // of the receiver ends them with an error.
 //
-// TCP would simply repeat whatever isn't acknowledged. But Whitewater counts every append and vote
-// as the library's, so here a caller first asks what has become of its call, in plain messages.
-// Only a message that is missing leaves again. It keeps its kind, so `drop append_entries` hits it.
+// A caller first asks what has become of its call, in plain messages. Only a message that is
+// missing leaves again, as a retransmission. It keeps its kind, so `drop append_entries` hits it.
 
 package main
 
@@ -168,11 +167,11 @@ func (c *connections) tell(purpose uint64, id callID) {
 	c.send(purpose, id, ww.Message{Kind: ww.PlainMessage, Text: purposeTexts[purpose]})
 }
 
-// sendAgain lets a message stay lost once the server has another term or role. Whitewater takes
-// each message for what the library says now. If n2 acknowledges entry 5 in term 2, and replaces
-// that entry in term 3, a second copy would be a false promise that the library never made.
+// sendAgain repeats a lost message. With `resends always`, n2's acknowledgement of entry 5 in
+// term 2 may leave when n2 has replaced that entry in term 3. Saved failures rely on the default.
 func (c *connections) sendAgain(to uint64, sent *sentMessage) {
-	if sent != nil && sent.standing == c.standing() {
+	if sent != nil && (c.node.Options["resends"] == "always" || sent.standing == c.standing()) {
+		sent.IsRetransmission = true
 		c.node.Send(to, sent.Message)
 	}
 }

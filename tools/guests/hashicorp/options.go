@@ -23,6 +23,8 @@ var options = []ww.Option{
 	{Name: "votes", Values: "two-writes atomic"},
 	// How long the transport waits for a reply. The library has no default, and 10s is usual.
 	{Name: "timeout", Values: "10s 1s"},
+	// A lost message stays lost once its sender has another term or role, or TCP repeats it anyway.
+	{Name: "resends", Values: "same-role always"},
 	// LeaderLeaseTimeout.
 	{Name: "lease", Values: "500ms 1s"},
 	// CommitTimeout is the default, or follows the scenario's interval of heartbeats.
