@@ -63,6 +63,8 @@ void Elections::on_delivered(const Record& event, Server& server) {
     server.timer_before_message = server.timer;
     if (carries(event, raft::MessageKind::append_entries) && event.term >= state.term)
         server.timer = {event.time, event.peer, true};
+    if (carries(event, raft::MessageKind::timeout_now))  // a leader may also resign by itself
+        server.timer = {event.time - at_.setup.raft.election.min, nobody};
     if (state.role == Role::leader && !is_client(event.peer)) server.heard[event.peer] = event.time;
     if (!carries(event, raft::MessageKind::request_vote) || event.term <= state.term) return;
     // §4.2.3: a server that hears from a leader ignores candidates.

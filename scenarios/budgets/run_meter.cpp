@@ -1,12 +1,38 @@
 // Puts each event together with its details, and shows it to the duties.
 #include "scenarios/budgets/run_meter.hpp"
 
+#include <fmt/ranges.h>
+
 #include <utility>
 #include <variant>
 
 #include "scenarios/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios {
+
+namespace {
+
+// A correct design, and the budgets that assume another one.
+struct Design {
+    bool (*is_used)(const duties::Model&);
+    const char* id;
+    const char* reason;
+    std::set<std::string_view> withheld;
+};
+const Design designs[] = {
+    // An append answers a fetch, so it comes only on demand, needs no reply, and may be dropped.
+    {[](const duties::Model& run) { return run.has_seen_fetch(); },
+     "not_checked.budgets_for_pushing",
+     "this Raft's followers pull their entries",
+     {"early_elections", "late_heartbeats", "untold_terms", "unanswered_appends", "refused_appends",
+      "late_commits", "wrong_status"}},
+    {[](const duties::Model& run) { return run.traits.limits_bytes; },
+     "not_checked.budgets_for_windows",
+     "this Raft has its own limit on the bytes in flight",
+     {"late_entries", "slow_writes"}},
+};
+
+}  // namespace
 
 class RunMeter::Duties {
   public:
@@ -119,6 +145,19 @@ Counts RunMeter::counts() const {
         all.push_back(duties_->model.is_told(raft::Evidence::roles) ? count : Count{});
     // Each budget counts entries or messages of some kind, and a whole server shows neither.
     if (!duties_->model.is_told(raft::Evidence::log)) all.assign(all.size(), {});
+    for (const Design& design : designs)
+        for (std::size_t i = 0; i < all.size() && design.is_used(duties_->model); ++i)
+            if (design.withheld.contains(all_budgets()[i].name)) all[i] = {};
+    return all;
+}
+
+std::vector<Exemption> RunMeter::exemptions() const {
+    std::vector<Exemption> all;
+    for (const Design& design : designs)
+        if (design.is_used(duties_->model))
+            all.push_back({design.id,
+                           fmt::format("the budgets {}", fmt::join(design.withheld, ", ")),
+                           design.reason});
     return all;
 }
 

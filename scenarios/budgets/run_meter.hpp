@@ -12,6 +12,7 @@
 #include "raft/judge/traits.hpp"
 #include "scenarios/budgets/cost_meter.hpp"
 #include "scenarios/budgets/counts.hpp"
+#include "scenarios/runner/exemption.hpp"
 
 namespace whitewater::scenarios {
 
@@ -28,7 +29,9 @@ class RunMeter final : public sim::Sink {
     void on_details(sim::Details details) override;
     void on_fact(const sim::Fact&) override {}
 
+    // A budget has no cases if it doesn't model the Raft's design. The exemptions name those.
     Counts counts() const;
+    std::vector<Exemption> exemptions() const;
 
   private:
     class Duties;

@@ -36,7 +36,9 @@ void on_own_vote(Model& at, const Event& event) {
     const Message* cause = s.cause_of(event.record);
     if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == s.term_before)
         own.transfer_term = s.term;
-    if (at.raft.pre_vote && at.has(Feature::majorities) && !may_have_been_called(s))
+    // In one step, n1 may apply the change that makes it the only voter, and win its pre-vote.
+    if (at.raft.pre_vote && at.has(Feature::majorities) && !may_have_been_called(s) &&
+        s.members_index >= s.last_change)
         at.count("ignored_pre_vote", s,
                  {!s.members.is_met_by(own.may_support | NodeSet::of(s.id))});
     if (!own.is_pre_vote) on_timeout(at, s);
@@ -52,7 +54,8 @@ void on_support(Model& at, const Event& event) {
     if (s.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
     if (m.term != s.term + (is_pre_vote ? 1 : 0) || m.sent <= own.began) return;
     if (is_pre_vote && (m.request == nullptr || m.request->sent < own.began)) return;
-    if (at.now() - own.began > at.raft.election.min / 2) return;  // the call may have timed out
+    // The call may have timed out, also because the clock has jumped.
+    if (at.now() - own.began > at.raft.election.min / 2 || s.clock.hurried >= own.began) return;
     own.support.insert(event.record.peer);
     if (at.has(Feature::majorities) && s.members.is_met_by(own.support))
         at.expect_in_role("ignored_votes", s, at.at_once, [] { return false; });
@@ -69,8 +72,11 @@ void on_message_to_candidate(Model& at, const Event& event) {
         own.may_support.insert(event.record.peer);
     if (!event.is_prompt) return;
     if (m.answers_vote() && m.answer == Message::Answer::yes) on_support(at, event);
+    // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
+    const bool is_only_successor = at[event.record.peer].office.called == NodeSet::of(s.id);
     if (m.kind == MessageKind::timeout_now && m.term == s.term && s.is_voter() &&
-        !s.is_replacement && s.role == Role::follower && s.members_index >= s.last_change)
+        is_only_successor && !s.is_replacement && s.role == Role::follower &&
+        s.members_index >= s.last_change)
         at.expect_in_role("late_transfers", s, at.at_once, [] { return false; });
 }
 

@@ -92,6 +92,12 @@ void on_request(Model& at, const Event& event) {
     }
 }
 
+// Only our own Raft obeys `uncommitted`. Another one may have any limit on pending requests.
+bool has_room(const Model& at, const Server& s) {
+    if (at.has(Feature::own_raft)) return s.last() - s.committed < at.raft.uncommitted;
+    return s.last() == s.committed && s.office.reads.empty();
+}
+
 void on_answer_to_client(Model& at, const Event& event) {
     Server& s = event.server;
     if (event.message->answer == Message::Answer::yes) s.served = at.seq();
@@ -116,8 +122,7 @@ void on_answer_to_client(Model& at, const Event& event) {
         if (s.heard_from != nobody && at.is_recent(s, s.heard_leader) &&
             s.candidacy.called_in < s.term)
             at.count("wrong_redirects", s, {event.message->leader != s.heard_from});
-    } else if (s.is_settled() && s.is_voter() && !at.may_be_transferring(s) &&
-               s.last() - s.committed < at.raft.uncommitted) {
+    } else if (s.is_settled() && s.is_voter() && !at.may_be_transferring(s) && has_room(at, s)) {
         at.count("refused_requests", s, {true});
     }
 }

@@ -31,6 +31,9 @@ bool Model::is_steady(const Server& s, NodeId other) const {
     const Server& peer = servers_[other.value];
     const Time trouble = std::max({s.links[other.value].had_gap, peer.links[s.id.value].had_gap,
                                    s.restarted, peer.restarted});
+    // n1's call with entry 5 is lost, and its later calls on that connection wait behind it. Only
+    // the transport knows for how long, but the next leader has new connections.
+    if (makes_calls() && trouble >= (s.leads() ? s : peer).role_began) return false;
     return now_ - trouble > raft.election.max * 2;
 }
 

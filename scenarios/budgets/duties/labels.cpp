@@ -57,7 +57,9 @@ void expect_role(Model& at, const Server& s, const Message& sent) {
     const bool is_new =
         sent.kind == MessageKind::pre_vote ||
         (sent.term == s.term && s.leader == nobody && s.role_began < s.candidacy.began);
-    if (!stands && is_new)
+    // n1 asks for pre-votes, and hears from a leader while they wait for a save or a thread.
+    const bool is_late = s.has_stood && at.free_time_since(s, s.role_began) <= at.at_once;
+    if (!stands && is_new && !is_late)
         at.expect_in_role("wrong_status", s, at.at_once, [&s] {
             return s.leader != nobody && s.may_have_heard_leader >= s.candidacy.began;
         });

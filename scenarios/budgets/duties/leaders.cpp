@@ -153,8 +153,9 @@ void on_step_down(Model& at, const Server& s) {
     const Time heard = std::max(s.of_quorum(&Peer::heard, at.now()), s.role_began);
     const bool has_quorum = at.is_recent(s, heard) && at.has(Feature::majorities) &&
                             std::max(s.disturbed, s.slow_sync_ended) < heard;
+    // A leader that resigns on purpose may call its successors only afterwards.
     if (has_quorum || (!at.raft.check_quorum && at.has(Feature::no_check_quorum)))
-        at.count("hasty_step_downs", s, {true});
+        at.expect("hasty_step_downs", s, at.at_once, [&s] { return s.office.handed_over != 0; });
 }
 
 }  // namespace

@@ -23,6 +23,7 @@ void read_detail(const sim::Detail& detail, Message& m) {
     if (key == Key::offset) m.offset = detail.value;
     if (key == Key::end) m.end = detail.value;
     if (key == Key::size) m.size = detail.value;
+    if (key == Key::retransmission) m.sent = long_ago;
     if (key == Key::leader) m.leader = {static_cast<std::uint32_t>(detail.value)};
 }
 
@@ -51,18 +52,24 @@ void Model::read_sent(Event& event, sim::Details details) {
     m.sent = now_;
     m.kind =
         std::min(MessageKind{record.label}, MessageKind::other);  // adapters have no later ones
+    // n2 follows, and passes a chunk of its own snapshot to n3. That doesn't make it n3's leader.
+    if (m.kind == MessageKind::install_snapshot && !s.leads() && s.office.term != record.term)
+        m.kind = MessageKind::other;
     m.term = record.term;
     m.senders_term = s.term;
     m.index = record.a;
     m.bytes = record.b;
     m.may_be_damaged = !damaging_.empty();
     // n2 fetches after its entry 7. That says neither yes nor no, so n2 may have the whole log.
-    m.has_details = !details.is_empty() && !kv::last_term_of_fetch(record, details);
+    const bool is_fetch = kv::last_term_of_fetch(record, details).has_value();
+    has_seen_fetch_ = has_seen_fetch_ || is_fetch;
+    m.has_details = !details.is_empty() && !is_fetch;
     for (const sim::Detail& detail : details) read_detail(detail, m);
     if (event.what != What::sends) return;
     if (by_seq_.size() <= seq_) by_seq_.resize(2 * seq_ + 1);
     by_seq_[seq_] = &m;
     m.previous = s.links[record.peer.value].sent;
+    if (m.sent == long_ago) event.what = What::nothing;  // its transport acts, and not the server
     m.is_for_transfer = m.kind == MessageKind::request_vote && m.term == s.candidacy.transfer_term;
     const Message* cause = s.cause_of(record);
     if (cause == nullptr || s.got_from != record.peer) return;
@@ -84,7 +91,8 @@ void Model::read_delivered(Event& event) {
     if (m.previous != link.newest || may_have_timed_out) link.had_gap = now_;
     const bool may_be_dropped = makes_calls() && (m.replicates() || m.answers_leader()) &&
                                 !is_steady(event.server, record.peer);
-    event.is_intact = !m.may_be_damaged && !may_be_dropped && m.term != 0 && m.seq > link.newest;
+    event.is_intact = !m.may_be_damaged && !may_be_dropped && m.term != 0 && m.seq > link.newest &&
+                      m.sent != long_ago;
     event.is_prompt = event.is_intact && is_free(event.server);
 }
 

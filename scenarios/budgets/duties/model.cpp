@@ -176,6 +176,7 @@ void Model::follow_state(const Event& event, Server& s) {
         if (s.leads()) s.may_have_heard_leader = now_;
         if (std::exchange(s.role, Role{record.label}) == Role{record.label}) return;
         s.role_began = now_;
+        if (s.role == Role::pre_candidate || s.role == Role::candidate) s.has_stood = true;
         s.duties_began = seq_;
         if (!s.leads()) return;
         s.office = {};

@@ -69,6 +69,7 @@ class Model {
     // Returns the last event in which any server answered the client.
     sim::Seq answer_to(NodeId client) const { return answers_[client.value]; }
     bool is_faultless() const { return is_faultless_; }  // so far
+    bool has_seen_fetch() const { return has_seen_fetch_; }
     bool is_snapshot_wanted() const { return snapshot_wanted_; }
 
     // Returns true if no election timeout that began at `since` can have passed for the server.
@@ -133,6 +134,7 @@ class Model {
     void add_peers(Server& s, NodeSet added) const;
 
     bool is_faultless_;
+    bool has_seen_fetch_ = false;
     const raft::Configuration first_members_;
     std::set<Feature> lacking_;
     const bool makes_calls_ = has(Feature::threads) && !has(Feature::own_raft);

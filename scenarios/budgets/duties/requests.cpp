@@ -27,6 +27,7 @@ void expect_handover(Model& at, Server& s) {
 // A leader that is being removed may hand over by itself, to the voter with the longest log.
 void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
     if (s.office.peers.empty() || s.office.term != s.term) return;
+    s.office.called.insert(to);
     const Peer& successor = s.peer(to);
     if (s.leads() && s.is_voter() && s.members_index >= s.last_change) {
         const bool is_late = s.office.wanted.contains(to) && !at.may_be_transferring(s);

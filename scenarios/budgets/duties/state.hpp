@@ -22,7 +22,7 @@ struct Message {
 
     sim::Seq seq = 0;
     sim::Seq previous = 0;  // on the same link
-    Time sent;
+    Time sent;              // long_ago: it is a retransmission
     Number term = 0;
     Number senders_term = 0;
     Number index = 0;
@@ -128,6 +128,7 @@ struct Office {
     Time transfer_began = long_ago;
     sim::Seq transfer_seq = 0;
     sim::Seq handed_over = 0;
+    NodeSet called;                             // with TimeoutNow
     std::optional<raft::ChangeMembers> change;  // the last request, if it was free to follow it
     Time asked_to_change = long_ago;
 };
@@ -169,6 +170,7 @@ struct Life {
     bool is_up = false;
     Role role{};
     Time role_began;
+    bool has_stood = false;  // its status has ever shown an election
     Number term = 0;
     Number term_before = 0;  // it may be far lower, if a term is a round and a candidate
     Number started_in = 0;

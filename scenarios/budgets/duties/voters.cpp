@@ -97,9 +97,11 @@ void watch_voters(Model& at, const Event& event) {
             on_pre_vote_reply(at, event);
     } else if (event.what == What::changes_term) {
         const Message* cause = s.cause_of(event.record);
+        // If n1 is in term 5 and says so in its request, n2 only catches up by entering term 5.
         if (cause != nullptr && cause->kind == MessageKind::pre_vote &&
-            cause->term == event.record.term && s.highest_term_heard < cause->term &&
-            s.role == Role::follower && s.candidacy.called_in < s.term)
+            cause->term > cause->senders_term && cause->term == event.record.term &&
+            s.highest_term_heard < cause->term && s.role == Role::follower &&
+            s.candidacy.called_in < s.term)
             at.count("binding_pre_votes", s, {true});
     }
 }

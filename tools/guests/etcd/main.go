@@ -60,7 +60,7 @@ func main() {
 		Supports: ww.SupportsReads | ww.SupportsFollowerReads | ww.SupportsPreVote |
 			ww.SupportsCheckQuorum | ww.SupportsSnapshots | ww.SupportsTransfer |
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsJointConsensus |
-			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying,
+			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying | ww.LimitsBytes,
 		Needs:   ww.NeedsNewIDs | ww.NeedsRetirement,
 		Obeys:   ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options: options,

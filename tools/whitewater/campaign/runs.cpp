@@ -144,6 +144,7 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     ScenarioAnswer answer = simulate(scenario, task, assignment);
     Writer writer(answer.trace);  // these values take the place of a trace
     write_value(features.worked(), writer);
+    write_value(meter.exemptions(), writer);
     write_value(meter.counts(), writer);
     return answer;
 }
@@ -178,6 +179,8 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     const auto worked = read_value<std::set<std::string>>(reader);
     record.is_watched = options_.guest == nullptr && is_measured(run.seed);
     if (record.is_watched) record.result.figures.worked = worked;
+    for (scenarios::Exemption& each : read_value<std::vector<scenarios::Exemption>>(reader))
+        result.exemptions.push_back(std::move(each));
     // A guest's known hazards don't hide its waste.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
