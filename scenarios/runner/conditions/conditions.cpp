@@ -132,9 +132,17 @@ struct Evaluator {
     bool operator()(const StoreHolds& test) const { return store(test.who, test.key, test.value); }
     bool operator()(const StoreLacks& test) const { return store(test.who, test.key, {}); }
 
+    // n1 and n2 both stand in term 1, and n1 wins. If it appends no empty entry, all have the same
+    // term and the same empty log, although n2 is a candidate until the first heartbeat arrives.
     bool operator()(const Converged&) const {
+        const bool agree = cluster.is_converged();
+        for (const NodeId id : agree ? cluster.converging_members() : NodeSet()) {
+            if (role_of(cluster.view(id)) != Role::candidate) continue;
+            look.saw([&] { return name_of(id) + " is still a candidate"; });
+            return false;
+        }
         look.saw([&] { return convergence(cluster); });
-        return cluster.is_converged();
+        return agree;
     }
 
     bool operator()(const ClientIdle& test) const {
