@@ -141,7 +141,11 @@ struct World::State::MachineEffect {
     }
 };
 
+// If `clock n1 freezes` is the last step, the clock is mended before it has lost any time.
 void World::State::mend_clock(Host& host) {
+    for (const std::uint64_t ordinal : {host.drifted_by, host.frozen_by})
+        if (active_faults.contains(ordinal) && active_faults.at(ordinal).since == now)
+            fired[ordinal - 1] -= host.is_up && fired[ordinal - 1] > 0 ? 1 : 0;
     end_effect(host.drifted_by, host.machine.id());
     end_effect(host.frozen_by, host.machine.id());
     host.clock.set_drift(now, Ratio{});

@@ -103,10 +103,13 @@ void World::step() {
     s.now = event.time;
     ++s.steps;
     const CausedBy outside(s.cause, 0);
-    if (s.must_wait(event))
-        s.hosts[event.node]->waiting.push_back(event);
-    else
+    if (s.must_wait(event)) {
+        Host& host = *s.hosts[event.node];
+        host.waiting.push_back(event);
+        if (host.paused_by != 0) s.fired[host.paused_by - 1] = 1;
+    } else {
         s.execute(event);
+    }
     s.destroy_crashed();
 }
 

@@ -31,7 +31,7 @@ void World::State::deliver(const Event& event) {
     const Packet& packet = packets[event.slot];
     const NodeId from = packet.from;
     Host* const host = hosts[event.node].get();
-    if (!network.is_connected(from, packet.to)) return drop(event.slot, DropCause::cut);
+    if (network.stops(from, packet.to)) return drop(event.slot, DropCause::cut);
     if (host == nullptr || !host->is_up) return drop(event.slot, DropCause::down);
     if (packet.sent_checksum && !host->process->verifies_messages_from(from) &&
         checksum(packet.bytes) != *packet.sent_checksum)

@@ -18,31 +18,25 @@ void name_crash_style(Fault& fault, CrashStyle by_default) {
 struct World::State::Injection {
     State& s;
     std::uint64_t ordinal;
-    std::uint64_t acted = 0;  // the network counts for a MessageRule
+    std::uint64_t acted = 0;  // at once; a fault that awaits something is counted when that comes
     NodeSet changed{};        // the machines that the fault affected
     bool is_active = false;   // the fault lasts until it is undone
 
     void operator()(const OnMachines& on) {
+        using enum FaultRow::Course;
+        const FaultRow::Course course = whitewater::row_of(on.fault).course;
+        const bool waits_for_io = course == awaits_io || course == acts_once;
         s.for_each_host(on.nodes, [&](Host& host) {
             if (!s.would_affect(host, on.fault)) return;
+            if (!waits_for_io && is_noticed(host, on.fault)) ++acted;
             s.apply(on.fault, host, ordinal);
             changed.insert(host.machine.id());
         });
         if (is_permanent(on.fault)) s.lost_disks.add(changed, on.fault);
-        using enum FaultRow::Course;
-        const FaultRow::Course course = whitewater::row_of(on.fault).course;
-        const bool waits_for_io = course == awaits_io || course == acts_once;
-        acted = waits_for_io ? 0 : changed.size();
         is_active = !changed.is_empty() && (waits_for_io || course == lasts);
     }
-    void operator()(const OnLinks& on) {
-        acted = std::holds_alternative<MessageRule>(on.fault) || changes_nothing(on) ? 0 : 1;
-        impose(on);
-    }
-    void operator()(const Partition& partition) {
-        acted = 1;
-        impose(partition);
-    }
+    void operator()(const OnLinks& on) { impose(on); }
+    void operator()(const Partition& partition) { impose(partition); }
     void operator()(const Release& release) { repair(s.network.release(release)); }
     void operator()(const Heal& heal) { repair(s.network.heal(heal)); }
 
@@ -55,11 +49,15 @@ struct World::State::Injection {
         is_active = true;
         s.apply_change(s.network.impose(fault, ordinal));
     }
-    // Returns true for a link from a node to itself, and for a delay of zero.
-    static bool changes_nothing(const OnLinks& on) {
-        const auto* slow = std::get_if<Slow>(&on.fault);
-        const bool has_link = on.from.size() + on.to.size() > 2 || on.from != on.to;
-        return !has_link || (slow != nullptr && slow->by.max == Duration{});
+    // Returns false if the fault leaves a clock as it is, or if no program runs that could read it.
+    // In the second case, boot() counts the fault if it is still in force.
+    static bool is_noticed(const Host& host, const MachineFault& fault) {
+        if (std::holds_alternative<ClockMends>(fault))
+            return host.clock.is_frozen() || host.clock.drift() != Ratio{};
+        const auto* drift = std::get_if<ClockDrift>(&fault);
+        if (drift != nullptr && host.drifted_by == 0 && drift->rate.value() == host.clock.drift())
+            return false;
+        return host.is_up || whitewater::row_of(fault).verb != "clock";
     }
 };
 

@@ -1,4 +1,6 @@
 // Starts, crashes, pauses, and resumes machines, and manages their clocks and timers.
+#include <algorithm>
+
 #include "sim/disk/files/file_record.hpp"
 #include "sim/world_state.hpp"
 
@@ -14,6 +16,9 @@ void World::State::boot(Host& host) {
     }
     ++host.incarnation;
     host.is_up = true;
+    for (const auto& [ordinal, active] : active_faults)
+        if (active.nodes.contains(id) && row_of(active.fault).verb == "clock")
+            fired[ordinal - 1] = std::max<std::uint64_t>(fired[ordinal - 1], 1);
     host.disk_error = 0;
     host.awaits_repair = false;
     if (host.files) host.files->at_start = host.files->record.files();

@@ -207,7 +207,7 @@ enum class PartitionShape : std::uint8_t {
 struct FaultRow {
     enum class Course : std::uint8_t {
         lasts,       // until it is undone or repaired
-        awaits_io,   // the same, but it has an effect only when it meets an I/O action
+        awaits_io,   // the same, but it has an effect only when it meets an action or an event
         acts_once,   // at one I/O action, so a scenario can't give it a duration
         is_instant,  // nothing undoes it
         loses_disk,  // the same, and it costs a server its disk for good
@@ -239,18 +239,19 @@ inline constexpr auto fault_rows = [] {
     using enum DiskFails::Operation;
     using enum DiskFails::Extent;
     using enum DiskRots::Area;
-    constexpr std::string_view no_change = "it changes nothing";
+    constexpr std::string_view no_clock = "no running server's clock was changed for any time";
     constexpr std::string_view no_message = "it met no matching message";
     constexpr std::string_view no_read =
         "it met no read; only a server with its own files makes any, unless it maps them";
     // clang-format off
     return std::to_array<FaultRow>({
         {"other", {}, "", "", is_instant},
-        {"partition", {}, "partition", "", lasts, no_change, {"partition", 4, "partition any"}},
+        {"partition", {}, "partition", "", awaits_io, no_message,
+         {"partition", 4, "partition any"}},
         {"heal", {}, "heal", "", repairs, "no fault of the network was there to end"},
         {"release", {}, "release", "", repairs, "no fault was holding these messages"},
-        {"cut", Cut{}, "cut", "", lasts, no_change, {"cut", 6, "cut 1..3 links"}},
-        {"slow", Slow{}, "slow", "", lasts, no_change,
+        {"cut", Cut{}, "cut", "", awaits_io, no_message, {"cut", 6, "cut 1..3 links"}},
+        {"slow", Slow{}, "slow", "", awaits_io, no_message,
          {"slow", 5, "slow 1..{size} links by {time}"}},
         {"drop", MessageRule{drop}, "drop", "", awaits_io, no_message,
          {"drop", 5, "drop {messages}"}},
@@ -266,7 +267,8 @@ inline constexpr auto fault_rows = [] {
         {"crash", Crash{}, "crash", "", lasts, "", {"crash", 3, "crash {nodes}"}},
         {"crash_at", Crash{.at = CrashAt{}}, "crash", "", acts_once},
         {"restart", Restart{}, "restart", "", repairs},
-        {"pause", Pause{}, "pause", "", lasts, "", {"pause", 8, "pause {nodes}"}},
+        {"pause", Pause{}, "pause", "", awaits_io, "no message, timer, or sync had to wait",
+         {"pause", 8, "pause {nodes}"}},
         {"resume", Resume{}, "resume", "", repairs},
         {"wipe", Wipe{}, "wipe", "", loses_disk, "", {"wipe", 40, "wipe 1 nodes"}},
 
@@ -290,17 +292,17 @@ inline constexpr auto fault_rows = [] {
          "no durable snapshot had replaced a part of the log"},
         {"disk_mends", DiskMends{}, "disk", "mends", repairs, "there was nothing to mend"},
 
-        {"clock_step", ClockStep{}, "clock", "", lasts, no_change,
+        {"clock_step", ClockStep{}, "clock", "", lasts, no_clock,
          {"jump", 6, "clock {nodes} offset -{jump}..{jump}"}},
-        {"clock_drift", ClockDrift{}, "clock", "drift", lasts, "",
+        {"clock_drift", ClockDrift{}, "clock", "drift", lasts, no_clock,
          {"drift", 16, "clock drift -50%..50%"}},
-        {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, "",
+        {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, no_clock,
          {"freeze", 12, "clock freezes"}},
-        {"clock_mends", ClockMends{}, "clock", "mends", repairs},
+        {"clock_mends", ClockMends{}, "clock", "mends", repairs, "there was nothing to mend"},
         {"backup", DiskBackup{}, "backup", "", is_manual},
         {"restore", DiskRestore{}, "restore", "", is_manual},
-        {"apply_slow", DiskSlow{.part = MachinePart::state_machine}, "apply", "slow by", lasts,
-         no_change, {"slow apply", 3, "apply {nodes} slow by {time}"}},
+        {"apply_slow", DiskSlow{.part = MachinePart::state_machine}, "apply", "slow by", awaits_io,
+         "no entry had to wait", {"slow apply", 3, "apply {nodes} slow by {time}"}},
         {"apply_mends", DiskMends{MachinePart::state_machine}, "apply", "mends", repairs,
          "there was nothing to mend"},
         {"kill", Crash{CrashStyle::killed}, "kill", "", lasts},

@@ -2,6 +2,7 @@
 #include "sim/chaos/injector.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/chaos/draw.hpp"
 
@@ -59,7 +60,6 @@ void ChaosInjector::fire(std::size_t clause) {
         ChaosDraw{world_, profile_.targets, key, profile_.can_lose}.faults(fired.action);
     for (const Fault& fault : faults)
         drawn_.push_back({world_.now(), lasting, fault, clause, world_.inject(fault, lasting)});
-    if (!faults.empty()) ++progress.fired;
 }
 
 void ChaosInjector::stop() {
@@ -81,6 +81,12 @@ std::vector<ChaosInjector::ClauseReport> ChaosInjector::report() const {
         const auto expected = static_cast<std::uint64_t>(passed.us / mean.us);
         reports.push_back({clause.text, expected, progress_[i].attempted, progress_[i].fired});
     }
+    // One firing may draw several faults.
+    std::vector<Time> counted(reports.size(), Time::never());
+    for (const Drawn& each : drawn_)
+        if (world_.fired(each.ordinal) > 0 &&
+            std::exchange(counted[each.clause], each.at) != each.at)
+            ++reports[each.clause].fired;
     return reports;
 }
 

@@ -111,6 +111,18 @@ Network::ActiveFault* Network::find(std::uint64_t ordinal) const {
     return nullptr;
 }
 
+bool Network::stops(NodeId from, NodeId to) {
+    if (is_connected(from, to)) return false;
+    for (const auto& active : active_faults_) {
+        if (active->healed.contains(from) || active->healed.contains(to)) continue;
+        const auto* on = std::get_if<OnLinks>(&active->fault);
+        if (on != nullptr ? std::holds_alternative<Cut>(on->fault) && covers(*on, from, to)
+                          : unreachable(std::get<Partition>(active->fault), from).contains(to))
+            active->matched = 1;
+    }
+    return true;
+}
+
 std::optional<std::uint64_t> Network::matched(std::uint64_t ordinal) const {
     const ActiveFault* active = find(ordinal);
     return active != nullptr ? std::optional(active->matched) : std::nullopt;

@@ -17,7 +17,7 @@ struct Network::ActiveFault {
     std::uint64_t text_hash = 0;
     NodeSet healed;                 // the fault no longer touches their links
     std::vector<Release> released;  // messages that a hold no longer keeps
-    std::uint64_t matched = 0;      // messages that a MessageRule acted on
+    std::uint64_t matched = 0;      // see Network::matched()
     std::map<std::uint32_t, std::uint64_t>
         seen{};  // for MessageRule::nth: the number of messages, by link
 

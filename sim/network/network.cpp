@@ -88,7 +88,7 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
     fate_.outcome = Fate::Outcome::delivered;
     fate_.copies = 0;
     fate_.damage.reset();
-    if (!is_connected(from, to)) return drop(DropCause::cut);
+    if (stops(from, to)) return drop(DropCause::cut);
     if (acts_on_messages_) apply_faults(message);
     if (fate_.outcome != Fate::Outcome::delivered) return fate_;
     if (happens(message.key, Draw::loss, settings_.loss)) {
@@ -111,11 +111,13 @@ void Network::apply_faults(MessageInTransit& message) {
         if (on == nullptr || std::holds_alternative<Cut>(on->fault)) continue;
         if (!active->acts_on(*on, message)) continue;
         if (const auto* slow = std::get_if<Slow>(&on->fault)) {
+            if (slow->by.value() > Duration{}) active->matched = 1;
             message.delay = message.delay + slow->by.value();
             continue;
         }
-        ++active->matched;
         const auto& rule = std::get<MessageRule>(on->fault);
+        if (rule.effect != MessageRule::Effect::delay || rule.by.value() > Duration{})
+            ++active->matched;
         switch (rule.effect) {
             case MessageRule::Effect::drop:
                 drop(DropCause::rule);

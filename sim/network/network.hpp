@@ -47,9 +47,11 @@ class Network {
     // Decides the fate of a message. The result is valid until the next call.
     const Fate& send(NodeId from, NodeId to, const MessageLabel& label, Time now);
 
-    // Returns false if a partition or cut blocks the link. The world also asks when a message
-    // arrives.
+    // Returns false if a partition or cut blocks the link.
     bool is_connected(NodeId from, NodeId to) const { return !blocked_[from.value].contains(to); }
+    // Returns true if a message is lost for that reason, and notes that these faults took effect.
+    // The world also asks when a message arrives.
+    bool stops(NodeId from, NodeId to);
 
     // Returns the number of messages of this kind that were sent on the link. any_kind: of all
     // kinds.
@@ -62,7 +64,7 @@ class Network {
     // A fault that has ended.
     struct Ended {
         std::uint64_t ordinal = 0;
-        std::uint64_t matched = 0;  // MessageRule only: the number of messages it acted on
+        std::uint64_t matched = 0;  // as from matched()
     };
     // The consequences of a change of the active faults.
     struct Change {
@@ -89,6 +91,7 @@ class Network {
     };
     void hold(const Held& message) { held_.push_back(message); }
     // Returns how many messages an active fault acted on, or nullopt if the fault isn't active.
+    // Only a MessageRule counts beyond 1.
     std::optional<std::uint64_t> matched(std::uint64_t ordinal) const;
     // Returns an active fault, without the isolated nodes that were healed; null if it has ended.
     const Fault* rest_of(std::uint64_t ordinal) const;

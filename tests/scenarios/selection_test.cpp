@@ -29,17 +29,17 @@ TEST(Selection, EachWordForOneNodeMustMatch) {
 }
 
 TEST(Selection, RestMatchesAllNodesThatTheLineDoesNotName) {
-    EXPECT_EQ(faults_of("wait 1s\npartition n2 n4 | rest\nwait 1ms\n").front(),
+    EXPECT_EQ(faults_of("wait 1s\npartition n2 n4 | rest\nwait 1s\n").front(),
               "partition n2 n4 | n1 n3 n5");
-    EXPECT_EQ(faults_of("wait 1s\npartition rest | n1\nwait 1ms\n").front(),
+    EXPECT_EQ(faults_of("wait 1s\npartition rest | n1\nwait 1s\n").front(),
               "partition n2 n3 n4 n5 | n1");
-    EXPECT_EQ(faults_of("wait 1s\ncut n1 -> rest\nwait 1ms\n").front(), "cut n1 -> n2 n3 n4 n5");
-    EXPECT_EQ(faults_of("wait 1s\npause rest\nwait 1ms\nresume all\n").front(),
+    EXPECT_EQ(faults_of("wait 1s\ncut n1 -> rest\nwait 1s\n").front(), "cut n1 -> n2 n3 n4 n5");
+    EXPECT_EQ(faults_of("wait 1s\npause rest\nwait 1s\nresume all\n").front(),
               "pause n1 n2 n3 n4 n5");
 }
 
 TEST(Selection, ExceptRemovesNodes) {
-    EXPECT_EQ(faults_of("wait 1s\ncrash all except n1 n2\nwait 1ms\n").front(),
+    EXPECT_EQ(faults_of("wait 1s\ncrash all except n1 n2\nwait 1s\n").front(),
               "crash n3 n4 n5 any");
 }
 
@@ -47,7 +47,7 @@ TEST(Selection, ExcludedNodesAreNeverChosenAtRandom) {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const auto faults = faults_of(
             "await leader as old within 5s\nlet a = follower of old\n"
-            "let b = follower of old except a\npause a\npause b\nwait 1ms\nresume a b\n",
+            "let b = follower of old except a\npause a\npause b\nwait 1s\nresume a b\n",
             seed);
         ASSERT_GE(faults.size(), 2U);
         EXPECT_NE(faults[0], faults[1]) << "seed " << seed;
@@ -58,7 +58,7 @@ TEST(Selection, AMinorityWithANodeIncludesIt) {
     std::map<std::string, int> chosen;
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         const auto faults = faults_of(
-            "wait 1s\nlet few = minority with n3\npause few\nwait 1ms\nresume few\n", seed);
+            "wait 1s\nlet few = minority with n3\npause few\nwait 1s\nresume few\n", seed);
         EXPECT_NE(faults.front().find("n3"), std::string::npos) << faults.front();
         EXPECT_EQ(faults.front().size(), std::string("pause n1 n3").size()) << faults.front();
         ++chosen[faults.front()];
@@ -70,14 +70,14 @@ TEST(Selection, ARandomChoiceDependsOnTheNameThatItDefines) {
     int differing = 0;
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         const auto first =
-            faults_of("wait 1s\nlet a = minority\npause a\nwait 1ms\nresume a\n", seed);
+            faults_of("wait 1s\nlet a = minority\npause a\nwait 1s\nresume a\n", seed);
         const auto moved = faults_of(
-            "wait 1s\nlet b = majority\nclock n1 +1ms\nlet a = minority\npause a\nwait 1ms\nresume "
+            "wait 1s\nlet b = majority\nclock n1 +1ms\nlet a = minority\npause a\nwait 1s\nresume "
             "a\n",
             seed);
         EXPECT_EQ(first[0], moved[1]) << "seed " << seed;
         const auto renamed =
-            faults_of("wait 1s\nlet c = minority\npause c\nwait 1ms\nresume c\n", seed);
+            faults_of("wait 1s\nlet c = minority\npause c\nwait 1s\nresume c\n", seed);
         differing += first[0] != renamed[0] ? 1 : 0;
     }
     EXPECT_GE(differing, 3);
@@ -85,14 +85,14 @@ TEST(Selection, ARandomChoiceDependsOnTheNameThatItDefines) {
 
 TEST(Selection, FollowersMatchesAllNodesButTheLeader) {
     const auto faults = faults_of(
-        "await leader as old within 5s\nwait 1s\npause followers\nwait 1ms\nresume all except "
+        "await leader as old within 5s\nwait 1s\npause followers\nwait 1s\nresume all except "
         "old\n");
     EXPECT_EQ(faults.front().find("pause"), 0U);
     EXPECT_EQ(faults.front().size(), std::string("pause n1 n2 n3 n4").size());
 }
 
 TEST(Selection, ARangeMatchesAllNodesInBetween) {
-    EXPECT_EQ(faults_of("wait 1s\npartition n2..n4 | rest\nwait 1ms\n").front(),
+    EXPECT_EQ(faults_of("wait 1s\npartition n2..n4 | rest\nwait 1s\n").front(),
               "partition n2 n3 n4 | n1 n5");
 }
 
@@ -100,12 +100,12 @@ TEST(Selection, SomeOfASelectorAreChosenAtRandom) {
     std::map<std::string, int> chosen;
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         const auto faults =
-            faults_of("wait 1s\npause 2 of all except n1 n2 for 1ms\nwait 2ms\n", seed);
+            faults_of("wait 1s\npause 2 of all except n1 n2 for 1s\nwait 2s\n", seed);
         ++chosen[faults.front()];
     }
     EXPECT_EQ(chosen.size(), 3U);
     // The other nodes include those that could have been chosen.
-    const auto partition = faults_of("wait 1s\npartition one of n1 n2 | rest\nwait 1ms\n").front();
+    const auto partition = faults_of("wait 1s\npartition one of n1 n2 | rest\nwait 1s\n").front();
     EXPECT_TRUE(partition == "partition n1 | n2 n3 n4 n5" ||
                 partition == "partition n2 | n1 n3 n4 n5")
         << partition;
@@ -119,7 +119,7 @@ TEST(Selection, FailsIfThereAreTooFewToChooseFrom) {
 }
 
 TEST(Selection, ABridgeConnectsTwoHalves) {
-    const auto faults = faults_of("wait 1s\nbridge n3\nwait 1ms\n");
+    const auto faults = faults_of("wait 1s\nbridge n3\nwait 1s\n");
     ASSERT_EQ(faults.size(), 1U);
     // n3 is on both sides.
     const std::size_t bar = faults[0].find('|');

@@ -151,8 +151,8 @@ TEST(StepRunner, ANameIsBoundAgainInEachRoundAndKeepsItsLastMeaning) {
 
 TEST(StepRunner, EachRoundHasItsOwnRandomChoices) {
     const TimedSteps run(
-        "nodes 9\nrepeat 20 times\n    let victim = one of all\n    pause victim for 1ms\n"
-        "    wait 2ms\n    pause one of all for 1ms\n    wait 2ms\n");
+        "nodes 9\nrepeat 20 times\n    let victim = one of all\n    pause victim for 60ms\n"
+        "    wait 70ms\n    pause one of all for 60ms\n    wait 70ms\n");
     ASSERT_EQ(run.result.verdict, Verdict::passed) << complaint(run.result);
     std::set<std::string> faults;
     for (const sim::Trace::TextOf& text : run.trace.texts)
@@ -189,7 +189,7 @@ TEST(StepRunner, AnIdleClauseOfAProfileIsReportedAtItsStep) {
 TEST(StepRunner, ARepeatedFaultHasToTakeEffectOnlyOnce) {
     // In the second round, n1 is still paused.
     const std::string block =
-        "repeat 2 times\n    pause n1 for 9s\n    clock n1 +1ms\n    wait 1s\n";
+        "repeat 2 times\n    pause n1 for 9s\n    clock n2 +1ms\n    wait 1s\n";
     const RunResult once = play("nodes 3\n" + block);
     EXPECT_EQ(once.verdict, Verdict::passed) << complaint(once);
     const RunResult never = play("nodes 3\ncrash n1\n" + block);
@@ -201,7 +201,7 @@ TEST(StepRunner, ARepeatedChaosClauseHasToTakeEffectOnlyOnce) {
     // In the first round, n1 is paused already.
     const RunResult result = play(
         "nodes 3\npause n1 for 1500ms\nrepeat 2 times\n    chaos for 1s\n"
-        "        pause n1 every 30ms for 1ms\n    wait 1s\n");
+        "        pause n1 every 30ms for 20ms\n    wait 1s\n");
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
 }
 
@@ -276,7 +276,7 @@ TEST(StepRunner, FiredHoldsOnlyAfterAFaultTookEffect) {
 
 TEST(Isolate, LastsUntilTheIsolatedNodeIsHealed) {
     const RunResult nodes = play(
-        "nodes 3\nisolate n1\nisolate n2\nisolate n3\nheal n2\n"
+        "nodes 3\nisolate n1\nisolate n2\nisolate n3\nwait 1s\nheal n2\n"
         "never leader among n1 n2 n3 for 2s\nheal n1\nawait leader within 2s\n");
     EXPECT_EQ(nodes.verdict, Verdict::passed) << complaint(nodes);
     const RunResult client = play(

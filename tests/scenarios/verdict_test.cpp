@@ -183,11 +183,12 @@ TEST(Run, WarnsOfAHealOrReleaseWithoutEffect) {
         EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
         return result.warnings;
     };
-    EXPECT_EQ(warnings("partition n1 | rest\nheal n2\nheal\nslow n1 -> n2 by 1ms\nheal n2\n"),
+    EXPECT_EQ(warnings("partition n1 | rest\nwait 1s\nheal n2\nheal\n"
+                       "slow all -> n2 by 1ms\nwait 1s\nheal n2\n"),
               Warnings{});
     EXPECT_EQ(warnings("heal\n"),
               Warnings{"'heal' had no effect at 3.000s: no fault of the network was there to end"});
-    EXPECT_EQ(warnings("isolate n1\nheal n2\n").size(), 1U);
+    EXPECT_EQ(warnings("isolate n1\nwait 1s\nheal n2\n").size(), 1U);
     EXPECT_EQ(warnings("hold any from n1 to all\nwait 1s\nrelease any from n1 to n2\n"),
               Warnings{});
     EXPECT_EQ(warnings("release\n"),

@@ -193,6 +193,9 @@ TEST(ChaosInjector, AResolverChoosesTheVictimsAtEachFiring) {
     ChaosHarness chaos({clause});
     chaos.harness.at(time_at(milliseconds(1'500)), [&] { leader = NodeSet::of(node(4)); });
     chaos.harness.at(time_at(milliseconds(2'500)), [&] { leader = {}; });
+    // A partition takes effect only if it stops a message.
+    for (const Duration at : {milliseconds(1'200), milliseconds(2'200)})
+        chaos.harness.at(time_at(at), [&] { chaos.harness.send(node(2), node(4), "lost"); });
     chaos.run();
     EXPECT_EQ(chaos.drawn(0),
               (std::vector<std::string>{"1.000s partition n2 | n1 n3 n4 n5 for 19s",

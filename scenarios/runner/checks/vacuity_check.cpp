@@ -38,11 +38,17 @@ std::vector<ChaosRun::ClauseRecord> records_of(
 VacuityCheck::VacuityCheck(const FaultCounts& faults,
                            const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
                            const std::vector<EmptyStep>& empty_steps) {
-    for (const FaultCounts::Idle& idle : faults.never_fired())
-        add({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at, "no_effect",
-             idle.step});
-    for (const EmptyStep& empty : empty_steps) add(empty);
     warnings_ = faults.needless();
+    for (const FaultCounts::Idle& idle : faults.never_fired()) {
+        const std::string problem = fmt::format("'{}' never took effect", idle.step);
+        // n2 applies slowly until the leader n1 has answered a write, but n2 learns of the commit
+        // only later. Stored scenarios do this and must still pass, so they only get a warning.
+        if (idle.reason == row_of(DiskSlow{.part = MachinePart::state_machine}).why_idle)
+            warnings_.push_back(problem + ": " + idle.reason);
+        else
+            add({problem, idle.reason, idle.at, "no_effect", idle.step});
+    }
+    for (const EmptyStep& empty : empty_steps) add(empty);
     for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs)) {
         const sim::ChaosInjector::ClauseReport& report = clause.report;
         if (report.fired > 0 || clause.is_precaution) continue;

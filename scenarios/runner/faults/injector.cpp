@@ -32,23 +32,35 @@ const char* objection(const FaultStep& step, const sim::World& world, NodeId id)
     return nullptr;
 }
 
+// Returns true for a link from a node to itself, and for a delay of zero.
+bool changes_nothing(const sim::OnLinks& on) {
+    return (on.from | on.to).size() == 1 || on.fault == LinkFault(Slow{}) ||
+           on.fault == LinkFault(MessageRule{MessageRule::Effect::delay});
+}
+
 // Says why a fault has no effect, in case it turns out to have none. Call it before the injection.
 std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
     std::string reason(sim::row_of(fault).why_idle);
     if (const auto* on = std::get_if<sim::OnMachines>(&fault)) {
         if ((on->nodes - world.lost_disks().wiped).is_empty())
             return fmt::format("{} had been wiped", list_of(on->nodes));
-        if (on->fault == MachineFault(DiskSlow{})) return "it changes nothing";
-        if (!reason.empty()) return reason;
+        const auto* slow = std::get_if<DiskSlow>(&on->fault);
+        if ((slow != nullptr && slow->by.max == Duration{}) ||
+            on->fault == MachineFault(ClockStep{}))
+            return "it changes nothing";
+        if (!reason.empty() && !std::holds_alternative<Pause>(on->fault)) return reason;
         if (std::holds_alternative<Crash>(on->fault))
             return fmt::format("{} didn't get that far", names_of(on->nodes));
         std::string states;
-        for (const NodeId id : on->nodes)
+        for (const NodeId id : on->nodes) {
+            if (world.would_affect(id, on->fault)) return reason;
             states += fmt::format("{}{} was {}", states.empty() ? "" : ", ", name_of(id),
                                   world.is_up(id) ? "paused already" : "down");
+        }
         return fmt::format("{} at {}", states, to_text(world.now()));
     }
     const auto* on = std::get_if<sim::OnLinks>(&fault);
+    if (on != nullptr && changes_nothing(*on)) return "it changes nothing";
     const auto* rule = on != nullptr ? std::get_if<MessageRule>(&on->fault) : nullptr;
     const bool is_random = rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100));
     return reason + (is_random ? ", or chance spared them" : "");
