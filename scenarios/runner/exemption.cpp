@@ -20,24 +20,28 @@ void add_once(Exemption exemption, std::vector<Exemption>& list) {
         list.push_back(std::move(exemption));
 }
 
-// A guest can't report other evidence, or always does.
+// Returns one clause for each thing to report, joined by "; ". The kits spell the fields in their
+// own ways, so each clause has words, and then the name in whitewater.h.
 std::string remedy_for(raft::EvidenceSet missing) {
     using enum raft::Evidence;
     constexpr std::pair<raft::EvidenceSet, const char*> fields[] = {
-        {{roles}, "ww_status.role"},
-        {{commits}, "ww_status.commit_index"},
-        {{votes_received}, "ww_status.votes_received"},
-        {{matches}, "ww_status.match_index"},
-        {{members}, "ww_status.members"},
+        {{roles}, "report each server's role (ww_status.role)"},
+        {{commits}, "report each server's commit index (ww_status.commit_index)"},
+        {{votes_received}, "report the votes that a candidate has (ww_status.votes_received)"},
+        {{matches}, "report a leader's match indexes (ww_status.match_index)"},
+        {{members}, "report the members that each server uses (ww_status.members)"},
         {{votes_sent, acks_sent},
-         "ww_message.kind of each message (WW_PLAIN_MESSAGE if it promises nothing), and its term "
-         "and accepted for each reply"},
+         "report each message's kind, which may be plain, and each reply's term and whether it "
+         "accepts (ww_message.kind, term, accepted)"},
+        {{changes}, "report the status between two changes of members (ww_harness.report)"},
     };
+    // The rest follows from the design, and no field makes up for it. For example, a Raft that
+    // uses a configuration only once it is applied never gets `latest_configuration`.
+    if (!(missing & raft::EvidenceSet{configurations, recovery}).is_empty()) return {};
     std::vector<const char*> wanted;
     for (const auto& [evidence, field] : fields)
         if (!(evidence & missing).is_empty()) wanted.push_back(field);
-    if (!wanted.empty()) return fmt::format("fill in {}", fmt::join(wanted, ", "));
-    return missing.contains(changes) ? "call report before it begins the next change" : "";
+    return fmt::format("{}", fmt::join(wanted, "; "));
 }
 
 }  // namespace

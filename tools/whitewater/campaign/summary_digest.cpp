@@ -52,6 +52,23 @@ void add_note(std::string_view title, std::vector<ListedRemark> remarks, Words& 
     notes.push_back(opening + first_few(ids, one_line - opening.size()));
 }
 
+// Adds a line for each thing that the adapter could report, with the checks that need it. Removes
+// their exemptions from `remarks`.
+void add_lacking(const scenarios::Tally& tally, std::vector<ListedRemark>& remarks, Words& notes) {
+    constexpr std::size_t room = 90;
+    std::map<std::string, Words> checks;  // by a clause of their remedy
+    for (const auto& each : tally.exemptions) {
+        const scenarios::Exemption& lost = each.second.example;
+        for (std::size_t at = 0, end = 0; at < lost.remedy.size(); at = end + 2) {
+            end = std::min(lost.remedy.find("; ", at), lost.remedy.size());
+            checks[lost.remedy.substr(at, end - at)].push_back(lost.what);
+            std::erase_if(remarks, [&](const ListedRemark& one) { return one.id == lost.id; });
+        }
+    }
+    for (const auto& [remedy, names] : checks)
+        notes.push_back(fmt::format("to check {}, {}", first_few(names, room), remedy));
+}
+
 std::string title_of_plan(const Plan& plan) {
     std::string subject = plan.scenarios.size() == 1 ? plan.scenarios.front().name
                                                      : counted(plan.scenarios.size(), "scenario");
@@ -157,7 +174,10 @@ void Summary::add_notes(Digest& digest) const {
     if (warned.size() == 1) digest.notes.push_back(warned.front());
     if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
     add_note("advice", digest.advice, digest.notes);
-    add_note("exempt", digest.exemptions, digest.notes);
+    std::vector<ListedRemark> exemptions = digest.exemptions;
+    // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp.
+    if (!plan_.raft_option.starts_with("--raft @")) add_lacking(total_, exemptions, digest.notes);
+    add_note("exempt", exemptions, digest.notes);
     if (total_.checked)
         digest.notes.push_back(
             fmt::format("checked {} of {}", total_.checked->count(), raft::check_count));
