@@ -182,6 +182,7 @@ whitewater_script(inputs/real_etcd tools TIER ci
 
 # All commands treat advice and known findings alike.
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
+whitewater_script(first_contact tools COMMAND ${tests}/tools/verdicts/first_contact ${whitewater})
 
 # Correct Rafts of other families pass, and the bugs that look like them fail.
 whitewater_script(judge tools TIER ci

@@ -112,6 +112,7 @@ class ReportText {
                 !raft::tells_of_logged_read(words) && has_any(run_.explanation.decision, {words}))
                 words = fmt::format("{}.", raft::check_row(*check).title);
             text += fmt::format("\n{}\n", prose(capitalized(without_line_numbers(words))));
+            if (!each->hint.empty()) text += fmt::format("\nHint: {}\n", prose(each->hint));
         }
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
             text += prose(context_.harm_note) + "\n";

@@ -173,6 +173,7 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     if (!is_told(first, explanation)) text += fmt::format("  {}\n", sentence_of(first));
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
+    if (!first.hint.empty()) text += fmt::format("  hint: {}\n", printable(first.hint));
     text += other_lines(result, explanation);
     text += stack_lines(first, result.stacks) + telling_lines(first, result.standard_error);
     text += excused_lines(result) + exemption_lines(result.exemptions);
@@ -244,6 +245,7 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
                      {"events", finding.events},
                      {"operations", Json::array()},
                      {"gravity", gravity_of(finding).empty() ? Json() : Json(gravity_of(finding))}};
+        if (!finding.hint.empty()) json["hint"] = finding.hint;
         for (const NodeId id : finding.servers) json["servers"].push_back(name_of(id));
         for (const raft::EntryId entry : finding.entries)
             json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});

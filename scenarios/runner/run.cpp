@@ -361,6 +361,9 @@ class Run {
         judge_.conclude(result_, safety.findings(), [&safety](raft::Symptom symptom) {
             return safety.known_cause_of(symptom);
         });
+        // No mistake with timers excuses a broken promise, so only a stall gets a hint.
+        if (!result_.findings.empty() && !is_ours() && result_.verdict >= Verdict::liveness)
+            result_.findings.front().hint = timer_hint(features_.timers(), cluster_);
     }
 
     // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,

@@ -60,6 +60,7 @@ struct Finding {
     raft::Gravity gravity{};
     std::string old_id{};  // the former IDs of a crash, separated by spaces; --known takes them
     raft::Facts facts{};   // for the judge
+    std::string hint{};    // a likely cause for which the run has evidence; it decides nothing
 
     bool was_called(const std::string& word) const {
         return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;

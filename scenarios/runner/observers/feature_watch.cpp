@@ -17,6 +17,7 @@ class FeatureWatch::Server final : public raft::Consensus {
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
         now_ = now;
+        watch_.timers_[settings_.self.value] = {now};
         inner_->start(now, disk, effects);
         note(effects);
     }
@@ -25,7 +26,7 @@ class FeatureWatch::Server final : public raft::Consensus {
         count_pending();
         inner_->step(now, input, effects);
         std::visit([&](const auto& each) { note_request(each, effects); }, input);
-        note(effects);
+        note(effects, &input);
     }
     void resume(raft::Effects& effects) override {
         inner_->resume(effects);
@@ -92,7 +93,8 @@ class FeatureWatch::Server final : public raft::Consensus {
         if (found->second.from == packet.from && found->second.term == term_) called_ = now_;
     }
 
-    void note(const raft::Effects& effects) {
+    void note(const raft::Effects& effects, const raft::Input* input = nullptr) {
+        watch_.timers_[settings_.self.value].note(settings_, now_, input, effects);
         if (effects.lease_end) watch_.worked_.set(leases);
         for (const raft::ReadAnswer& answer : effects.reads)
             if (is_served(answer)) watch_.worked_.set(reads);

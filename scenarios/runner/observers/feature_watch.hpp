@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/observers/timer_watch.hpp"
 
 namespace whitewater::scenarios {
 
@@ -42,6 +42,7 @@ class FeatureWatch {
     // These return names of `watched_features`.
     std::set<std::string> asked() const { return names_in(asked_); }
     std::set<std::string> worked() const { return names_in(worked_); }
+    const TimerWatches& timers() const { return timers_; }
 
   private:
     class Server;
@@ -56,6 +57,7 @@ class FeatureWatch {
         raft::Term term;
     };
 
+    TimerWatches timers_;
     Features asked_;
     Features worked_;
     std::map<NodeId, Handover> handovers_;  // the latest request for each successor

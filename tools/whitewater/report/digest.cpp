@@ -43,6 +43,7 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
              text_or_null(finding.verdict == Verdict::passed ? "" : name_of(finding.verdict))},
             {"gravity", text_or_null(gravity_of(finding))},
             {"sentence", finding.sentence},
+            {"hint", text_or_null(finding.hint)},
             {"signature", text_or_null(finding.signature)},
             {"runs", failure.runs},
             {"first_run", text_or_null(failure.first_run)},
@@ -125,6 +126,8 @@ Words facts_about(const ListedFailure& failure, Length length) {
         const std::size_t room = of_list == Length::brief ? one_line - opening.size() : SIZE_MAX;
         if (!items.empty()) facts.push_back(opening + first_few(items, room));
     };
+    if (!failure.finding.hint.empty() && !failure.is_told)
+        facts.push_back("Hint: " + failure.finding.hint);
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? point_of_harm(failure.harm) : failure.harm);

@@ -101,6 +101,7 @@ void write_finding(const scenarios::Finding& finding, Json& json) {
     json["signature"] = finding.signature;
     json["sentence"] = finding.sentence;
     json["gravity"] = name_of(finding.gravity);
+    if (!finding.hint.empty()) json["hint"] = finding.hint;
 }
 
 scenarios::Verdict verdict_in(const Json& json) {
@@ -116,6 +117,7 @@ scenarios::Finding finding_in(const Json& json) {
     json.at("sentence").get_to(finding.sentence);
     finding.id = json.value("id", finding.signature);  // version 1 has no IDs
     finding.gravity = gravity_in(json, finding.id);
+    finding.hint = json.value("hint", "");
     return finding;
 }
 

@@ -1,0 +1,83 @@
+// Collects the evidence for each hint. The Raft may be at fault, too, so a hint decides nothing.
+#include "scenarios/runner/observers/timer_watch.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace whitewater::scenarios {
+
+// A correct server may show each sign once or twice, but not this often.
+constexpr int times_of_a_habit = 10;
+constexpr std::size_t equal_draws = 4;
+
+void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft::Input* input,
+                      const raft::Effects& effects) {
+    using namespace raft;
+    if (std::get_if<DeadlinePassed>(input) != nullptr) {
+        at_once = now == ticked ? at_once + 1 : 0;
+        ticked = now;
+        postponed = 0;
+    }
+    // A follower rightly moves its timer for a heartbeat, and a leader for a proposal that it sends
+    // on. But a client's request is no reason for a follower to wait longer.
+    if (std::get_if<Propose>(input) != nullptr || std::get_if<ReadRequest>(input) != nullptr)
+        if (!leads && effects.deadline > due && effects.deadline != LocalTime::never()) ++postponed;
+    due = effects.deadline;
+    if (std::get_if<Packet>(input) != nullptr) has_heard = true;
+    syncs +=
+        static_cast<int>(effects.syncs.size()) - (std::get_if<Synced>(input) != nullptr ? 1 : 0);
+    for (const FileChange& change : effects.file_changes) syncs += change.is_sync() ? 1 : 0;
+    // n1 and n2 rightly stand every 20 ms if they are asked to hand over that often.
+    if (std::get_if<TransferLeadership>(input) != nullptr) hasty = 0;
+    for (const Observation& seen : effects.observations) {
+        if (seen.kind == ObservationKind::role_changed) leads = seen.role == raft::Role::leader;
+        if (seen.kind != ObservationKind::voted || seen.peer != settings.self) continue;
+        if (hasty < times_of_a_habit)
+            hasty = now < stood + settings.election_min / 2 ? hasty + 1 : 0;
+        if (waits.size() < equal_draws) waits.push_back(now - stood);
+        stood = now;
+    }
+}
+
+std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) {
+    const auto& settings = cluster.settings().raft;
+    const char* const rounding = ". Check whether a division rounds a timeout down to 0.";
+    NodeSet voters;  // that the others can reach
+    for (const NodeId id : cluster.up()) {
+        const TimerWatch& server = servers[id.value];
+        if (server.at_once >= times_of_a_habit * times_of_a_habit)
+            return name_of(id) + " keeps asking for a tick at a time that has come" + rounding;
+        if (server.hasty >= times_of_a_habit)
+            return fmt::format("{} began {} elections in a row long before its timeout of {}{}",
+                               name_of(id), server.hasty, to_text(settings.election_min), rounding);
+        if (!cluster.membership().used_by(id).voters().contains(id)) continue;
+        if (server.has_heard) voters.insert(id);
+        if (cluster.world().local_time(id) < server.ticked + settings.election_max * 2) continue;
+        if (server.postponed >= times_of_a_habit)
+            return name_of(id) +
+                   " got no tick, because its next_tick_us kept moving with the "
+                   "requests of clients. Report a fixed time, and not now plus an interval.";
+        // A server that waits for its disk has no deadline either.
+        if (server.due == LocalTime::never() && server.syncs == 0 && cluster.leader_count() == 0)
+            return name_of(id) + " got no tick, because it has no timer and no next_tick_us.";
+    }
+    if (voters.size() < 2 || cluster.leader_count() > 0) return {};
+    // n1 and n2 both draw 212 ms, but each starts its timer after a sync of 1 to 4 ms. With `raft
+    // election 150ms..150ms`, equal timeouts are what the scenario asks for, so none count as
+    // close.
+    const auto are_close = [&](Duration a, Duration b) {
+        return std::max(a - b, b - a) < (settings.election_max - settings.election_min) / 16;
+    };
+    const std::vector<Duration>& model = servers[(*voters.begin()).value].waits;
+    for (const NodeId id : voters)
+        if (const std::vector<Duration>& own = servers[id.value].waits;
+            own.size() < equal_draws ||
+            !std::equal(own.begin(), own.end(), model.begin(), are_close))
+            return {};
+    return names_of(voters) +
+           " began their elections at the same moments. Check that each draws "
+           "from its own seed, and that no division rounds the range of timeouts down to 0.";
+}
+
+}  // namespace whitewater::scenarios
