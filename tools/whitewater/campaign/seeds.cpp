@@ -13,9 +13,8 @@ namespace po = boost::program_options;
 using scenarios::read_count;
 
 void add_seed_options(po::options_description& options) {
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
-    options.add_options()("seed", text("N"), "run with this seed (default: the scenario's)")(
-        "seeds", text("A..B"), "run with every seed in this range: 1..1000");
+    options.add_options()("seed", text_value("N"), "run with this seed (default: the scenario's)")(
+        "seeds", text_value("A..B"), "run with every seed in this range: 1..1000");
 }
 
 std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Diagnostic>& errors) {

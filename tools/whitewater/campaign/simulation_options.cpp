@@ -68,29 +68,28 @@ std::string started_by(const std::string& command) {
 
 // A user who forgets --raft tests Whitewater's own Raft, and sees it pass.
 void mention_other_raft_of_project(const Guest* guest) {
-    const std::optional<scenarios::Project> project = readable_project();
+    const Result<scenarios::Project> project = project_here();
     if (!project) return;
-    const scenarios::RaftSource named = raft_of(*project);
+    const scenarios::RaftSource named = raft_of(project.value());
     const scenarios::RaftSource used = guest == nullptr ? scenarios::RaftSource() : guest->source();
-    if (named.is_empty() || is_raft_of(*project, used)) return;
+    if (named.is_empty() || is_raft_of(project.value(), used)) return;
     print_err(
         "note: this tests {}, but {} names another Raft; for that, use 'whitewater test', or {}\n",
-        guest == nullptr ? "Whitewater's own Raft" : guest->title(), project->file,
+        guest == nullptr ? "Whitewater's own Raft" : guest->title(), project.value().file,
         raft_words(named));
 }
 
 // Reads the options whose values are counts.
 void read_counts(const Parsed& parsed, SimulationOptions& options,
                  std::vector<Diagnostic>& errors) {
-    const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
     options.jobs = available_cores();
-    if (is_given("jobs"))
+    if (parsed.has("jobs"))
         if (const auto jobs = count_of(parsed, "jobs", errors)) {
             if (*jobs == 0 || *jobs > max_jobs)
                 errors.push_back(about("--jobs", fmt::format("must be 1 to {}", max_jobs)));
             options.jobs = static_cast<unsigned>(*jobs);
         }
-    if (is_given("max-events")) {
+    if (parsed.has("max-events")) {
         options.max_events = count_of(parsed, "max-events", errors);
         if (options.max_events == 0) errors.push_back(about("--max-events", "must be at least 1"));
     }
@@ -115,21 +114,20 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
 }
 
 void add_simulation_options(po::options_description& options) {
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
-    options.add_options()("jobs,j", text("N"),
+    options.add_options()("jobs,j", text_value("N"),
                           "run up to N seeds at the same time (default: the number of cores)")(
         "set", po::value<Words>()->composing()->value_name("SETTING"),
         "override a setting of the scenario: nodes=7 or 'network loss=5%'; inert=FAULT turns off "
         "a kind of fault")(
-        "max-events", text("N"),
+        "max-events", text_value("N"),
         "end a run as undecided after N events (default: 100000000, which take a few minutes)")(
-        "raft", text("RAFT"),
+        "raft", text_value("RAFT"),
         "test another Raft instead of ours: a library such as @etcd (see 'whitewater list "
         "--rafts'), a copy of its adapter's folder, or a shared object for whitewater.h")(
-        "raft-version", text("VERSION"),
+        "raft-version", text_value("VERSION"),
         "test this version of the library, from its language's registry")(
-        "raft-source", text("DIR"), "test the library as it is in this checkout")(
-        "raft-command", text("CMD"),
+        "raft-source", text_value("DIR"), "test the library as it is in this checkout")(
+        "raft-command", text_value("CMD"),
         "test the Raft of a program that speaks the protocol of tools/docs/adapters.md on its "
         "standard input and output")("raft-option",
                                      po::value<Words>()->composing()->value_name("NAME=VALUE"),
@@ -229,11 +227,10 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     return std::nullopt;
 }
 
-std::optional<scenarios::Project> readable_project() {
-    const std::optional<std::string> file = scenarios::find_project();
-    if (!file) return std::nullopt;
-    const Result<scenarios::Project> project = scenarios::read_project(*file);
-    return project ? std::optional(project.value()) : std::nullopt;
+Result<scenarios::Project> project_here() {
+    if (const auto file = scenarios::find_project()) return scenarios::read_project(*file);
+    return about(scenarios::project_file,
+                 "there is no such file here or in a folder above; 'whitewater init' writes one");
 }
 
 bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used) {

@@ -71,8 +71,8 @@ Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms
 std::optional<int> fit_to_raft(SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
-// Returns the project of the working directory, unless it has a mistake. Only `test` needs one.
-std::optional<scenarios::Project> readable_project();
+// Returns the project of the working directory, or what to do if there is none.
+Result<scenarios::Project> project_here();
 // Returns true if this is the Raft that the project names. Its paths start in the working
 // directory.
 bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used);

@@ -29,26 +29,26 @@ namespace {
 
 po::options_description check_options() {
     po::options_description options("options");
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     const std::string model =
         fmt::format("check a history against this model: {} (default: by content)", model_names());
-    options.add_options()("explain", "explain step by step how a violation in a trace happened")(
-        "model", text("MODEL"), model.c_str())("format", text("FORMAT"),
-                                               "read histories in this format: jsonl, edn, json, "
-                                               "porcupine, etcd, or etcd-report (default: by "
-                                               "content)")(
-        "init", text("VALUE"),
-        "the value that every key, register, or object holds at first (default: none)")(
-        "together", "judge all histories as one, such as one file for each client")(
-        "field", po::value<Words>()->value_name("OURS=YOURS"),
+    auto add = options.add_options();
+    add("explain", "explain step by step how a violation in a trace happened");
+    add("model", text_value("MODEL"), model.c_str());
+    add("format", text_value("FORMAT"),
+        "read histories in this format: jsonl, edn, json, porcupine, etcd, or etcd-report "
+        "(default: by content)");
+    add("init", text_value("VALUE"),
+        "the value that every key, register, or object holds at first (default: none)");
+    add("together", "judge all histories as one, such as one file for each client");
+    add("field", po::value<Words>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
-        "node=server_id,leader=elected or get=0,put=1 (repeatable)")(
-        "ignore", po::value<Words>()->value_name("NAME"),
-        "decide although this field, process, or event was ignored (repeatable)")(
-        "budget", text("TIME"), "give up on a history after about this time (default: 10s)")(
-        "json", "print one line of JSON per file on standard output")(
-        "html", text("FILE"), "write a web page with the timeline (one history only)")(
-        "order", text("FILE"),
+        "node=server_id,leader=elected or get=0,put=1 (repeatable)");
+    add("ignore", po::value<Words>()->value_name("NAME"),
+        "decide although this field, process, or event was ignored (repeatable)");
+    add("budget", text_value("TIME"), "give up on a history after about this time (default: 10s)");
+    add("json", "print one line of JSON per file on standard output");
+    add("html", text_value("FILE"), "write a web page with the timeline (one history only)");
+    add("order", text_value("FILE"),
         "write the linearization, one operation per line (one history only); if there is none, "
         "delete the file so that no stale one is left");
     add_fail_on_option(options);

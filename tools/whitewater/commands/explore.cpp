@@ -16,22 +16,21 @@ namespace {
 
 po::options_description explore_options() {
     po::options_description options("options");
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     auto add = options.add_options();
     add("swarm",
         "draw a cluster, settings, faults, and a load for each seed; the steps and settings of a "
         "FILE stay");
-    add("seed", text("N"), "run only this seed");
-    add("seeds", text("A..B"), "run these seeds (default: from 1 on)");
-    add("for", text("TIME"),
+    add("seed", text_value("N"), "run only this seed");
+    add("seeds", text_value("A..B"), "run these seeds (default: from 1 on)");
+    add("for", text_value("TIME"),
         "stop after this much real time: 30s, 10m, 2h (default without --seeds: 60s)");
     add("fail-fast", "stop after the first failure");
-    add("out", text("DIR"), "write the results to this folder (default: whitewater-out/N)");
-    add("resume", text("DIR"),
+    add("out", text_value("DIR"), "write the results to this folder (default: whitewater-out/N)");
+    add("resume", text_value("DIR"),
         "go on with the campaign in this folder; with FILE or --swarm, start it there if "
         "necessary");
-    add("shard", text("I/N"), "run only every N-th seed, beginning with the I-th");
-    add("junit", text("FILE"), "write the results for a CI server, as JUnit XML");
+    add("shard", text_value("I/N"), "run only every N-th seed, beginning with the I-th");
+    add("junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
     add("planned-failure", "add one run that fails, to prove that failures reach you");
     add("no-shrink", "save failures without shrinking them");
     add("coverage", "list the functions of the library that never ran; needs --raft @NAME");
@@ -41,35 +40,31 @@ po::options_description explore_options() {
     return options;
 }
 
-bool is_given(const Parsed& parsed, const char* option) {
-    return parsed.options.count(option) != 0;
-}
-
 // Reads everything except the scenarios and the Raft. Returns the mistakes.
 std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
     options.junit_file = text_of(parsed, "junit");
-    options.shrinks = !is_given(parsed, "no-shrink");
-    options.has_coverage = is_given(parsed, "coverage");
+    options.shrinks = !parsed.has("no-shrink");
+    options.has_coverage = parsed.has("coverage");
     plan.options = options;
-    plan.is_swarm = is_given(parsed, "swarm");
-    plan.has_planned_failure = is_given(parsed, "planned-failure");
-    plan.ends_at_failure = is_given(parsed, "fail-fast");
+    plan.is_swarm = parsed.has("swarm");
+    plan.has_planned_failure = parsed.has("planned-failure");
+    plan.ends_at_failure = parsed.has("fail-fast");
     plan.seeds = seeds_given(parsed.options, errors);
-    if (is_given(parsed, "for")) {
+    if (parsed.has("for")) {
         const Result<Duration> time = parse_real_time(text_of(parsed, "for"));
         if (time) plan.lasting = time.value();
         if (!time) errors.push_back(time.errors().front());
     }
-    if (is_given(parsed, "shard")) {
+    if (parsed.has("shard")) {
         const Result<Shard> shard = parse_shard(text_of(parsed, "shard"));
         if (shard) plan.shard = shard.value();
         if (!shard) errors.push_back(shard.errors().front());
     }
-    if (is_given(parsed, "out") && is_given(parsed, "resume") &&
+    if (parsed.has("out") && parsed.has("resume") &&
         text_of(parsed, "out") != text_of(parsed, "resume"))
         errors.push_back(about("--out", "a campaign stays in the folder that --resume names"));
-    if (parsed.files.empty() && !plan.is_swarm && !is_given(parsed, "resume"))
+    if (parsed.files.empty() && !plan.is_swarm && !parsed.has("resume"))
         errors.push_back(about("whitewater explore", "name scenarios, or add --swarm"));
     return errors;
 }
@@ -103,10 +98,10 @@ std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options,
 
 // Returns the mistakes if the plan doesn't fit what the folder already holds.
 std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
-    if (is_given(parsed, "resume")) {
+    if (parsed.has("resume")) {
         const CampaignFolder folder(text_of(parsed, "resume"));
         if (folder.has_plan() || plan.scenarios.empty()) return folder.complete(plan);
-    } else if (is_given(parsed, "out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
+    } else if (parsed.has("out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
         return {about(text_of(parsed, "out"),
                       "this folder has a campaign; go on with --resume, or name another folder")};
     }
@@ -116,7 +111,7 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
 
 // A campaign that has counted its coverage goes on with that, or the counts would be incomplete.
 void resume_coverage(Parsed& parsed) {
-    if (!is_given(parsed, "resume") || !names_library(text_of(parsed, "raft"))) return;
+    if (!parsed.has("resume") || !names_library(text_of(parsed, "raft"))) return;
     std::error_code none;
     if (std::filesystem::exists(CampaignFolder(text_of(parsed, "resume")).counters_folder(), none))
         parsed.options.try_emplace("coverage");
@@ -124,7 +119,7 @@ void resume_coverage(Parsed& parsed) {
 
 std::string folder_for(const Parsed& parsed) {
     for (const char* option : {"resume", "out"})
-        if (is_given(parsed, option)) return text_of(parsed, option);
+        if (parsed.has(option)) return text_of(parsed, option);
     return CampaignFolder::create_numbered();
 }
 
@@ -155,7 +150,7 @@ int explore_command(const Words& words) {
     static_cast<VerdictOptions&>(options) = plan.options;
     const Result<Runs> runs = Runs::of(plan, options);
     if (!runs) return report_errors(runs.errors());
-    if (is_given(parsed, "print")) {
+    if (parsed.has("print")) {
         print_lines(print(runs.value().scenario({plan.at(0).seed, 0})));
         return 0;
     }

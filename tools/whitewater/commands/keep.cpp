@@ -7,9 +7,10 @@
 #include <cctype>
 #include <filesystem>
 
+#include "scenarios/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep.hpp"
-#include "tools/whitewater/project/test_plan.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -57,11 +58,10 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
 
 int keep_command(const Words& words) {
     po::options_description options("options");
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     auto add = options.add_options();
-    add("known", text("REASON"), "let the test pass despite this bug, and say why");
-    add("link", text("URL"), "name the issue about the known bug");
-    add("name", text("NAME"),
+    add("known", text_value("REASON"), "let the test pass despite this bug, and say why");
+    add("link", text_value("URL"), "name the issue about the known bug");
+    add("name", text_value("NAME"),
         "keep it under this name; if that is taken, add it as another example of the same bug");
     const Help help{
         "usage: whitewater keep [OPTION]... FAILURE...",

@@ -34,25 +34,24 @@ po::options_description replay_options() {
 
 // Runs the failure once its options are read.
 int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
-    const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
     std::vector<Diagnostic> errors;
-    const auto event = is_given("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
-    const bool debugs = is_given("debug") || is_given("stop-at");
-    if (debugs && (is_given("explain") || is_given("html")))
+    const auto event = parsed.has("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
+    const bool debugs = parsed.has("debug") || parsed.has("stop-at");
+    if (debugs && (parsed.has("explain") || parsed.has("html")))
         errors.push_back(about("--debug", "cannot be combined with --explain or --html"));
-    const bool has_base = is_given("base") && text_of(parsed, "base") != no_base;
+    const bool has_base = parsed.has("base") && text_of(parsed, "base") != no_base;
     if (debugs && has_base) errors.push_back(about("--debug", "cannot be combined with --base"));
     if (!errors.empty()) return report_errors(errors);
     const Result<FailureFile> found =
         read_failure(parsed.files.front(), options.setup, std::nullopt);
     if (!found) return report_errors(found.errors());
     const Result<FailureFile> shrunk =
-        is_given("original") ? found : shrunk_form(found.value(), options.setup);
+        parsed.has("original") ? found : shrunk_form(found.value(), options.setup);
     if (!shrunk) return report_errors(shrunk.errors());
     if (has_base && found.value().folder.empty())
         return report_errors({about("--base", "needs the folder of a failure")});
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
-    if (!debugs && !is_given("original") && !found.value().folder.empty())
+    if (!debugs && !parsed.has("original") && !found.value().folder.empty())
         errors =
             add_other_forms(FailureFolder(found.value().folder), options.setup, options.scenarios);
     if (!errors.empty()) return report_errors(errors);

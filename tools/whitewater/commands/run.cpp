@@ -16,18 +16,17 @@ namespace {
 
 po::options_description run_options() {
     po::options_description options("options");
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     add_seed_options(options);
     options.add_options()(
-        "trace", text("FILE"),
+        "trace", text_value("FILE"),
         "write the trace of the run (JSON Lines if FILE ends in .jsonl); of many runs, trace the "
         "first that failed, or else the first with the violation that its scenario expects")(
-        "html", text("FILE"),
+        "html", text_value("FILE"),
         "write a web page that replays the run; of many runs, the same one as --trace")(
-        "out", text("DIR"),
+        "out", text_value("DIR"),
         "shrink the first failure of each kind, and leave its folder in DIR/failures")(
         "twice", "run each seed twice and compare the runs event by event")(
-        "junit", text("FILE"), "write the results for a CI server, as JUnit XML")(
+        "junit", text_value("FILE"), "write the results for a CI server, as JUnit XML")(
         "explain",
         "explain step by step how a failure happened or, if the run passed, what happened to the "
         "unconfirmed writes; with --json, add this to the run's line")(

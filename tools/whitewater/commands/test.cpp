@@ -17,19 +17,18 @@ namespace {
 
 po::options_description test_options() {
     po::options_description options("options");
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     auto add = options.add_options();
-    add("base", text("BASE"),
+    add("base", text_value("BASE"),
         "fail only for what this version doesn't have, too: a git revision, a folder, a released "
         "version of the library, or 'none'");
     add("fail-unattributed", "also fail if it stays open whether the base has a failure");
-    add("profile", text("NAME"), "use this profile of whitewater.toml instead of 'default'");
-    add("seeds", text("A..B"), "search these seeds instead");
-    add("for", text("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
+    add("profile", text_value("NAME"), "use this profile of whitewater.toml instead of 'default'");
+    add("seeds", text_value("A..B"), "search these seeds instead");
+    add("for", text_value("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
     add("save-baseline", "save how often each advice came, to report later what gets worse");
-    add("out", text("DIR"), "write the results to this folder (default: whitewater-out/N)");
-    add("resume", text("DIR"), "go on with the test in this folder, or start it there");
-    add("junit", text("FILE"), "write the results for a CI server, as JUnit XML");
+    add("out", text_value("DIR"), "write the results to this folder (default: whitewater-out/N)");
+    add("resume", text_value("DIR"), "go on with the test in this folder, or start it there");
+    add("junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
     add("no-shrink", "save new failures without shrinking them");
     add_digest_options(options);
     add_simulation_options(options);
@@ -85,8 +84,7 @@ std::string folder_of_results(const Parsed& parsed) {
 std::vector<Diagnostic> resume(const Parsed& parsed, const CampaignFolder& folder, TestPlan& plan) {
     plan.is_resumed = true;
     if (!plan.searches || !folder.has_plan()) return {};
-    const auto is_given = [&parsed](const char* name) { return parsed.options.count(name) != 0; };
-    const bool is_chosen = is_given("seeds") || is_given("for") || is_given("profile");
+    const bool is_chosen = parsed.has("seeds") || parsed.has("for") || parsed.has("profile");
     if (!is_chosen) plan.search.lasting.reset();
     if (!is_chosen || plan.has_fresh_seeds) plan.search.seeds.reset();
     const VerdictOptions options = plan.search.options;

@@ -43,13 +43,11 @@ class TestPlanner {
     }
 
   private:
-    bool is_given(const char* option) const { return parsed_.options.count(option) != 0; }
-
-    bool has_own_code() const { return is_given("raft-source") || is_given("raft-version"); }
+    bool has_own_code() const { return parsed_.has("raft-source") || parsed_.has("raft-version"); }
 
     // Returns the value of an option, or else that of the file.
     ProjectValue given_or(const char* option, const ProjectValue& value) const {
-        if (!is_given(option)) return value;
+        if (!parsed_.has(option)) return value;
         return {text_of(parsed_, option), {std::string("--") + option}};
     }
 
@@ -73,17 +71,17 @@ class TestPlanner {
         for (const Project::Known& each : project_.known)
             if (each.id) plan_.options.known.insert(each.id.text);
         plan_.options.junit_file = text_of(parsed_, "junit");
-        plan_.options.shrinks = !is_given("no-shrink");
-        plan_.saves_baseline = is_given("save-baseline");
+        plan_.options.shrinks = !parsed_.has("no-shrink");
+        plan_.saves_baseline = parsed_.has("save-baseline");
         plan_.searches = parsed_.files.empty();
         for (const std::string option : {"for", "save-baseline"})
-            if (!plan_.searches && is_given(option.c_str()))
+            if (!plan_.searches && parsed_.has(option.c_str()))
                 errors_.push_back(about("--" + option, "needs the search, so name no scenarios"));
     }
 
     // A mistake in the nightly profile must not wait for the night, so all profiles are read.
     void read_profile() {
-        const std::string chosen = is_given("profile") ? text_of(parsed_, "profile") : "default";
+        const std::string chosen = parsed_.has("profile") ? text_of(parsed_, "profile") : "default";
         std::map<std::string, Project::Profile> profiles = project_.profiles;
         const Project::Profile usual = profiles["default"];
         std::vector<std::string_view> names;
@@ -103,7 +101,7 @@ class TestPlanner {
         if (!names_raft(parsed_) && !has_own_code()) base_ = profile.base;
         base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;
-        if (is_given("seeds") || is_given("for"))
+        if (parsed_.has("seeds") || parsed_.has("for"))
             profile = {given_or("seeds", {}), given_or("for", {}), profile.scenario_seeds};
         if (!profile.seeds && !profile.search)
             profile = {usual.seeds, usual.search, profile.scenario_seeds};
@@ -187,8 +185,8 @@ class TestPlanner {
     }
 
     void read_base() {
-        plan_.fails_unattributed = is_given("fail-unattributed");
-        if (is_given("base") && !base_)
+        plan_.fails_unattributed = parsed_.has("fail-unattributed");
+        if (parsed_.has("base") && !base_)
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!base_ || base_.text == no_base) return;
         const Guest* guest = plan_.options.guest.get();
@@ -215,12 +213,6 @@ class TestPlanner {
 };
 
 }  // namespace
-
-Result<Project> project_here() {
-    if (const auto file = scenarios::find_project()) return scenarios::read_project(*file);
-    return about(scenarios::project_file,
-                 "there is no such file here or in a folder above; 'whitewater init' writes one");
-}
 
 std::optional<int> complete(TestPlan& plan, Parsed parsed) {
     if (const Mistakes errors = TestPlanner(plan, std::move(parsed)).read(); !errors.empty())

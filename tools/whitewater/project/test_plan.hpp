@@ -32,9 +32,6 @@ struct TestPlan {
     bool fails_unattributed = false;
 };
 
-// Returns the project of the working directory, or what to do if there is none.
-Result<scenarios::Project> project_here();
-
 // Reads all files, builds the adapter, and opens it. Returns the exit code if that fails.
 // REQUIRES: the plan has its project, whose folder is the working directory.
 std::optional<int> complete(TestPlan& plan, Parsed parsed);

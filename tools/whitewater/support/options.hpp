@@ -16,6 +16,9 @@ namespace whitewater::tools {
 
 // The parsed words of one subcommand.
 struct Parsed {
+    // Returns true if the option was given, or has a default.
+    bool has(const char* option) const { return options.count(option) != 0; }
+
     boost::program_options::variables_map options;
     Words files;
 };
@@ -31,6 +34,11 @@ struct Help {
 std::optional<int> parse_words(const Words& words,
                                const boost::program_options::options_description& options,
                                const Help& help, Parsed& parsed);
+
+// Describes the value of an option as a text, which the help calls `name`.
+inline boost::program_options::typed_value<std::string>* text_value(const char* name) {
+    return boost::program_options::value<std::string>()->value_name(name);
+}
 
 // Adds --fail-on.
 void add_fail_on_option(boost::program_options::options_description& options);

@@ -8,6 +8,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "sim/trace/names.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
@@ -34,19 +35,18 @@ Words items_of(const po::variables_map& given, const char* name) {
 }  // namespace
 
 void add_filter_options(po::options_description& options) {
-    const auto text = [](const char* name) { return po::value<std::string>()->value_name(name); };
     const auto list = [](const char* name) {
         return po::value<Words>()->composing()->value_name(name);
     };
     options.add_options()(
         "all,a", "include every event, even timers, disk traffic, and repeated heartbeats")(
         "brief,b", "include only role changes, faults, crashes, and steps of the scenario")(
-        "from", text("TIME"), "leave out events before this time: 1.5s, 200ms")(
-        "until", text("TIME"), "leave out events after this time")(
+        "from", text_value("TIME"), "leave out events before this time: 1.5s, 200ms")(
+        "until", text_value("TIME"), "leave out events after this time")(
         "node", list("NODES"),
         "include only events at these nodes or clients, and messages to them: n2 or n2,c1")(
         "kind", list("KINDS"), "include only events of these kinds, and all of them: role,drop")(
-        "why", text("EVENT"), "include only the event with this number and what led to it");
+        "why", text_value("EVENT"), "include only the event with this number and what led to it");
 }
 
 std::vector<Diagnostic> read_filter_options(const po::variables_map& given, EventFilter& filter) {

@@ -20,8 +20,9 @@ namespace {
 
 // Returns the project here, if this is its Raft.
 std::optional<Project> project_of(const scenarios::RaftSource& raft) {
-    const std::optional<Project> project = readable_project();
-    return project && is_raft_of(*project, raft) ? project : std::nullopt;
+    const Result<Project> project = project_here();
+    if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
+    return project.value();
 }
 
 // The failure gets the events of `patience` tests.
