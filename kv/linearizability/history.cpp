@@ -137,7 +137,14 @@ void History::abandon(OperationId id, Time now) {
     --open_count_;
 }
 
+Time History::quote(std::string_view text) {
+    if (!std::string_view(quotes_).substr(0, quotes_.size() - 1).ends_with(text))
+        quotes_.append(text) += '\0';
+    return Time{static_cast<std::int64_t>(quotes_.size() - 1 - text.size())};
+}
+
 std::string History::when(Time time) const {
+    if (static_cast<std::uint64_t>(time.us) < quotes_.size()) return quotes_.c_str() + time.us;
     return clock_ == Clock::lines ? fmt::format("line {}", time.us) : to_text(time);
 }
 

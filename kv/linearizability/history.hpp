@@ -171,6 +171,10 @@ class History {
     // Formats a time for messages: "1.204s" or "line 73".
     std::string when(Time time) const;
 
+    // Returns a time that when() shows as this text. Use it for all times of a history, or for
+    // none. Such times are equal if their texts are, and no other has come between them.
+    Time quote(std::string_view text);
+
     // Returns all operations in the order of their calls.
     const std::vector<Operation>& operations() const { return operations_; }
     std::size_t size() const { return operations_.size(); }
@@ -223,6 +227,7 @@ class History {
 
     Value initial_;
     Clock clock_;
+    std::string quotes_;  // each ends with a zero byte, and its time is its offset
     std::vector<Operation> operations_;
     // The texts of the operations. Copies of a history share them.
     std::shared_ptr<SharedTexts> texts_ = std::make_shared<SharedTexts>();

@@ -25,18 +25,18 @@ Object::Object(const Log& log, const Core& about) {
 
 namespace {
 
-std::string when(const Logged& logged, int line, std::int64_t time) {
-    return logged.order == EventOrder::lines ? fmt::format("in line {}", line)
-                                             : "at " + to_text(Time{time});
+std::string when(const Logged& logged, int line, std::int64_t time, std::string_view text) {
+    if (logged.order == EventOrder::lines) return fmt::format("in line {}", line);
+    return "at " + (text.empty() ? to_text(Time{time}) : std::string(text));
 }
 
 }  // namespace
 
 std::string when_called(const Logged& logged) {
-    return when(logged, logged.call_line, logged.call_time);
+    return when(logged, logged.call_line, logged.call_time, logged.call_time_text);
 }
 std::string when_ended(const Logged& logged) {
-    return when(logged, logged.end_line, logged.end_time);
+    return when(logged, logged.end_line, logged.end_time, logged.end_time_text);
 }
 
 Cause cause_about(const Log& log, std::string sentence, std::vector<const Logged*> operations) {

@@ -44,6 +44,10 @@ enum class EventOrder : std::uint8_t {
     times   // the file's lines are in another order, so the events were sorted by time
 };
 
+// A time, rounded down to a whole number, and the digits of the rest without trailing zeros. Such
+// pairs have the order of their times.
+using ExactTime = std::pair<std::int64_t, std::string>;
+
 // One operation. Events are numbered in the order in which they happened; see Log::order.
 struct Logged {
     std::string_view id;  // the file's name for it, or else its number in the file, from 0
@@ -66,6 +70,10 @@ struct Logged {
     int end_line = 0;
     int end_column = 0;
     std::uint32_t number = 0;  // its position in UnknownField::values
+
+    // The times as the file has them. They are empty if the microseconds above say the same.
+    std::string_view call_time_text{};
+    std::string_view end_time_text{};
 };
 
 // An action of Jepsen's nemesis.
@@ -128,6 +136,10 @@ struct Log {
     std::vector<UnknownField> unknown_fields{};
     std::string_view style{};  // "csv" or "porcupine-json", if that was read like JSON Lines
     bool has_whole_operations = false;  // true if one line has both the call and the end
+
+    // Set this to make the explanations of store_history() quote the file's times. The times of
+    // its operations are then no microseconds.
+    bool quotes_times = false;
 };
 
 // Returns `text` without a leading byte order mark.

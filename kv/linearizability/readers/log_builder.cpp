@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/readers/records/times.hpp"
 
 namespace whitewater::linearizability {
 
@@ -46,6 +47,13 @@ void LoggedEvent::clear() {
     memory.clear();
     *this = LoggedEvent();
     other_fields = std::move(memory);
+}
+
+bool LoggedEvent::take_time(const Datum& datum) {
+    const std::optional<ExactTime> exact = exact_time(datum);
+    if (exact) std::tie(time, time_rest) = *exact;
+    if (!time_in(datum)) time_text = datum.text;
+    return has_time = exact.has_value();
 }
 
 std::optional<std::uint32_t> LogBuilder::number_of_process(const Datum& process) {
@@ -97,11 +105,11 @@ void LogBuilder::note_time(const LoggedEvent& event) {
         if (!line_without_time_) line_without_time_ = event.line;
         return;
     }
-    if (latest_line_ > 0 && event.time < latest_time_) {
+    if (latest_line_ > 0 && ExactTime(event.when()) < latest_time_) {
         if (!early_) early_ = {event.line, latest_line_};
         return;
     }
-    latest_time_ = event.time;
+    latest_time_ = event.when();
     latest_line_ = event.line;
 }
 
@@ -123,7 +131,7 @@ std::optional<Diagnostic> LogBuilder::add(const LoggedEvent& event) {
     if (log_.order == EventOrder::lines && scope_ == ProcessScope::all_files) return place(event);
     collected_.push_back(event);
     LoggedEvent& kept = collected_.back();
-    if (!event.has_time) kept.time = latest_time_;
+    if (!event.has_time) std::tie(kept.time, kept.time_rest) = latest_time_;
     if (scope_ == ProcessScope::all_files) return std::nullopt;
     const std::string& file = log_.parts.back().file;
     kept.process =
@@ -232,6 +240,7 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     operation.order = log_.order;
     operation.called = log_.events++;
     operation.call_time = microseconds(event);
+    operation.call_time_text = time_text(event);
     operation.call_line = event.line;
     operation.call_column = event.column;
     if (!event.other_fields.empty()) note_other_fields(event, operation);
@@ -269,6 +278,7 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     operation.is_mismatch = event.is_mismatch;
     operation.ended = log_.events++;
     operation.end_time = microseconds(event);
+    operation.end_time_text = time_text(event);
     operation.end_line = event.line;
     operation.end_column = event.column;
     if (event.id.empty()) open_[event.process].reset();
@@ -280,6 +290,11 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
 // Converts a time to microseconds. Jepsen and etcd write nanoseconds.
 std::int64_t LogBuilder::microseconds(const LoggedEvent& event) const {
     return log_.format == Format::json_lines ? event.time : event.time / 1'000;
+}
+
+std::string_view LogBuilder::time_text(const LoggedEvent& event) const {
+    if (log_.format == Format::json_lines || event.time % 1'000 == 0) return event.time_text;
+    return log_.store->keep(fmt::to_string(event.time) + "ns");
 }
 
 }  // namespace whitewater::linearizability

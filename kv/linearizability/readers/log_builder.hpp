@@ -31,6 +31,12 @@ struct LoggedEvent {
     int line = 0;
     int column = 0;                     // 0 means the whole line
     std::vector<Datum> other_fields{};  // names and values in turn
+    std::string time_rest{};            // the digits that `time` lacks; see ExactTime
+    std::string_view time_text{};       // for messages; empty if `time` says it all
+
+    // Sets the time, or returns false if this is no number and no date.
+    bool take_time(const Datum& datum);
+    std::pair<std::int64_t, std::string_view> when() const { return {time, time_rest}; }
 
     // Makes this a new event, which needs no new memory for its fields.
     void clear();
@@ -115,6 +121,7 @@ class LogBuilder {
     std::optional<Diagnostic> place_simultaneous(std::vector<const LoggedEvent*> events);
     void let_simultaneous_overlap();
     std::int64_t microseconds(const LoggedEvent& event) const;
+    std::string_view time_text(const LoggedEvent& event) const;
 
     Log log_;
     ProcessScope scope_;
@@ -127,8 +134,8 @@ class LogBuilder {
     std::map<std::uint32_t, std::optional<std::uint32_t>> open_;
     IdIndex by_id_;
     std::vector<LoggedEvent> collected_;
-    std::vector<std::int64_t> times_;  // by event number, if the events were sorted
-    std::int64_t latest_time_ = 0;
+    std::vector<const LoggedEvent*> placed_;  // by event number, if the events were sorted
+    ExactTime latest_time_;
     int latest_line_ = 0;  // 0 if there was no time yet
     std::optional<Early> early_;
     std::optional<int> line_without_time_;

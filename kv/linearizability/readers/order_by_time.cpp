@@ -19,11 +19,12 @@ std::optional<Diagnostic> LogBuilder::place_by_time() {
     log_.operations.reserve(calls_);
     std::vector<const LoggedEvent*> sorted;
     for (const LoggedEvent& event : collected_) sorted.push_back(&event);
-    std::stable_sort(sorted.begin(), sorted.end(),
-                     [](const LoggedEvent* a, const LoggedEvent* b) { return a->time < b->time; });
+    std::stable_sort(sorted.begin(), sorted.end(), [](const LoggedEvent* a, const LoggedEvent* b) {
+        return a->when() < b->when();
+    });
     for (auto from = sorted.begin(); from != sorted.end();) {
         const auto to = std::find_if(from, sorted.end(), [&](const LoggedEvent* event) {
-            return event->time > (*from)->time;
+            return event->when() != (*from)->when();
         });
         if (auto problem = place_simultaneous({from, to})) return problem;
         from = to;
@@ -45,7 +46,7 @@ std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const Logge
             if (problem)
                 waiting.push_back(event);
             else
-                times_.push_back(event->time);
+                placed_.push_back(event);
             if (problem && !first_problem) first_problem = std::move(problem);
         }
         if (first_problem && (waiting.size() == events.size() || round == max_rounds)) {
@@ -91,7 +92,7 @@ void LogBuilder::let_simultaneous_overlap() {
     }
     std::vector<std::uint32_t> numbers(log_.events);
     for (std::uint32_t from = 0, to = 0; from < log_.events; from = to) {
-        while (to < log_.events && times_[to] == times_[from]) ++to;
+        while (to < log_.events && placed_[to]->when() == placed_[from]->when()) ++to;
         const auto ordered = first_to_call_again({steps.data() + from, to - from});
         const auto turn_of = [&ordered](const Step& step) {
             if (ordered && step.process == ordered) return 1;

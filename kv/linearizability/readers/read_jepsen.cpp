@@ -108,15 +108,12 @@ class JepsenMaps {
     Problem take_time(const Fields& fields) {
         if (fields.time == nullptr)
             return fields.index == nullptr ? std::nullopt : builder_.check_index(*fields.index);
-        std::optional<std::int64_t> time = time_in(*fields.time);
-        if (const auto date = time ? std::nullopt : date_in(fields.time->text))
-            time = *date * 1'000;
-        if (!time)
+        const bool is_date = !time_in(*fields.time);
+        if ((is_date && !date_in(fields.time->text)) || !event_.take_time(*fields.time))
             return builder_.wrong(
                 *fields.time,
                 ":time should be a whole number of nanoseconds, below 2^63, or an ISO time");
-        event_.time = *time;
-        event_.has_time = true;
+        if (is_date) event_.time *= 1'000;
         return std::nullopt;
     }
 

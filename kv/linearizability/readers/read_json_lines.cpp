@@ -8,7 +8,6 @@
 #include "kv/linearizability/readers/parse_data.hpp"
 #include "kv/linearizability/readers/plain_event.hpp"
 #include "kv/linearizability/readers/records/records.hpp"
-#include "kv/linearizability/readers/records/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {
@@ -135,16 +134,10 @@ class JsonLines {
     }
 
     Problem take_rest(const Datum& object, LoggedEvent& event) {
-        if (const Datum* time = object.find("t"); time != nullptr && !time->is_nil()) {
-            std::optional<std::int64_t> number = time_in(*time);
-            if (!number) number = date_in(time->text);
-            if (!number)
-                return builder_.wrong(
-                    *time,
-                    "\"t\" should be a whole number of microseconds, below 2^63, or an ISO time");
-            event.time = *number;
-            event.has_time = true;
-        }
+        const Datum* time = object.find("t");
+        if (time != nullptr && !time->is_nil() && !event.take_time(*time))
+            return builder_.wrong(
+                *time, "\"t\" should be a number of microseconds, below 2^63, or an ISO time");
         if (const Datum* success = object.find("r")) {
             if (success->kind != Datum::Kind::boolean)
                 return builder_.wrong(*success, "\"r\" should be true or false");

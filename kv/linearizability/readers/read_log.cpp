@@ -151,8 +151,6 @@ Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format
     if (Problem problem = too_many_operations(files)) return *problem;
     Dialect dialect{renamings};
     Result<Log> log = read_in_order(files, chosen.value(), ProcessScope::all_files, dialect);
-    if (!log && dialect.has_fractions)
-        log = read_in_order(files, chosen.value(), ProcessScope::all_files, dialect);
     if (!log && files.size() > 1) {
         Result<Log> apart = read_in_order(files, chosen.value(), ProcessScope::one_file, dialect);
         if (apart && apart.value().has_times) log = std::move(apart);

@@ -131,7 +131,10 @@ class Translation {
     }
 
     // Returns the moment of an event or, if the log has no times, its line.
-    Time moment(std::int64_t time, int line) const { return Time{log_.has_times ? time : line}; }
+    Time moment(std::int64_t time, int line, std::string_view text) {
+        if (!log_.has_times || !log_.quotes_times) return Time{log_.has_times ? time : line};
+        return text.empty() ? history_.quote(to_text(Time{time})) : history_.quote(text);
+    }
 
     void call(OperationId id, const Logged& logged) {
         const auto kind = kind_named(logged.f);
@@ -166,11 +169,11 @@ class Translation {
             return fail_in_call(logged, fmt::format("this {} has no value", logged.f));
         if (writes) request.argument = text_for(*argument, value_);
         history_.invoke(id, client(logged.process), request,
-                        moment(logged.call_time, logged.call_line));
+                        moment(logged.call_time, logged.call_line, logged.call_time_text));
     }
 
     void end(OperationId id, const Logged& logged) {
-        const Time now = moment(logged.end_time, logged.end_line);
+        const Time now = moment(logged.end_time, logged.end_line, logged.end_time_text);
         const Kind kind = history_.operations()[id.value - 1].request.kind;
         if (*logged.ending == Ending::info) return history_.abandon(id, now);
         if (*logged.ending == Ending::fail) {

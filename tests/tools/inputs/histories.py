@@ -30,6 +30,23 @@ class Operations(CheckTest):
                             (REFUSED, "30")]:
             self.expect(code, json_lines(put, GET | {"start": start, "end": "2026-03-02 00:00:00"}))
 
+    def test_every_digit_of_a_time_counts(self) -> None:
+        for form in ["2026-03-01T10:00:00.000000{}Z", "2026-03-01T10:00:00.0000000000000{}+01:00",
+                     "1772359200.000000{}", "1772359200000000.{}", "1.77235920000000000{}e9"]:
+            times = [form.format(digits) for digits in ("1", "2", "20", "21", "3")]
+            table = "client,op,key,value,start,end\n1,put,x,a,{},{}\n2,get,x,,{},{}\n"
+            self.expect(PASSED, table.format(*times[:3], times[4]))
+            self.expect(NOT_LINEARIZABLE, table.format(*times[:2], *times[3:]),
+                        says=f"at {times[1]}, before the get was called at {times[3]},")
+            self.expect(REFUSED, table.format(*times[:2], times[4], times[3]), says="its start")
+        for code, start in (PASSED, "-0.51"), (PASSED, "-0.50"), (NOT_LINEARIZABLE, "-0.499"):
+            self.expect(code, table.format(-1.5, -0.5, start, 0))
+
+    def test_an_answer_quotes_a_number_without_a_unit(self) -> None:
+        self.expect(NOT_LINEARIZABLE, TABLE.format(""), says="returned none at 40, but")
+        queue = TABLE.replace("put", "enqueue").replace("get", "dequeue")
+        self.expect(NOT_LINEARIZABLE, queue.format(""), says="found nothing at 40")
+
     def test_only_fail_says_that_a_write_had_no_effect(self) -> None:
         seen = GET | {"value": "a"}
         of_go = {name: PUT[name] for name in PUT if name != "ok"} | {"error": {}}
@@ -135,6 +152,21 @@ class Events(CheckTest):
         self.expect(PASSED, text)
         self.expect(UNDECIDED, text.replace('"t"', '"when"'), says="may be the time")
         self.expect(PASSED, text.replace('"t"', '"when"'), "--field time=when")
+
+    def test_every_digit_of_a_time_counts(self) -> None:
+        def timed(name: str, form: str, times: str) -> str:
+            events = map(json.loads, put_and_get("k", "x", "x").splitlines())
+            return json_lines(*(each | {name: form.format(t)} for each, t in zip(events, times)))
+        date = "2026-03-01T10:00:00.000000000{}Z"
+        for form in date, "0.{}":
+            self.expect(PASSED, timed("t", form, "1324"))
+            self.expect(NOT_LINEARIZABLE, timed("t", form, "1234"), says=f"at {form.format(4)},")
+            self.expect(UNDECIDED, timed("when", form, "1324"), says="may be the time")
+        edn = ("{:type :invoke :f :write :value 1 :time %s}{:type :ok :f :write :value 1 :time %s}"
+               "{:type :invoke :f :read :time %s}{:type :ok :f :read :value nil :time %s}")
+        self.expect(NOT_LINEARIZABLE, edn % (1000, 1001, 1002, 1003), says="none at 1003ns")
+        dates = [f'#inst "{date.format(digit)}"' for digit in "3412"]
+        self.expect(PASSED, edn % tuple(dates))
 
     def test_edn_may_have_other_names(self) -> None:
         text = "{:type :invoke :who 0 :f :fetch}\n{:type :ok :who 0 :f :fetch :got 2}\n"

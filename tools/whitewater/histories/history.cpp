@@ -195,6 +195,8 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
     // These styles write a missing value as an empty one.
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
+    for (const linearizability::Logged& each : log.operations)
+        log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
     const bool has_answers = has_ending(log, linearizability::Ending::ok) ||

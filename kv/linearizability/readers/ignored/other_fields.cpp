@@ -3,7 +3,6 @@
 
 #include <utility>
 
-#include "kv/linearizability/readers/log_builder.hpp"
 #include "kv/linearizability/readers/records/field_finder.hpp"
 #include "kv/linearizability/readers/records/times.hpp"
 
@@ -54,9 +53,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
 
 // A time grows from a call to its end. The number of a server also goes back, but doesn't do that.
 void OtherFields::follow_time(Known& known, const Datum& value, const Logged& operation) {
-    std::optional<std::int64_t> time = value.is_word() ? date_in(value.text) : std::nullopt;
-    if (!time) time = time_in(value);
-    if (!time) time = millionths_in(value.text);
+    const std::optional<ExactTime> time = exact_time(value);
     known.is_time = time && (!operation.ending || operation.number < known.calls.size());
     if (!known.is_time) return;
     known.goes_back |= *time < std::exchange(known.latest, *time);

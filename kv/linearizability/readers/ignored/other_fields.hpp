@@ -46,8 +46,8 @@ class OtherFields {
         bool is_time = true;  // until a value shows that it isn't
         bool grows = false;
         bool goes_back = false;
-        std::int64_t latest = 0;
-        std::vector<std::int64_t> calls{};  // the times, by Logged::number
+        ExactTime latest{};
+        std::vector<ExactTime> calls{};  // the times, by Logged::number
     };
 
     static void follow_time(Known& known, const Datum& value, const Logged& operation);

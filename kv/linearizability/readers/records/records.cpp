@@ -149,7 +149,7 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     if (Problem problem = take_time(&start, call)) return problem;
     if (Problem problem = take_time(end.type == EventType::ok ? ended : &start, end))
         return problem;
-    if (!end.has_time || end.time < call.time)
+    if (!end.has_time || end.when() < call.when())
         return builder_.wrong(
             call, "this operation has succeeded, so it needs an end that isn't before its start");
     if (Problem problem = take_result(end)) return problem;
@@ -233,18 +233,13 @@ Problem RecordReader::take_result(LoggedEvent& end) {
 
 Problem RecordReader::take_time(const Datum* time, LoggedEvent& event) {
     if (!is_given(time)) return std::nullopt;
-    std::optional<std::int64_t> number = date_in(time->text);
-    const bool is_date = number.has_value();
-    if (!number && !dialect_.has_fractions) number = time_in(*time);
-    if (!number && std::exchange(dialect_.has_fractions, true))
-        number = millionths_in(text_of(*time));
-    if (!number || dialect_.has_dates.value_or(is_date) != is_date)
+    const bool is_date = date_in(time->text).has_value();
+    if (!event.take_time(*time) || dialect_.has_dates.value_or(is_date) != is_date)
         return builder_.wrong(*time, fmt::format("{} can't be read as a time; write all times as "
                                                  "numbers, or all like 2026-03-01T10:00:00.25Z",
                                                  to_text(*time)));
     dialect_.has_dates = is_date;
-    event.time = *number;
-    event.has_time = true;
+    event.time_text = name_in(*time, builder_);  // nobody knows the unit of a number
     return std::nullopt;
 }
 

@@ -13,7 +13,6 @@ namespace whitewater::linearizability {
 // The user's names for a history's fields, and the form of its times as far as it was read.
 struct Dialect {
     const Renamings& renamings;
-    bool has_fractions = false;  // so all times count millionths, also the whole numbers
     std::optional<bool> has_dates{};
 };
 
@@ -25,8 +24,8 @@ class RecordReader {
     RecordReader(LogBuilder& builder, Dialect& dialect)
         : builder_(builder), dialect_(dialect), record_(dialect.renamings) {}
 
-    // Also returns an error if the caller must read all files again: at the first time with a
-    // fraction, and at a whole operation if the builder doesn't sort by time.
+    // Also returns an error if the caller must read all files again: at a whole operation, if
+    // the builder doesn't sort by time.
     Problem take(const Datum& map);
 
   private:

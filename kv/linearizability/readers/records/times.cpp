@@ -7,18 +7,29 @@
 #include <string>
 
 #include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/readers/log_builder.hpp"
 
 namespace whitewater::linearizability {
 
-std::optional<std::int64_t> millionths_in(std::string_view number) {
-    if (!is_json_number(number)) return std::nullopt;
-    std::string digits = plain_number(number);
-    const std::size_t point = std::min(digits.find('.'), digits.size());
-    if (digits.find_first_of("eE") != std::string::npos) return std::nullopt;
-    digits.erase(point, 1).resize(point + 6, '0');
-    std::int64_t value = 0;
-    const auto parsed = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    return parsed.ec == std::errc() ? std::optional(value) : std::nullopt;
+std::optional<ExactTime> exact_time(const Datum& datum) {
+    if (const auto number = time_in(datum)) return ExactTime{*number, ""};
+    const std::optional<std::int64_t> date = date_in(datum.text);
+    const std::string text = date ? std::string(datum.text) : plain_number(datum.text);
+    const std::size_t point = std::min(text.find_first_of(".,"), text.size());
+    std::string rest = text.substr(point, text.find_first_not_of("0123456789", point + 1) - point);
+    rest.erase(0, date ? 7 : 1);
+    rest.erase(rest.find_last_not_of('0') + 1);
+    if (date) return ExactTime{*date, rest};
+    std::int64_t whole = 0;
+    if (!is_json_number(text) || text.find_first_of("eE") != std::string::npos ||
+        std::from_chars(text.data(), text.data() + point, whole).ec != std::errc() ||
+        whole == INT64_MIN)
+        return std::nullopt;
+    if (!text.starts_with('-') || rest.empty()) return ExactTime{whole, rest};
+    // -1.25 is -2 and 0.75.
+    for (char& digit : rest) digit = static_cast<char>('0' + '9' - digit);
+    ++rest.back();
+    return ExactTime{whole - 1, rest};
 }
 
 std::optional<std::int64_t> take_date(std::string_view& text) {

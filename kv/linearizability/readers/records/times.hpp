@@ -5,10 +5,12 @@
 #include <optional>
 #include <string_view>
 
+#include "kv/linearizability/readers/log.hpp"
+
 namespace whitewater::linearizability {
 
-// Returns a million times a number such as 12, 1.5, or 2e-3, without further digits.
-std::optional<std::int64_t> millionths_in(std::string_view number);
+// Reads a number such as 12, 1.5, or 2e-3, or a date, which counts microseconds.
+std::optional<ExactTime> exact_time(const Datum& datum);
 
 // Returns the microseconds since 1970 of a time such as 2026-03-01T10:00:00.25+01:00, and removes
 // it from the start of `text`. Without a zone, it is in UTC. The year must be from 1970 to 2199.

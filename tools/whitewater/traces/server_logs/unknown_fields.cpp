@@ -17,8 +17,7 @@ constexpr std::int64_t small_numbers = 1'000'000;  // times and checksums are la
 
 bool is_date_or_fraction(const Datum& value) {
     return linearizability::date_in(value.text) ||
-           (value.text.find('.') != std::string_view::npos &&
-            linearizability::millionths_in(value.text));
+           (value.text.find('.') != std::string_view::npos && linearizability::exact_time(value));
 }
 
 void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event) {
