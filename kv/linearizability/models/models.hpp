@@ -31,7 +31,7 @@ struct Mutex {
     static State initial() { return false; }
     static constexpr std::string_view initial_form = "held or free";
     static std::optional<State> initial(const Datum& given) {
-        const std::string text = text_of(given);
+        const std::string text = in_lower_case(text_of(given));
         return text == "held" || text == "free" ? std::optional(text == "held") : std::nullopt;
     }
     static std::string key(const Call& call) { return std::string(call.key); }

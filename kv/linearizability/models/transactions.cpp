@@ -10,7 +10,7 @@ namespace whitewater::linearizability {
 namespace {
 
 bool is_read(const Datum& part) {
-    return part.items[0].is_word() && (part.items[0].text == "r" || part.items[0].text == "read");
+    return is_same_word(part.items[0].text, "r") || is_same_word(part.items[0].text, "read");
 }
 
 // Creates an error at the position of `at` or, if that is missing from the file, at the event's
@@ -69,11 +69,11 @@ std::optional<Diagnostic> malformed_answer(const Log& log, const Logged& logged)
 }  // namespace
 
 bool is_write(const Datum& part) {
-    return part.items[0].is_word() && (part.items[0].text == "w" || part.items[0].text == "write");
+    return is_same_word(part.items[0].text, "w") || is_same_word(part.items[0].text, "write");
 }
 
 bool is_append(const Datum& part) {
-    return part.items[0].is_word() && part.items[0].text == "append";
+    return is_same_word(part.items[0].text, "append");
 }
 
 std::string list_text(const Datum& value) {

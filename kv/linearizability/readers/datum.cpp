@@ -44,6 +44,19 @@ const Datum* Datum::find(std::string_view key) const {
     return nullptr;
 }
 
+const Datum* Datum::field(std::string_view key) const {
+    const Datum* found = find(key);
+    for (std::size_t i = 0; kind == Kind::map && found == nullptr && i + 1 < items.size(); i += 2)
+        if (is_same_word(items[i].text, key)) found = &items[i + 1];
+    return found;
+}
+
+std::string in_lower_case(std::string_view text) {
+    std::string lower(text);
+    for (char& c : lower) c = in_lower_case(c);
+    return lower;
+}
+
 bool is_same_value(const Datum& a, const Datum& b) {
     const bool is_written_alike =
         a.kind == b.kind && a.integer == b.integer && a.text == b.text &&

@@ -9,6 +9,16 @@
 
 namespace whitewater::linearizability {
 
+// Letter case never matters for a keyword. Only the letters of ASCII have one here.
+inline char in_lower_case(char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+std::string in_lower_case(std::string_view text);
+inline bool is_same_word(std::string_view a, std::string_view b) {
+    return std::equal(a.begin(), a.end(), b.begin(), b.end(),
+                      [](char x, char y) { return in_lower_case(x) == in_lower_case(y); });
+}
+
 // A value doesn't own its text and items. They belong to the text that it was read from and to a
 // DataStore, so copies are cheap.
 struct Datum {
@@ -54,6 +64,8 @@ struct Datum {
     // Returns the value of the text or name `key` in a map. Returns nullptr if there is none, or if
     // this is not a map.
     const Datum* find(std::string_view key) const;
+    // Does the same but, if there is none, also takes a key in another letter case.
+    const Datum* field(std::string_view key) const;
 };
 
 // Formats a value for messages: 3, "3", [1 2], nil. Equal values have equal texts: maps and sets
@@ -91,6 +103,11 @@ class DataStore {
     std::string_view keep(std::string_view text) {
         return text.empty() ? text
                             : std::string_view(texts_.add(text.data(), text.size()), text.size());
+    }
+    // Returns the text in lower case.
+    std::string_view keyword(std::string_view text) {
+        const std::string lower = in_lower_case(text);
+        return lower == text ? text : keep(lower);
     }
     Datum::Items keep(const Datum::Items& items) {
         return items.empty() ? items

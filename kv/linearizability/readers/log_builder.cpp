@@ -13,10 +13,10 @@
 namespace whitewater::linearizability {
 
 std::optional<LoggedEvent::Type> event_type(std::string_view name) {
-    if (name == "invoke") return LoggedEvent::Type::invoke;
-    if (name == "ok") return LoggedEvent::Type::ok;
-    if (name == "fail") return LoggedEvent::Type::fail;
-    if (name == "info") return LoggedEvent::Type::info;
+    if (is_same_word(name, "invoke")) return LoggedEvent::Type::invoke;
+    if (is_same_word(name, "ok")) return LoggedEvent::Type::ok;
+    if (is_same_word(name, "fail")) return LoggedEvent::Type::fail;
+    if (is_same_word(name, "info")) return LoggedEvent::Type::info;
     return std::nullopt;
 }
 

@@ -290,13 +290,10 @@ bool DataParser::read_word(Datum& datum) {
         return true;
     }
     datum.kind = Datum::Kind::name;
-    const bool is_boolean = datum.text == "true" || datum.text == "false";
-    if (is_boolean) {
-        datum.kind = Datum::Kind::boolean;
-        datum.integer = datum.text == "true" ? 1 : 0;
-    }
-    if (datum.text == "nil" || datum.text == "null" || datum.text == "<nil>")
-        datum.kind = Datum::Kind::nil;
+    const auto is = [&datum](std::string_view word) { return is_same_word(datum.text, word); };
+    if (is("true") || is("false")) datum.kind = Datum::Kind::boolean;
+    datum.integer = is("true") ? 1 : 0;
+    if (is("nil") || is("null") || is("<nil>")) datum.kind = Datum::Kind::nil;
     if (datum.kind != Datum::Kind::name) datum.text = {};
     return true;
 }

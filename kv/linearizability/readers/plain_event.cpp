@@ -62,12 +62,13 @@ class PlainLine {
         return true;
     }
 
-    // Returns false if the line has this field twice.
+    // Returns false if the line has this field twice, or if it is one of ours in upper case.
     static bool add_other_field(std::string_view name, const Datum& value, LoggedEvent& event) {
         constexpr std::size_t max_fields = 32;
         std::vector<Datum>& fields = event.other_fields;
         for (std::size_t i = 0; i < fields.size(); i += 2)
             if (fields[i].text == name) return false;
+        if (name.size() <= 2 && is_field_of_events(in_lower_case(name))) return false;
         fields.emplace_back().text = name;
         fields.push_back(value);
         return fields.size() < 2 * max_fields;
@@ -164,7 +165,7 @@ class PlainLine {
                 event.id = name_of(value);
                 return is_name;
             case 'f':
-                event.f = name_of(value);
+                event.f = store_.keyword(name_of(value));
                 return is_name;
             case 'k':
                 event.key = name_of(value);

@@ -26,7 +26,7 @@ struct Fields {
     Fields(const Datum& map, const Renamings& renamings, std::vector<Datum>& others) {
         for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
             const Datum** field = named(map.items[i].text);
-            if (field == nullptr)
+            if (field == nullptr || *field != nullptr)
                 others.insert(others.end(), {map.items[i], map.items[i + 1]});
             else if (field == &value || !map.items[i + 1].is_nil())
                 *field = &map.items[i + 1];
@@ -34,9 +34,9 @@ struct Fields {
         for (const auto& [ours, theirs] : renamings)
             for (auto other = others.begin(); other != others.end(); other += 2) {
                 const Datum** field = renamed(ours);
-                if (field == nullptr || other->text != theirs) continue;
+                if (field == nullptr || !is_same_word(other->text, theirs)) continue;
                 if (!other[1].is_nil() || (field == &value && value == nullptr))
-                    *field = map.find(theirs);
+                    *field = map.field(theirs);
                 others.erase(other, other + 2);
                 break;
             }
@@ -49,13 +49,13 @@ struct Fields {
     }
 
     const Datum** named(std::string_view name) {
-        if (name == "type") return &type;
-        if (name == "process") return &process;
-        if (name == "f") return &f;
-        if (name == "value") return &value;
-        if (name == "key") return &key;
-        if (name == "time") return &time;
-        return name == "index" ? &index : nullptr;
+        if (is_same_word(name, "type")) return &type;
+        if (is_same_word(name, "process")) return &process;
+        if (is_same_word(name, "f")) return &f;
+        if (is_same_word(name, "value")) return &value;
+        if (is_same_word(name, "key")) return &key;
+        if (is_same_word(name, "time")) return &time;
+        return is_same_word(name, "index") ? &index : nullptr;
     }
 };
 
@@ -77,10 +77,9 @@ class JepsenMaps {
         if (fields.type == nullptr || is_anonymous_ != (fields.process == nullptr))
             return incomplete();
         if (Problem problem = take_time(fields)) return problem;
-        if (fields.f != nullptr) event_.f = name_in(*fields.f, builder_);
-        for (const auto& [ours, theirs] : renamings_)
-            if (theirs == event_.f && is_known_operation(ours))
-                event_.f = builder_.log().store->keep(ours);
+        if (fields.f != nullptr)
+            event_.f =
+                builder_.log().store->keep(our_word(*fields.f, renamings_, is_known_operation));
         if (fields.value != nullptr) event_.value = *fields.value;
         event_.has_value = fields.value != nullptr;
         if (fields.f == nullptr && is_transaction(event_.value)) event_.f = "txn";

@@ -41,10 +41,11 @@ class JsonLines {
     }
 
     Problem take(const Datum& object) {
-        const Datum* meta = object.find("meta");
+        const Datum* meta = object.field("meta");
         const bool is_header =
-            meta != nullptr && object.find("e") == nullptr && object.items.size() <= 4;
+            meta != nullptr && object.field("e") == nullptr && object.items.size() <= 4;
         if (is_header) return take_meta(object, *meta);
+        // The reader of records knows "E", too, and more names for the other fields.
         if (!std::exchange(has_event_, true) && object.find("e") == nullptr) is_ours_ = false;
         return is_ours_ ? take_event(object) : records_.take(object);
     }
@@ -62,20 +63,20 @@ class JsonLines {
         Log& log = builder_.log();
         for (std::size_t i = 0; i < meta.items.size(); i += 2) {
             const std::string_view name = meta.items[i].text;
-            if (name == "model" || name == "init") continue;
+            if (is_same_word(name, "model") || is_same_word(name, "init")) continue;
             builder_.ignore({Ignored::Kind::field, name,
-                             meta.find("init") == nullptr ? Doubt::of_violation : Doubt::none,
+                             meta.field("init") == nullptr ? Doubt::of_violation : Doubt::none,
                              "may be the initial value, which belongs in \"init\""},
                             meta.line);
         }
-        if (const Datum* model = meta.find("model")) {
+        if (const Datum* model = meta.field("model")) {
             if (model->kind != Datum::Kind::text)
                 return builder_.wrong(*model, "\"model\" should be the name of a model");
-            if (!log.model.empty() && log.model != model->text)
+            if (!log.model.empty() && !is_same_word(log.model, model->text))
                 return builder_.wrong(*model, "an earlier file has the model " + log.model);
-            log.model = model->text;
+            log.model = in_lower_case(model->text);
         }
-        if (const Datum* initial = meta.find("init")) {
+        if (const Datum* initial = meta.field("init")) {
             if (log.initial && to_text(*log.initial) != to_text(*initial))
                 return builder_.wrong(*initial,
                                       "an earlier file starts with " + to_text(*log.initial));
@@ -88,14 +89,14 @@ class JsonLines {
         LoggedEvent event;
         event.line = object.line;
         event.column = object.column;
-        const Datum* type = object.find("e");
+        const Datum* type = object.field("e");
         if (type == nullptr) return builder_.wrong(object, "an event needs an \"e\"");
         const auto known = event_type(type->text);
         if (!known)
             return builder_.wrong(
                 *type, fmt::format("{} should be invoke, ok, fail, or info", to_text(*type)));
         event.type = *known;
-        const Datum* process = object.find("p");
+        const Datum* process = object.field("p");
         const auto ordinal =
             process != nullptr ? builder_.number_of_process(*process) : std::nullopt;
         if (!ordinal)
@@ -103,12 +104,13 @@ class JsonLines {
                                   "\"p\" should be the number or the name of the process");
         event.process = *ordinal;
         if (Problem problem = take_names(object, event)) return problem;
-        if (const Datum* value = object.find("v")) {
+        if (const Datum* value = object.field("v")) {
             event.value = *value;
             event.has_value = true;
         }
         for (std::size_t i = 0; i < object.items.size(); i += 2)
-            if (!is_field_of_events(object.items[i].text))
+            if (const std::string name = in_lower_case(object.items[i].text);
+                !is_field_of_events(name) || object.field(name) != &object.items[i + 1])
                 event.other_fields.insert(event.other_fields.end(),
                                           {object.items[i], object.items[i + 1]});
         return take_rest(object, event);
@@ -120,7 +122,7 @@ class JsonLines {
         const std::array<std::pair<const char*, std::string_view*>, 3> names = {
             {{"id", &event.id}, {"f", &event.f}, {"k", &event.key}}};
         for (const auto& [field, name] : names) {
-            const Datum* datum = object.find(field);
+            const Datum* datum = object.field(field);
             if (datum == nullptr) continue;
             const bool is_hex = datum->items.size() == 2 && datum->find("hex") != nullptr;
             const bool is_name = datum->is_word() || datum->kind == Datum::Kind::integer || is_hex;
@@ -129,16 +131,17 @@ class JsonLines {
                                       fmt::format("\"{}\" should be a text or a number", field));
             *name = datum->is_word() ? datum->text : store_.keep(text_of(*datum));
         }
-        event.has_key = object.find("k") != nullptr;
+        event.f = store_.keyword(event.f);
+        event.has_key = object.field("k") != nullptr;
         return std::nullopt;
     }
 
     Problem take_rest(const Datum& object, LoggedEvent& event) {
-        const Datum* time = object.find("t");
+        const Datum* time = object.field("t");
         if (time != nullptr && !time->is_nil() && !event.take_time(*time))
             return builder_.wrong(
                 *time, "\"t\" should be a number of microseconds, below 2^63, or an ISO time");
-        if (const Datum* success = object.find("r")) {
+        if (const Datum* success = object.field("r")) {
             if (success->kind != Datum::Kind::boolean)
                 return builder_.wrong(*success, "\"r\" should be true or false");
             if (event.type != LoggedEvent::Type::ok)

@@ -40,18 +40,19 @@ Format format_of_json(std::string_view text) {
     Datum first;
     const bool is_whole = parser.next_event(first);
     const auto has = [&](const std::string& field) {
-        if (is_whole) return first.find(field) != nullptr;
+        if (is_whole) return first.field(field) != nullptr;
         return text.substr(0, text.find('}')).find('"' + field + '"') != std::string_view::npos;
     };
     if (has("e")) return Format::json_lines;
     // etcd's reports are Porcupine's operations, too, but their inputs have no key of their own.
     const Datum* input = is_whole ? first.find("Input") : nullptr;
-    if (has("ClientId") &&
+    if ((is_whole ? first.find("ClientId") != nullptr : has("ClientId")) &&
         (input == nullptr || (input->find("Type") != nullptr && input->find("Key") == nullptr)))
         return Format::etcd_report;
     if (!has("type") || has("p")) return Format::json_lines;
     const bool is_jepsen = !is_whole || (has("process") && has("f")) ||
-                           (event_type(first.find("type")->text) && !has("client") && !has("op"));
+                           (event_type(first.field("type")->text) && !has("client") && !has("op") &&
+                            !has("operation"));
     return is_jepsen && !(has("start") && has("end")) ? Format::jepsen_json : Format::json_lines;
 }
 
@@ -77,7 +78,7 @@ std::string_view name_of(Format format) {
 
 std::optional<Format> format_named(std::string_view name) {
     for (const auto& [known, format] : formats)
-        if (known == name) return format;
+        if (is_same_word(known, name)) return format;
     return std::nullopt;
 }
 
@@ -95,7 +96,8 @@ std::optional<Format> detect_format(std::string_view text) {
     const bool may_be_edn = std::string_view("{[(#;").find(text[0]) != std::string_view::npos;
     if (!(may_be_edn && begins_with_map(text)) && has_logged_call(text)) return Format::etcd;
     if (!may_be_edn) return std::nullopt;
-    const bool has_key = text[0] == '{' && line.find(":key ") != std::string_view::npos;
+    const bool has_key =
+        text[0] == '{' && in_lower_case(line).find(":key ") != std::string_view::npos;
     return has_key ? Format::porcupine : Format::jepsen_edn;
 }
 

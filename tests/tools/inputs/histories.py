@@ -190,5 +190,34 @@ class Events(CheckTest):
             self.expect(REFUSED, text, says=f"seems to be {kind}")
 
 
+class LetterCase(CheckTest):
+    def test_it_never_matters_for_a_keyword(self) -> None:
+        steps = [("invoke", "write", 1), ("ok", "write", 1), ("invoke", "read", "nil"),
+                 ("ok", "read", "#")]
+        nemesis = "{:process :nemesis :type :ok :f :kill}\n"
+        for first, form in [
+                ("", '{{"process":1,"type":"{}","f":"{}","value":{}}}'),
+                ('{"meta":{"model":"register"}}\n', '{{"p":1,"e":"{}","f":"{}","v":{}}}'),
+                (nemesis, "{{:process 1 :type :{} :f :{} :value {}}}"),
+                ("", "{{:process 1 :type :{} :f :{} :key 5 :value {}}}"),
+                ("", "{{:process 1 :type :{} :f :txn :value [[:{} 5 {}]]}}"),
+                ("", "1\t:{}\t:{}\t{}"), ("", "10:00 jepsen.util - 1 :{} :{} {}"),
+                ("client,type,op,value,key\n", "1,{},{},{},5")]:
+            lines = [form.format(*step) + "\n" for step in steps]
+            if '"' in form:
+                lines[2] = lines[2].replace("nil", "0")
+            for text in ((first + "".join(lines)).upper(), (first + "".join(lines)).title(),
+                         first + lines[0] + "".join(lines[1:]).upper()):
+                self.expect(PASSED, text.replace("#", "1"), says="2 operations")
+                self.expect(NOT_LINEARIZABLE, text.replace("#", "2"))
+
+    def test_it_matters_for_keys_and_values(self) -> None:
+        self.expect(NOT_LINEARIZABLE, TABLE.format("A"))
+        self.expect(PASSED, TABLE.replace("get,x", "get,X").format("Nil"))
+
+    def test_it_never_matters_in_an_option(self) -> None:
+        self.expect(PASSED, TABLE.replace("put", "Set").format("a"), "--field PUT=set --model KV")
+
+
 if __name__ == "__main__":
     unittest.main()

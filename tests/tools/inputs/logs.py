@@ -40,6 +40,11 @@ class OurEvents(CheckTest):
         damaged = json_lines({"log": event(3, "leader", 2)}).replace('"}', '",}')
         self.expect(UNDECIDED, event(1, "leader", 1) + event(2, "leader", 2) + damaged)
 
+    def test_letter_case_hides_no_event(self) -> None:
+        text = event(1, "leader", 1) + event(2, "leader", 2)
+        self.expect(UNDECIDED, text + event(3, "leader", 2).upper().replace('"', "'"))
+        self.expect(UNDECIDED, text + "NODE=3 ROLE=LEADER TERM=2\n", says="--field event=ROLE")
+
     def test_docker_splits_a_long_line(self) -> None:
         def applied(node: int, last: str) -> list[str]:
             line = f"node={node} event=apply term=1 index=1 data={'a' * 40_000}{last}\n"

@@ -91,7 +91,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     for (const std::string& list : parsed.options["field"].as<Words>()) {
         std::istringstream pairs(list);
         for (std::string pair; std::getline(pairs, pair, ',');) {
-            const std::string ours = pair.substr(0, pair.find('='));
+            const std::string ours = linearizability::in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
                                   linearizability::is_known_operation(ours) ||
                                   server_event_named(ours);

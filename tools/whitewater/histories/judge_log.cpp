@@ -136,6 +136,7 @@ constexpr std::array<std::pair<const char*, Judge>, 8> judges = {{
 }};
 
 Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOptions& options) {
+    model = in_lower_case(model);
     // Elle's names for models that we have.
     if (model == "list-append" || model == "rw-register") model = "multi-register";
     for (const auto& [name, judge] : judges) {

@@ -16,6 +16,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/input.hpp"
+#include "tools/whitewater/traces/server_logs/lines.hpp"
 
 namespace whitewater::tools {
 
@@ -26,14 +27,12 @@ using linearizability::Log;
 using linearizability::NamedText;
 
 bool has_call(std::string_view text) {
-    const auto has = [text](std::string_view part) {
-        return text.find(part) != std::string_view::npos;
-    };
-    return has(":invoke") || has("\"invoke\"") || has("\"ClientId\"");
+    return has_word(text, ":invoke") || has_word(text, "\"invoke\"") ||
+           has_word(text, "\"ClientId\"");
 }
 
 bool has_operation(std::string_view text) {
-    return text.substr(0, text.find('}')).find("\"op\":") != std::string_view::npos;
+    return has_word(text.substr(0, text.find('}')), "\"op\":");
 }
 
 // Returns true for names such as history.edn, n1.log.2, run.jsonl.xz, or stdout.
@@ -66,7 +65,7 @@ bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes,
 bool is_other_text(std::string_view text) {
     const std::optional<Format> format = linearizability::detect_format(text);
     return (format == Format::etcd || format == Format::jepsen_edn) && !has_call(text) &&
-           text.find(":ok") == std::string_view::npos && text.find("{:") == std::string_view::npos;
+           !has_word(text, ":ok") && !has_word(text, "{:");
 }
 
 // Says what a text seems to be by its first line, and what to do.

@@ -15,18 +15,19 @@ namespace {
 // go-elle calls its nemesis -1.
 bool is_nemesis(const Datum& process) {
     if (process.kind == Datum::Kind::integer) return process.integer == -1;
-    return process.is_word() && process.text.find("nemesis") != std::string_view::npos;
+    return in_lower_case(process.text).find("nemesis") != std::string::npos;
 }
 
 bool is_read_without_value(const Datum& part) {
-    return part.is_list_of(2) && (part.items[0].text == "r" || part.items[0].text == "read");
+    return part.is_list_of(2) &&
+           (is_same_word(part.items[0].text, "r") || is_same_word(part.items[0].text, "read"));
 }
 
 bool is_part_of_transaction(const Datum& part) {
     constexpr std::array<std::string_view, 5> known = {"r", "w", "append", "read", "write"};
     return is_read_without_value(part) ||
-           (part.is_list_of(3) &&
-            std::find(known.begin(), known.end(), part.items[0].text) != known.end());
+           (part.is_list_of(3) && std::find(known.begin(), known.end(),
+                                            in_lower_case(part.items[0].text)) != known.end());
 }
 
 // Returns a list at the place of `original`.

@@ -49,16 +49,18 @@ std::optional<std::size_t> start_by_tabs(std::string_view line) {
 
 bool is_history_txt(std::string_view line) {
     constexpr std::string_view nemesis = ":nemesis";
-    std::size_t at = line.starts_with(nemesis) ? nemesis.size() : 0;
+    std::size_t at = is_same_word(line.substr(0, nemesis.size()), nemesis) ? nemesis.size() : 0;
     while (at < line.size() && is_digit(line[at])) ++at;
     if (at == 0) return false;
     while (at < line.size() && is_space(line[at])) ++at;
-    const std::string_view rest = line.substr(at);
+    const std::string rest = in_lower_case(line.substr(at, nemesis.size()));
     return rest.starts_with(":invoke") || rest.starts_with(":ok") || rest.starts_with(":fail") ||
            rest.starts_with(":info");
 }
 
-std::optional<std::size_t> start_of_operation(std::string_view line) {
+std::optional<std::size_t> start_of_operation(std::string_view written) {
+    const std::string lower = in_lower_case(written);
+    const std::string_view line = lower;
     const std::size_t indent = std::min(line.find_first_not_of(" \t"), line.size());
     if (is_history_txt(line.substr(indent))) return indent;
     for (const std::string_view logger : {"jepsen.util", "jepsen.print"}) {
@@ -72,7 +74,8 @@ std::optional<std::size_t> start_of_operation(std::string_view line) {
     return start_by_tabs(line);
 }
 
-bool has_logged_call(std::string_view text) {
+bool has_logged_call(std::string_view written) {
+    const std::string text = in_lower_case(written);
     for (std::size_t at = text.find(":invoke"); at != not_in_line;) {
         const std::size_t start = text.rfind('\n', at) + 1;
         const std::size_t end = std::min(text.find('\n', at), text.size());

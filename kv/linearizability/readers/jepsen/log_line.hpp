@@ -14,9 +14,9 @@ namespace whitewater::linearizability {
 //     INFO  jepsen.util - 0 :invoke :read nil
 //     INFO [2026-01-02 10:00:00,001] jepsen worker 0 - jepsen.util 0 :invoke :read nil
 //     2026-01-02 10:00:00,001{GMT} INFO [jepsen worker 0] jepsen.print: 0 :invoke :read nil
-std::optional<std::size_t> start_of_operation(std::string_view line);
+std::optional<std::size_t> start_of_operation(std::string_view written);
 
 // Returns true if one of the text's lines calls an operation in this way.
-bool has_logged_call(std::string_view text);
+bool has_logged_call(std::string_view written);
 
 }  // namespace whitewater::linearizability

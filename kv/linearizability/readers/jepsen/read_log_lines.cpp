@@ -24,14 +24,14 @@ std::string_view without_color(std::string_view line) {
 // Returns true if "INFO  jepsen.util - " or the like comes before the operation. Jepsen wrote that
 // in its first test of etcd, where a cas failed if it found another value.
 bool is_prefix_of_etcd_test(std::string_view prefix) {
-    return prefix.starts_with("INFO") && prefix.ends_with(" - ") &&
+    return is_same_word(prefix.substr(0, 4), "info") && prefix.ends_with(" - ") &&
            prefix.find(" - ") + 3 == prefix.size();
 }
 
 // Returns 2 if the text before an operation names Jepsen's logger, 1 for other text, and 0 for
 // none.
 int rank_of_prefix(std::string_view prefix) {
-    if (prefix.find("jepsen.") != std::string_view::npos) return 2;
+    if (in_lower_case(prefix).find("jepsen.") != std::string_view::npos) return 2;
     return prefix.find_first_not_of(" \t") != std::string_view::npos ? 1 : 0;
 }
 
@@ -92,7 +92,7 @@ class LogLines {
                         builder_.wrong(number, "a line needs a process, a type, and an operation"));
         LoggedEvent event;
         event.line = number;
-        event.f = name_in(said[2], builder_);
+        event.f = builder_.log().store->keyword(name_in(said[2], builder_));
         if (Problem problem = take_origin(said[1], said[0], builder_, event)) return problem;
         has_operations_ = true;
         has_logger_ |= start > line.find_first_not_of(" \t");

@@ -41,15 +41,13 @@ bool is_blank(const Datum& value) {
 }
 
 Datum datum_of_word(std::string_view word, int line, std::size_t column) {
-    const auto is = [word](FieldFinder::Names all) {
-        return std::find(all.begin(), all.end(), word) != all.end();
-    };
+    const auto is = [word](std::string_view keyword) { return is_same_word(word, keyword); };
     const auto datum = [&](Datum::Kind kind, std::int64_t number, std::string_view text = {}) {
         return Datum{kind, line, static_cast<int>(column), number, text, {}};
     };
-    if (is({"", "null", "NULL", "nil", "<nil>", "None"})) return datum(Datum::Kind::nil, 0);
-    if (is({"true", "True", "TRUE"})) return datum(Datum::Kind::boolean, 1);
-    if (is({"false", "False", "FALSE"})) return datum(Datum::Kind::boolean, 0);
+    if (is("") || is("null") || is("nil") || is("<nil>") || is("none"))
+        return datum(Datum::Kind::nil, 0);
+    if (is("true") || is("false")) return datum(Datum::Kind::boolean, is("true") ? 1 : 0);
     std::int64_t number = 0;
     std::from_chars(word.data(), word.data() + word.size(), number);
     return word == fmt::format_int(number).c_str() ? datum(Datum::Kind::integer, number)

@@ -19,12 +19,10 @@ using Renamings = std::vector<std::pair<std::string, std::string>>;
 // outcome, so `is_wanted` selects among our names.
 template <class IsWanted>
 std::string our_word(const Datum& value, const Renamings& renamings, IsWanted is_wanted) {
-    std::string word = text_of(value);
+    const std::string word = text_of(value);
     for (const auto& [ours, theirs] : renamings)
-        if (theirs == word && is_wanted(ours)) return ours;
-    for (char& c : word)
-        if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    return word;
+        if (is_same_word(theirs, word) && is_wanted(ours)) return ours;
+    return in_lower_case(word);
 }
 
 // Returns true for nil, "", [], and {}.

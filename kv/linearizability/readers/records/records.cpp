@@ -42,7 +42,10 @@ Problem RecordReader::take(const Datum& map) {
     LoggedEvent event;
     event.line = map.line;
     event.column = map.column;
-    if (log.style.empty() && map.find("Input") != nullptr) log.style = "porcupine-json";
+    // Any history may have an "input", so that alone doesn't show Porcupine's conventions.
+    const bool has_client_id = map.field("ClientId") != nullptr;
+    if (log.style.empty() && (has_client_id ? map.field("Input") : map.find("Input")) != nullptr)
+        log.style = "porcupine-json";
     if (const Datum* f = take_operation_name(record_); is_given(f)) {
         event.f = log.store->keep(our_word(*f, dialect_.renamings, is_known_operation));
         if (!f->is_word() && !is_known_operation(event.f))

@@ -56,7 +56,7 @@ LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::Dat
             linearizability::DataParser parser(line, linearizability::Syntax::edn, store, number);
             parser.skip(at);
             pairs.is_damaged |= !parser.next(value);
-        } else if (name == "data") {  // as in data=put x 1
+        } else if (linearizability::is_same_word(name, "data")) {  // as in data=put x 1
             const std::string_view next = line.substr(end, line.find(' ', end + 1) - end);
             pairs.is_damaged |= next.size() > 1 && !contains(next, "=");
         }
@@ -102,7 +102,7 @@ bool LineRecords::read(std::string_view line, int depth) {
         const Datum map{Datum::Kind::map, number, 1, 0, {}, {items.data(), items.size()}};
         is_logfmt = true;
         has_event = take(map) || unwrap(map, depth);
-        if (is_damaged && (has_event || contains(plain, "event="))) damage();
+        if (is_damaged && (has_event || has_word(plain, "event="))) damage();
         if (has_event) return true;
     }
     if (objects.is_damaged()) damage();

@@ -47,8 +47,8 @@ std::size_t end_of_object(std::string_view line, std::size_t start) {
 
 bool has_our_key(std::string_view text) {
     if (!contains(text, "\":")) return false;  // as in most plain text
-    return contains(text, "\"node\":") || contains(text, "\"event\":") ||
-           contains(text, "term\":") || contains(text, "\"index\":");
+    return has_word(text, "\"node\":") || has_word(text, "\"event\":") ||
+           has_word(text, "term\":") || has_word(text, "\"index\":");
 }
 
 // Returns true if the line records an operation of a history, or is the header of a trace.
@@ -74,8 +74,10 @@ bool is_of_other_format(std::string_view line) {
 }  // namespace
 
 // It also finds an event that is quoted in another one, or printed with single quotes.
-bool resembles_event(std::string_view text) {
-    if (!contains(text, "node")) return false;
+bool resembles_event(std::string_view written) {
+    if (!has_word(written, "node")) return false;
+    const std::string lower = linearizability::in_lower_case(written);
+    const std::string_view text = lower;
     for (std::size_t at = text.find("event"); at != nowhere; at = text.find("event", at + 1)) {
         const std::string_view rest = text.substr(at + 5, 32);
         const std::size_t name = std::min(rest.find_first_not_of("\\\"': "), rest.size());
@@ -115,8 +117,7 @@ bool LineObjects::next(Datum& object) {
 }
 
 bool may_have_event(std::string_view text, const linearizability::Renamings& renamings) {
-    return !renamings.empty() || contains(text, "vent") || contains(text, "VENT") ||
-           contains(text, "node");
+    return !renamings.empty() || has_word(text, "event") || has_word(text, "node");
 }
 
 LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings) {
@@ -158,8 +159,8 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
     if (contains(beginning, "\"ClientId\"") && contains(beginning, "\"Input\"")) return false;
     for (WholeLines lines(text); lines.are_left();)
         if (const std::string_view line = lines.take();
-            contains(line, "voke") || contains(line, "whitewater-trace"))
-            if (is_of_other_format(line)) return false;
+            has_word(line, "invoke") || contains(line, "whitewater-trace"))
+            if (is_of_other_format(linearizability::in_lower_case(line))) return false;
     return style_of_log(text, renamings) != LogStyle::none;
 }
 

@@ -14,6 +14,12 @@ namespace whitewater::tools {
 inline bool contains(std::string_view text, std::string_view part) {
     return text.find(part) != std::string_view::npos;
 }
+// Does the same in any letter case.
+inline bool has_word(std::string_view text, std::string_view word) {
+    for (std::size_t at = 0; at + word.size() <= text.size(); ++at)
+        if (linearizability::is_same_word(text.substr(at, word.size()), word)) return true;
+    return false;
+}
 inline bool is_name_character(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.';
 }
@@ -29,7 +35,7 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
 bool may_have_event(std::string_view text, const linearizability::Renamings& renamings);
 
 // Returns true if text that can't be read as an event may once have been one.
-bool resembles_event(std::string_view text);
+bool resembles_event(std::string_view written);
 
 // Reads the JSON objects of a line, one after the other. Any text may surround them.
 class LineObjects {

@@ -32,7 +32,7 @@ constexpr std::array<std::pair<std::string_view, LogKind>, 12> kinds = {{
 
 std::optional<LogKind> server_event_named(std::string_view name) {
     for (const auto& [known, kind] : kinds)
-        if (known == name) return kind;
+        if (linearizability::is_same_word(known, name)) return kind;
     return std::nullopt;
 }
 
