@@ -53,7 +53,7 @@ struct Datum {
     int line = 0;    // starts at 1
     int column = 0;  // starts at 1 and counts bytes
     std::int64_t integer = 0;
-    std::string_view text;  // for a text or a name
+    std::string_view text;  // for a text or a name, and for an integer such as 07
     Items items;
 
     bool is_nil() const { return kind == Kind::nil; }

@@ -74,6 +74,7 @@ struct Logged {
     // The times as the file has them. They are empty if the microseconds above say the same.
     std::string_view call_time_text{};
     std::string_view end_time_text{};
+    Datum::Kind key_kind = Datum::Kind::text;  // `name` if it is a number or a keyword
 };
 
 // An action of Jepsen's nemesis.

@@ -49,6 +49,12 @@ void LoggedEvent::clear() {
     other_fields = std::move(memory);
 }
 
+void LoggedEvent::take_key(const Datum& datum, DataStore& store) {
+    has_key = true;
+    key = datum.text.empty() ? store.keep(text_of(datum)) : datum.text;
+    key_kind = datum.kind == Datum::Kind::text ? datum.kind : Datum::Kind::name;
+}
+
 bool LoggedEvent::take_time(const Datum& datum) {
     const std::optional<ExactTime> exact = exact_time(datum);
     if (exact) std::tie(time, time_rest) = *exact;
@@ -236,6 +242,7 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     operation.f = event.f;
     operation.key = event.key;
     operation.has_key = event.has_key;
+    operation.key_kind = event.key_kind;
     operation.argument = event.value;
     operation.order = log_.order;
     operation.called = log_.events++;

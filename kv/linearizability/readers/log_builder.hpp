@@ -33,7 +33,10 @@ struct LoggedEvent {
     std::vector<Datum> other_fields{};  // names and values in turn
     std::string time_rest{};            // the digits that `time` lacks; see ExactTime
     std::string_view time_text{};       // for messages; empty if `time` says it all
+    Datum::Kind key_kind = Datum::Kind::text;
 
+    // Sets the key. A number keeps its spelling.
+    void take_key(const Datum& datum, DataStore& store);
     // Sets the time, or returns false if this is no number and no date.
     bool take_time(const Datum& datum);
     std::pair<std::int64_t, std::string_view> when() const { return {time, time_rest}; }

@@ -26,7 +26,7 @@ constexpr std::array<bool, 256> ends_word = [] {
     return all;
 }();
 
-// Converts integers of up to 64 bits. Other numbers remain as written.
+// Converts integers of up to 64 bits. Other numbers remain as written, and 07 keeps its text.
 void read_number(Datum& datum) {
     std::string_view digits = datum.text;
     if (digits.front() == '+') digits.remove_prefix(1);
@@ -35,7 +35,7 @@ void read_number(Datum& datum) {
     const auto [end, error] = std::from_chars(digits.data(), last, datum.integer);
     const bool is_integer = error == std::errc() && end == last;
     datum.kind = is_integer ? Datum::Kind::integer : Datum::Kind::name;
-    if (is_integer) datum.text = {};
+    if (is_integer && (digits.size() < 2 || digits[0] != '0')) datum.text = {};
 }
 
 }  // namespace

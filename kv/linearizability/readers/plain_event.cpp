@@ -170,6 +170,7 @@ class PlainLine {
             case 'k':
                 event.key = name_of(value);
                 event.has_key = true;
+                if (is_integer) event.key_kind = Datum::Kind::name;
                 return is_name;
             case 'v':
                 event.value = value;

@@ -92,8 +92,7 @@ class JepsenMaps {
             if (!event_.value.is_list_of(0)) return incomplete();
             event_.f = "txn";
         }
-        if (fields.key != nullptr) event_.key = name_in(*fields.key, builder_);
-        event_.has_key = fields.key != nullptr;
+        if (fields.key != nullptr) event_.take_key(*fields.key, *builder_.log().store);
         Problem problem = builder_.add(event_);
         if (problem && is_anonymous_) problem->message += " (the events have no :process)";
         return problem;

@@ -132,7 +132,7 @@ class JsonLines {
             *name = datum->is_word() ? datum->text : store_.keep(text_of(*datum));
         }
         event.f = store_.keyword(event.f);
-        event.has_key = object.field("k") != nullptr;
+        if (const Datum* key = object.field("k")) event.take_key(*key, store_);
         return std::nullopt;
     }
 

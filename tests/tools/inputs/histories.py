@@ -105,7 +105,7 @@ class Operations(CheckTest):
 
     def test_a_whole_number_in_a_table_may_have_a_point(self) -> None:
         table = TABLE.replace(",a,", ",1,")
-        self.expect(PASSED, table.format("1.0"))
+        self.expect(PASSED, table.format("1.0"), "--ignore spelling")
         self.expect(NOT_LINEARIZABLE, table.format("1.5"))
 
     def test_tables(self) -> None:
@@ -188,6 +188,52 @@ class Events(CheckTest):
                            ("a,b,c\n1,2,3\n", "a table"), ("INFO up\n", "plain text"),
                            ("[10:00] up\n", "plain text")]:
             self.expect(REFUSED, text, says=f"seems to be {kind}")
+
+
+def edn(*operations: tuple[str, str, str]) -> str:
+    return "".join(f"{{:process 0 :type :invoke :f :{f} :value {asked}}}\n"
+                   f"{{:process 0 :type :ok :f :{f} :value {answer}}}\n"
+                   for f, asked, answer in operations)
+
+
+class Spellings(CheckTest):
+    def expect_choice(self, text: str, equal: int = PASSED, exact: int = NOT_LINEARIZABLE) -> None:
+        self.expect(UNDECIDED, text, says="add --exact")
+        self.expect(equal, text, "--ignore spelling")
+        self.expect(exact, text, "--exact")
+
+    def test_the_user_chooses_if_they_decide(self) -> None:
+        for put, got in [("7", '"7"'), ('"7"', "7"), ("7", "7.0"), ("7", "07"), ("-7", "-7e0"),
+                         (":a", '"a"'), ("true", '"true"'), (str(10**19), "1e19"),
+                         (str(2**64), f'"{2**64}"'), ("{:a [7]}", '{:a ["7"]}')]:
+            self.expect_choice(edn(("write", f"[0 {put}]", "nil"),
+                                   ("read", "[0 nil]", f"[0 {got}]")))
+        for got in "7.0", "07", "7e0", "7.00":
+            self.expect_choice(TABLE.replace(",a,", ",7,").format(got))
+        self.expect_choice(put_and_get("k", "x", "x", 1))
+        self.expect_choice(edn(("enqueue", "7", "7"), ("dequeue", "nil", '"7"')))
+        self.expect_choice(edn(("txn", "[[:append 1 7]]", "[[:append 1 7]]"),
+                               ("txn", "[[:r 1 nil]]", '[[:r 1 ["7"]]]')))
+        self.expect_choice('{"meta":{"init":0}}\n' + json_lines(GET | {"value": "0"}))
+        self.expect(UNDECIDED, put_and_get("k", "x", "x", 1), says='line 4 decides the verdict')
+
+    def test_they_may_hide_a_violation_or_cause_one(self) -> None:
+        for text in (put_and_get("k", 7, "7"), put_and_get("k", 7, 7.0),
+                     TABLE.replace("put,x", "put,7").replace("get,x", "get,07").format(""),
+                     json_lines(PUT | {"value": 7},
+                                GET | {"op": "cas", "value": ["7", 8], "result": False})):
+            self.expect_choice(text, equal=NOT_LINEARIZABLE, exact=PASSED)
+
+    def test_the_verdict_stays_if_they_do_not_decide(self) -> None:
+        both = [("write", "7", "7"), ("read", "nil", "7"), ("write", '"7"', '"7"')]
+        for options in "", "--exact":
+            self.expect(PASSED, edn(*both, ("read", "nil", '"7"')), options, "ignored nothing")
+            self.expect(NOT_LINEARIZABLE, edn(*both, ("read", "nil", "8")), options)
+        self.expect(NOT_LINEARIZABLE, put_and_get("k", "x", "x", "01"))
+        self.expect(PASSED, json_lines(GET | {"value": "0"}), "--init 0")
+        self.expect(PASSED, edn(("txn", '[[:w 1 "w"]]', '[[:w 1 "w"]]')))
+        appends = "op,key,value,start,end\nappend,x,0,1,2\nappend,x,7,3,4\n"
+        self.expect(PASSED, appends + "get,x,07,5,6\n")
 
 
 class LetterCase(CheckTest):

@@ -21,11 +21,14 @@ TEST(ValuesOfHistories, AreEqualInAnyOrderIfTheyAreMapsOrSets) {
                           0));
 }
 
-TEST(ValuesOfHistories, AreEqualIfTheyAreTheSameNumber) {
-    for (const char* same : {"1500.0", "1.5e3", "15000E-1", "1500.00M"})
-        EXPECT_EQ(code_of_read("1500", same), 0) << same;
-    EXPECT_EQ(code_of_read("0.050", "5e-2"), 0);
-    EXPECT_EQ(code_of_read("\"1.0\"", "1.0"), 0);
+TEST(ValuesOfHistories, AreEqualOnRequestIfTheyAreTheSameNumber) {
+    const auto expect_same = [](const std::string& written, const std::string& found) {
+        EXPECT_EQ(code_of_read(written, found), 8) << found;
+        EXPECT_EQ(checked(edn_write(written) + edn_read(found), {"--ignore=spelling"}).code, 0);
+    };
+    for (const char* same : {"1500.0", "1.5e3", "15000E-1", "1500.00M"}) expect_same("1500", same);
+    expect_same("0.050", "5e-2");
+    expect_same("\"1.0\"", "1.0");
     EXPECT_EQ(code_of_read("0.5", "0.05"), 3);
     EXPECT_EQ(code_of_read("18446744073709551615", "18446744073709551614"), 3);
 }

@@ -39,6 +39,7 @@ po::options_description check_options() {
         "(default: by content)");
     add("init", text_value("VALUE"),
         "the value that every key, register, or object holds at first (default: none)");
+    add("exact", "take 7, \"7\", 7.0, and 07 for different values or keys of a history");
     add("together", "judge all histories as one, such as one file for each client");
     add("field", po::value<Words>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
@@ -59,6 +60,7 @@ po::options_description check_options() {
 std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
     const po::variables_map& given = parsed.options;
     options.model = text_of(parsed, "model");
+    options.is_exact = parsed.has("exact");
     options.json = given.count("json") != 0;
     if (given.count("init") != 0) options.initial = text_of(parsed, "init");
     if (given.count("ignore") != 0) options.ignore = given["ignore"].as<Words>();

@@ -15,6 +15,7 @@
 #include "tools/whitewater/histories/initial_value.hpp"
 #include "tools/whitewater/histories/judge_log.hpp"
 #include "tools/whitewater/histories/reading_report.hpp"
+#include "tools/whitewater/histories/spellings.hpp"
 #include "tools/whitewater/histories/timeline_html.hpp"
 #include "tools/whitewater/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -197,6 +198,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
     for (const linearizability::Logged& each : log.operations)
         log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();
+    const std::optional<Log> exact = settle_spellings(log, options);
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
     const bool has_answers = has_ending(log, linearizability::Ending::ok) ||
@@ -210,6 +212,12 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     HistoryResult result{log, std::move(judged.value()), {}};
     const LogVerdict& verdict = result.found;
     if (verdict.judgement != linearizability::Judgement::undecided) {
+        if (exact) {
+            const auto other =
+                judge_log(*exact, options.model, options.budget, TimelineOf::violations);
+            if (!other || other.value().judgement != verdict.judgement)
+                log.omissions = exact->omissions;
+        }
         result.doubts = doubts_about(log, verdict.judgement, options.ignore);
         for (const auto& field : doubtful_fields(log, verdict, options))
             result.doubts.push_back(field);

@@ -50,7 +50,7 @@ Datum initial_value(std::string_view text, DataStore& store) {
     whole.text = text;
     Datum value;
     Datum other;
-    DataParser parser(text, Syntax::edn, store);
+    DataParser parser(text, Syntax::edn, store, 0);  // it is in no line of the file
     const bool is_value = parser.next(value) && !parser.next(other) && !parser.error("");
     const bool is_another_number = value.kind == Datum::Kind::integer && to_text(value) != text;
     return is_value && !is_another_number ? value : whole;

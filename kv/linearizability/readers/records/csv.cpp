@@ -10,7 +10,8 @@ namespace {
 // pandas writes 1 as 1.0 in a column that has gaps. As in JSON, both are the same number.
 Datum datum_of_cell(std::string_view cell, int line, std::size_t column) {
     if (cell.ends_with(".0")) {
-        const Datum whole = datum_of_word(cell.substr(0, cell.size() - 2), line, column);
+        Datum whole = datum_of_word(cell.substr(0, cell.size() - 2), line, column);
+        whole.text = cell;
         if (whole.kind == Datum::Kind::integer) return whole;
     }
     return datum_of_word(cell, line, column);

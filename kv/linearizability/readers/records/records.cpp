@@ -70,15 +70,14 @@ void RecordReader::take_argument(LoggedEvent& event) {
     if (key == nullptr) key = record_.take({"input.key", "key"});
     if (value == nullptr) value = record_.take({"input.value"});
     if (value == nullptr) value = record_.take({"input"}, FieldFinder::Reach::home);
-    event.has_key = key != nullptr && !key->is_nil();
-    if (event.has_key) event.key = name_in(*key, builder_);
+    if (key != nullptr && !key->is_nil()) event.take_key(*key, *builder_.log().store);
     // A field that happens to be called "group" may be anything, so only the user can name this
     // one.
     for (const auto& [ours, theirs] : dialect_.renamings)
         if (const Datum* group =
                 ours == "group" && event.has_key ? record_.take({theirs}) : nullptr)
             event.key =
-                builder_.log().store->keep(fmt::format("{}/{}", to_text(*group), event.key));
+                builder_.log().store->keep(fmt::format("{}/{}", to_text(*group), text_of(*key)));
     event.has_value = value != nullptr;
     if (event.has_value) event.value = *value;
     // For Porcupine, a key that holds "" is the same as a missing one.
