@@ -229,5 +229,50 @@ class Hashicorp(CheckTest):
         self.expect(UNDECIDED, first + second)
 
 
+def transition(node: int, state: str, before: str = "CandidateState(localId=0, epoch=2)") -> str:
+    return (f"[2026-03-01 10:00:00,100] INFO [RaftManager id={node}] Completed transition to "
+            f"{state} from {before} (org.apache.kafka.raft.QuorumState)\n")
+
+
+class KRaft(CheckTest):
+    def test_an_epoch_has_one_leader(self) -> None:
+        first = transition(1, "Unattached(epoch=0)", "null") + transition(1, "Leader(epoch=2)")
+        first += transition(2, "FollowerState(fetchTimeoutMs=2000, epoch=2, leader=1)")
+        for state in ("Leader(localId=2, epoch=#, epochStartOffset=7)",
+                      "Leader(localVoterNode=VoterNode(voterKey=ReplicaKey(id=2)), epoch=#)"):
+            for code, epoch in (UNSAFE, "2"), (PASSED, "3"):
+                for text in wrapped(first + transition(2, state.replace("#", epoch))):
+                    self.expect(code, text, says="(KRaft)")
+        self.expect(UNSAFE, first + transition(2, "Unattached(epoch=1)"), says="went back")
+        self.expect(UNDECIDED, first + transition(2, "Leader(localId=2)"), says="damaged")
+        self.expect(PASSED, first + transition(2, "Leader(epoch=2)").replace("Completed", "Attempting"))
+
+
+class RaftRs(CheckTest):
+    TIKV = '[2026/03/01 10:00:00.1 +00:00] [INFO] [raft.rs:1] ["{1}"] [raft_id={0}] [region_id={2}]\n'
+
+    def test_each_check_with_each_logger(self) -> None:
+        vote = "[logterm: 1, index: 1, vote: 0] cast vote for {} [logterm: 1] at term 5, {}"
+        start = [(1, "became leader at term 5"), (2, "became follower at term 5"),
+                 (2, vote.format(1, "MsgRequestVote"))]
+        for form in (self.TIKV, "[2026-03-01T10:00:00Z INFO  raft::raft] {1}, raft_id: {0}\n",
+                     '{{"msg":"{1}","raft_id":{0}}}\n', "Mar 01 10:00:00.1 INFO {1}, raft_id: {0}\n"):
+            for code, more in [(UNSAFE, ["became leader at term 5"]),
+                               (PASSED, ["became leader at term 6"]),
+                               (UNSAFE, [vote.format(3, "MsgRequestVote")]),
+                               (PASSED, [vote.format(3, "MsgRequestPreVote")]),
+                               (UNSAFE, ["became follower at term 4"]),
+                               (PASSED, ["became follower at term 4", "newRaft"])]:
+                lines = start + [(2, message) for message in more]
+                self.expect(code, "".join(form.format(*line, 9) for line in lines), says="(raft-rs)")
+
+    def test_the_regions_of_tikv_are_groups(self) -> None:
+        text = "".join(self.TIKV.format(n + 1, "became leader at term 6", n) for n in (44, 48))
+        self.expect(PASSED, text, says="2 groups")
+
+    def test_the_last_id_may_be_cut_off(self) -> None:
+        self.expect(UNDECIDED, ("became leader at term 5, raft_id: 12\n" * 2)[:-2], says="cut-off")
+
+
 if __name__ == "__main__":
     unittest.main()

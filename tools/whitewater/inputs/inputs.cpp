@@ -80,8 +80,9 @@ const char* advice_for(std::string_view text) {
         (has_several(',') || has_several(';') || has_several('\t')))
         return "a table; a history needs a header such as client,op,key,value,start,end, or "
                "--field op=NAME. A server's log must be JSON or logfmt";
-    return "plain text, without an election of etcd's or HashiCorp's library; leave it out, or log "
-           "the events that tools/docs/histories.md lists";
+    return "plain text, without an election of etcd's raft, hashicorp/raft, raft-rs, or KRaft; "
+           "leave "
+           "it out, or log the events that tools/docs/histories.md lists";
 }
 
 // Says what the file isn't, and which of its first lines is in the way, such as a title or a

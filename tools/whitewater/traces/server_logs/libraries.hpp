@@ -1,4 +1,4 @@
-// Reads what the Raft libraries of etcd and HashiCorp log by themselves.
+// Reads what etcd's raft, hashicorp/raft, raft-rs, and KRaft log by themselves.
 #pragma once
 
 #include <cstdint>
@@ -10,8 +10,8 @@
 
 namespace whitewater::tools {
 
-// Returns true if the line has a message of either library about a role or a vote.
-bool is_library_line(std::string_view line);
+// Returns true if the line has a message of such a library about a role or a vote.
+bool is_library_line(std::string_view written);
 
 // Finds the messages anywhere in a line, so the logger and its wrappers don't matter.
 class LibraryLines {
@@ -31,7 +31,7 @@ class LibraryLines {
         int falls = 0;          // how often its term went back
     };
 
-    void take_etcd(ServerEvent event);
+    void take_etcd(ServerEvent event, std::string_view message);
     void take_hashicorp(ServerEvent event);
     void doubt_second_win(const ServerEvent& win);
     bool find_term_of_leader(ServerEvent& event);

@@ -1,8 +1,11 @@
-// Turns the messages of etcd's raft and of hashicorp/raft into events.
+// Turns the messages of etcd's raft, hashicorp/raft, raft-rs, and KRaft into events.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cctype>
 #include <charconv>
 
+#include "kv/linearizability/readers/characters.hpp"
 #include "kv/linearizability/readers/records/times.hpp"
 #include "tools/whitewater/traces/server_logs/libraries.hpp"
 #include "tools/whitewater/traces/server_logs/lines.hpp"
@@ -74,9 +77,33 @@ std::int64_t time_of_line(LogText line) {
     return 0;
 }
 
+constexpr LogText kraft_transition = "Completed transition to ";
+
+// Returns a message of KRaft or raft-rs in the words of etcd's raft, or else the line itself.
+//
+//     [RaftManager id=1] Completed transition to Leader(localId=1, epoch=3) from ...
+//     became leader at term 3, raft_id: 1
+std::string in_words_of_etcd(LogText line) {
+    if (const LogText rest = word_after(line, kraft_transition, ""); contains(rest, "epoch="))
+        return fmt::format("{} became {} at term {}",
+                           word_after(word_after(line, "RaftManager ", "]"), "="),
+                           rest.starts_with("Leader") ? "leader" : "follower",
+                           value_of_key(rest.substr(0, rest.find(" from ")), "epoch"));
+    const LogText id = value_of_key(line, "raft_id");
+    if (id.empty()) return std::string(line);
+    if (contains(line, "newRaft")) return fmt::format("newRaft {}", id);
+    if (contains(line, "MsgRequestVote") && contains(line, "] cast vote for "))
+        return fmt::format("{} [logterm] cast MsgVote for {}", id,
+                           word_after(line, " vote for ", ""));
+    const bool names_server = !id_before(line, " became ").empty();
+    return names_server ? std::string(line)
+                        : fmt::format("{} became {}", id, word_after(line, "became ", ""));
+}
+
 }  // namespace
 
-bool is_library_line(LogText line) {
+bool is_library_line(LogText written) {
+    const std::string line = in_words_of_etcd(written);
     return (!etcd_role(line).empty() && !id_before(line, " became ").empty()) ||
            !entered_role(line).empty() || contains(line, "raft.node: ") ||
            contains(line, "] cast MsgVote for ");
@@ -85,7 +112,10 @@ bool is_library_line(LogText line) {
 LogText LibraryLines::renamed_field(LogText name) const {
     for (const auto& [ours, theirs] : file_.options.renamings)
         if (ours == name) return value_of_key(line_, LogText(theirs).substr(theirs.rfind('.') + 1));
-    return name == "group" ? value_of_key(line_, name) : "";
+    if (name != "group") return "";
+    // TiKV has thousands of groups, and a server of each has its own ID.
+    return value_of_key(
+        line_, contains(line_, "raft_id") && contains(line_, "region_id") ? "region_id" : name);
 }
 
 bool LibraryLines::take(LogText line) {
@@ -101,37 +131,46 @@ bool LibraryLines::take(LogText line) {
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
     }
     const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
-    if (!is_hashicorp && !is_library_line(line_) && etcd_role(line_).empty() &&
-        !contains(line_, "newRaft "))
+    const std::string message = in_words_of_etcd(line_);
+    if (!is_hashicorp && !is_library_line(line_) && etcd_role(message).empty() &&
+        !contains(message, "newRaft "))
         return false;
-    for (const LogText mark : {" became ", "entering "})  // only one message of a line is read
+    for (const LogText mark :
+         {"became ", "entering ", kraft_transition.data()})  // only one message of a line is read
         if (line_.find(mark) != line_.rfind(mark))
             file_.doubt(file_.this_line(damaged_lines, "several messages"));
-    file_.logs.styles.insert(is_hashicorp ? "hashicorp/raft" : "etcd's raft");
+    const bool is_kraft = contains(line_, kraft_transition);
+    file_.logs.styles.insert(is_hashicorp       ? "hashicorp/raft"
+                             : is_kraft         ? "KRaft"
+                             : message != line_ ? "raft-rs"
+                                                : "etcd's raft");
+    // The file may end within "raft_id: 12", which would then name another server.
+    if (file_.may_be_cut_off && message != line_ && linearizability::is_digit(line_.back()))
+        file_.excuse(file_.this_line("cut-off", "no end, so its last value may be incomplete"));
     ServerEvent event;
     event.group = file_.group_named(std::string(renamed_field("group")));
-    is_hashicorp ? take_hashicorp(event) : take_etcd(event);
+    is_hashicorp ? take_hashicorp(event) : take_etcd(event, message);
     return true;
 }
 
-void LibraryLines::take_etcd(ServerEvent event) {
+void LibraryLines::take_etcd(ServerEvent event, LogText message) {
     // A server that starts logs "became follower" first, with a term that the crash may have
     // lowered.
-    if (const LogText id = word_after(line_, "newRaft "); !id.empty()) {
+    if (const LogText id = word_after(message, "newRaft "); !id.empty()) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
         servers_[{event.server, event.group}].falls = 0;
         return file_.add_gap(std::string(id));
     }
-    const LogText role = etcd_role(line_);
-    const LogText voted_for = word_after(line_, "] cast MsgVote for ");
-    const LogText leader = contains(line_, " changed leader ")
-                               ? id_before(line_, " at term ")
-                               : word_after(line_, " elected leader ");
+    const LogText role = etcd_role(message);
+    const LogText voted_for = word_after(message, "] cast MsgVote for ");
+    const LogText leader = contains(message, " changed leader ")
+                               ? id_before(message, " at term ")
+                               : word_after(message, " elected leader ");
     if (role.empty() && voted_for.empty() && leader.empty()) return;
     const LogText id =
-        !leader.empty() ? leader : id_before(line_, role.empty() ? " [logterm" : " became ");
-    const std::optional<raft::Term> term = logged_term(word_after(line_, " at term "));
+        !leader.empty() ? leader : id_before(message, role.empty() ? " [logterm" : " became ");
+    const std::optional<raft::Term> term = logged_term(word_after(message, " at term "));
     if (id.empty() && file_.line == 1) return;  // the file begins within this line
     if (id.empty() || !term) return file_.doubt_damage();
     event.server = file_.server_named(std::string(id));
@@ -148,7 +187,9 @@ void LibraryLines::take_etcd(ServerEvent event) {
             : role == "candidate" && *term == servers_[{event.server, event.group}].led)
         excuse_new_run();
     add(event);
-    if (!event.is_out_of_order && event.group == 0 && !file_.may_be_cut_off) note_fields();
+    if (!event.is_out_of_order && event.group == 0 && !file_.may_be_cut_off &&
+        !contains(line_, kraft_transition))
+        note_fields();
 }
 
 // A program with several groups adds a field to the library's lines, such as channel=a.
