@@ -85,6 +85,8 @@ class OurEvents(CheckTest):
         for name in "shard", "zebra":
             self.expect(UNDECIDED, text.replace("group", name), says=f"--field group={name}")
             self.expect(PASSED, text.replace("group", name), f"--field group={name}")
+            within = text + event(1, "leader", 2, group=11)
+            self.expect(UNSAFE, within.replace("group", name), says="2 groups")
 
     def test_an_unknown_field_matters_if_it_differs_for_one_entry(self) -> None:
         for name in "checksum", "zebra":
@@ -214,6 +216,16 @@ class Hashicorp(CheckTest):
         self.expect(UNSAFE, [json_lines({"@message": "election won", "term": 2},
                                         {"@message": "entering leader state", "leader": {}})] * 2)
 
+    def test_a_field_may_tell_groups_apart(self) -> None:
+        def shard(number: int, leader: str, follower: str) -> str:
+            text = election(leader, 2)
+            text += f'entering follower state: follower="Node at {follower} [Follower]"\n'
+            return text.replace("\n", f" shard={number}\n")
+        text = shard(1, "a:1", "b:1") + shard(2, "c:1", "a:1")
+        self.expect(UNDECIDED, text, says="--field group=shard")
+        self.expect(PASSED, text, "--field group=shard")
+        self.expect(UNSAFE, text + shard(2, "d:1", "b:1"), says="2 groups")
+
     def test_servers_may_have_the_same_address(self) -> None:
         self.expect(UNDECIDED, [election("a:1", 2)] * 2 + [election("b:1", 3)], says="same address")
 
@@ -245,18 +257,20 @@ class KRaft(CheckTest):
                     self.expect(code, text, says="(KRaft)")
         self.expect(UNSAFE, first + transition(2, "Unattached(epoch=1)"), says="went back")
         self.expect(UNDECIDED, first + transition(2, "Leader(localId=2)"), says="damaged")
-        self.expect(PASSED, first + transition(2, "Leader(epoch=2)").replace("Completed", "Attempting"))
+        attempt = transition(2, "Leader(epoch=2)").replace("Completed", "Attempting durable")
+        self.expect(PASSED, first + attempt)
 
 
 class RaftRs(CheckTest):
-    TIKV = '[2026/03/01 10:00:00.1 +00:00] [INFO] [raft.rs:1] ["{1}"] [raft_id={0}] [region_id={2}]\n'
+    TIKV = '[2026/03/01 10:00:00.1 +00:00] [INFO] ["{1}"] [raft_id={0}] [region_id={2}]\n'
 
     def test_each_check_with_each_logger(self) -> None:
         vote = "[logterm: 1, index: 1, vote: 0] cast vote for {} [logterm: 1] at term 5, {}"
         start = [(1, "became leader at term 5"), (2, "became follower at term 5"),
                  (2, vote.format(1, "MsgRequestVote"))]
         for form in (self.TIKV, "[2026-03-01T10:00:00Z INFO  raft::raft] {1}, raft_id: {0}\n",
-                     '{{"msg":"{1}","raft_id":{0}}}\n', "Mar 01 10:00:00.1 INFO {1}, raft_id: {0}\n"):
+                     '{{"msg":"{1}","raft_id":{0}}}\n',
+                     "Mar 01 10:00:00.1 INFO {1}, raft_id: {0}\n"):
             for code, more in [(UNSAFE, ["became leader at term 5"]),
                                (PASSED, ["became leader at term 6"]),
                                (UNSAFE, [vote.format(3, "MsgRequestVote")]),
@@ -264,11 +278,22 @@ class RaftRs(CheckTest):
                                (UNSAFE, ["became follower at term 4"]),
                                (PASSED, ["became follower at term 4", "newRaft"])]:
                 lines = start + [(2, message) for message in more]
-                self.expect(code, "".join(form.format(*line, 9) for line in lines), says="(raft-rs)")
+                text = "".join(form.format(*line, 9) for line in lines)
+                self.expect(code, text, says="(raft-rs)")
 
     def test_the_regions_of_tikv_are_groups(self) -> None:
         text = "".join(self.TIKV.format(n + 1, "became leader at term 6", n) for n in (44, 48))
         self.expect(PASSED, text, says="2 groups")
+
+    def test_another_field_may_be_the_group(self) -> None:
+        text = "".join(f"became {'leader' if n == shard else 'follower'} at term 3, raft_id: {n}, "
+                       f"shard: {shard}\n" for shard in (1, 2) for n in (1, 2))
+        self.expect(UNDECIDED, text, says="--field group=shard")
+        self.expect(PASSED, text, "--field group=shard")
+
+    def test_etcd_may_have_the_same_field(self) -> None:
+        text = ETCD + "raft.node: a1 elected leader c3 at term 12\n"
+        self.expect(UNSAFE, text.replace("\n", " raft_id=b2\n"), says="c3")
 
     def test_the_last_id_may_be_cut_off(self) -> None:
         self.expect(UNDECIDED, ("became leader at term 5, raft_id: 12\n" * 2)[:-2], says="cut-off")

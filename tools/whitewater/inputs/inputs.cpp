@@ -16,6 +16,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/input.hpp"
+#include "tools/whitewater/traces/server_logs/judge.hpp"
 #include "tools/whitewater/traces/server_logs/lines.hpp"
 
 namespace whitewater::tools {
@@ -155,10 +156,25 @@ class InputsReader {
 
     Inputs finish() {
         for (const auto& [report, files] : joined_) take_history(files);
+        if (all_.logs.excuses.size() == 1 && contains(all_.logs.excuses[0].what, "several Rafts"))
+            try_groups(all_.logs.excuses[0].name);
         return std::move(all_);
     }
 
   private:
+    // n1 and n2 both lead term 3 with shard=1. That is a violation whether or not shards are
+    // groups.
+    void try_groups(const std::string& field) {
+        LogOptions options = options_;
+        options.renamings.emplace_back("group", field);
+        ServerLogs apart;
+        for (const NamedText& log : logs_)
+            if (add_server_log(log.text, log.file, apart, options)) return;
+        if (apart.excuses.empty() && apart.doubts.empty() &&
+            !judge_server_logs(apart, raft::Gravity::hazard).findings.is_empty())
+            all_.logs = std::move(apart);
+    }
+
     template <class T>
     bool is_fine(const Result<T>& result) {
         if (!result)
@@ -172,7 +188,7 @@ class InputsReader {
         if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
             if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, options_))
                 all_.errors.push_back(*problem);
-            return;
+            return logs_.push_back({as_text(all_.texts.emplace_back(std::move(bytes))), file});
         }
         if (!format_ && !linearizability::is_csv_history(as_text(bytes), options_.renamings)) {
             if (!is_history(as_text(bytes))) return take_trace(bytes, file);
@@ -210,6 +226,7 @@ class InputsReader {
     const Histories histories_;
     const LogOptions& options_;
     std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
+    std::vector<NamedText> logs_;                           // of servers
     Inputs all_;
 };
 

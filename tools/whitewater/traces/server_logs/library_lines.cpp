@@ -95,9 +95,10 @@ std::string in_words_of_etcd(LogText line) {
     if (contains(line, "MsgRequestVote") && contains(line, "] cast vote for "))
         return fmt::format("{} [logterm] cast MsgVote for {}", id,
                            word_after(line, " vote for ", ""));
-    const bool names_server = !id_before(line, " became ").empty();
-    return names_server ? std::string(line)
-                        : fmt::format("{} became {}", id, word_after(line, "became ", ""));
+    // SwarmKit adds a raft_id to the lines of etcd's raft, which name their servers.
+    if (!contains(line, "became ") || !id_before(line, " became ").empty())
+        return std::string(line);
+    return fmt::format("{} became {}", id, word_after(line, "became ", ""));
 }
 
 }  // namespace
@@ -112,10 +113,9 @@ bool is_library_line(LogText written) {
 LogText LibraryLines::renamed_field(LogText name) const {
     for (const auto& [ours, theirs] : file_.options.renamings)
         if (ours == name) return value_of_key(line_, LogText(theirs).substr(theirs.rfind('.') + 1));
-    if (name != "group") return "";
     // TiKV has thousands of groups, and a server of each has its own ID.
-    return value_of_key(
-        line_, contains(line_, "raft_id") && contains(line_, "region_id") ? "region_id" : name);
+    const bool is_of_tikv = contains(line_, "raft_id") && contains(line_, "region_id");
+    return name == "group" ? value_of_key(line_, is_of_tikv ? "region_id" : name) : "";
 }
 
 bool LibraryLines::take(LogText line) {
@@ -135,8 +135,8 @@ bool LibraryLines::take(LogText line) {
     if (!is_hashicorp && !is_library_line(line_) && etcd_role(message).empty() &&
         !contains(message, "newRaft "))
         return false;
-    for (const LogText mark :
-         {"became ", "entering ", kraft_transition.data()})  // only one message of a line is read
+    // Only one message of a line is read.
+    for (const LogText mark : {"became ", "entering ", "Completed transition"})
         if (line_.find(mark) != line_.rfind(mark))
             file_.doubt(file_.this_line(damaged_lines, "several messages"));
     const bool is_kraft = contains(line_, kraft_transition);
@@ -187,22 +187,28 @@ void LibraryLines::take_etcd(ServerEvent event, LogText message) {
             : role == "candidate" && *term == servers_[{event.server, event.group}].led)
         excuse_new_run();
     add(event);
-    if (!event.is_out_of_order && event.group == 0 && !file_.may_be_cut_off &&
-        !contains(line_, kraft_transition))
-        note_fields();
 }
 
-// A program with several groups adds a field to the library's lines, such as channel=a.
+// A program with several groups adds a field to the library's lines, such as channel=a. The
+// library's own fields, such as term=3 and leader-id=n1, also have values that servers share.
 void LibraryLines::note_fields() {
     const auto take_fields = [this](const linearizability::Datum& map) {
-        note_unknown_fields({map.items.begin(), map.items.end()}, file_);
+        std::vector<linearizability::Datum> fields;
+        for (std::size_t i = 0; i < map.items.size(); i += 2)
+            if (map.items[i].text != "term" && !map.items[i].text.starts_with("leader"))
+                fields.insert(fields.end(), {map.items[i], map.items[i + 1]});
+        note_unknown_fields(fields, file_);
         return true;
     };
+    std::string line(line_);
+    if (contains(line, "raft_id: "))  // slog writes "shard: 5"
+        for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at))
+            line.replace(at, 2, "=");
     LineRecords{.renamings = file_.options.renamings,
                 .take = take_fields,
                 .damage = [] {},
                 .wants_any = true}
-        .read(line_);
+        .read(line);
 }
 
 void LibraryLines::take_hashicorp(ServerEvent event) {
@@ -275,6 +281,8 @@ void LibraryLines::add(ServerEvent event) {
     }
     if (event.kind == LogKind::leader) server.led = event.term;
     file_.add(event);
+    if (event.group == 0 && !file_.may_be_cut_off && !contains(line_, kraft_transition))
+        note_fields();
 }
 
 void LibraryLines::excuse_new_run() {
@@ -284,6 +292,7 @@ void LibraryLines::excuse_new_run() {
 }
 
 void LibraryLines::finish() {
+    line_ = {};
     if (direction_ < 0)
         file_.excuse(file_.this_line("reversed", "its oldest line here, at the end"));
     for (const auto& [win, line] : wins_) {
