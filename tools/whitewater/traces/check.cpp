@@ -32,6 +32,16 @@ Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
     return trace.records.empty() || was_ended(trace) ? Verdict::vacuous : Verdict::passed;
 }
 
+// n1 panics at 2 ms. No checker can see that in the events, but the header has it. The checkers
+// have the last word on their own checks, and a scenario's expectations say nothing about safety.
+void add_crashes(const sim::Trace& trace, Judgement& judged) {
+    if (!judged.findings.empty()) return;
+    for (const Finding& each : scenarios::findings_of(trace))
+        if ((each.verdict == Verdict::safety || each.verdict == Verdict::internal_error) &&
+            !raft::check_named(each.name))
+            judged.findings.push_back(each);
+}
+
 std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
     std::vector<scenarios::Exemption> list;
     scenarios::exempt_void(trace, list);
@@ -77,9 +87,10 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
         for (const Finding& each : scenarios::distinct_findings(judged.findings))
-            print_out("  {}: {}{}{}\n", name_of(each.verdict), each.name,
-                      scenarios::is_told(each, judged.explanation) ? "" : ": " + each.sentence,
-                      gravity_and_event(each));
+            print_out(
+                "  {}: {}{}{}\n", name_of(each.verdict), printable(each.name),
+                scenarios::is_told(each, judged.explanation) ? "" : ": " + printable(each.sentence),
+                gravity_and_event(each));
         print_wrapped(exemptions + explanation);
         if (explanation.empty())
             print_out("next, read how it happened\n  whitewater check {} --explain\n",
@@ -140,11 +151,12 @@ std::string advice_lines(const std::vector<Finding>& advice) {
 
 Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
                     ResultFormat format) {
-    const Result<Judgement> judged = judge(trace, file, explain);
+    Result<Judgement> judged = judge(trace, file, explain);
     if (!judged) {
         report_errors(judged.errors());
         return Verdict::usage;
     }
+    add_crashes(trace, judged.value());
     report_refuted_steps(judged.value().explanation, file);
     format == ResultFormat::json ? print_json(trace, file, judged.value())
                                  : print_text(trace, file, judged.value());
