@@ -43,10 +43,12 @@ const KeptFailure* holder_of(const KeptExample& example, const std::vector<KeptF
     return nullptr;
 }
 
-// TOML has all of JSON's escapes. Only DEL needs one more.
+// TOML has JSON's escapes, except the pairs of surrogates for an emoji. Only DEL needs one more.
 std::string toml_text(const std::string& text) {
-    const bool needs_ascii = text.find('\x7F') != std::string::npos;
-    return Json(text).dump(-1, ' ', needs_ascii, Json::error_handler_t::replace);
+    std::string toml;
+    for (const char c : Json(text).dump(-1, ' ', false, Json::error_handler_t::replace))
+        toml += c == '\x7F' ? "\\u007F" : std::string(1, c);
+    return toml;
 }
 
 // Returns the text of the project's file with one more entry.
