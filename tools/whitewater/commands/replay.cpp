@@ -65,6 +65,7 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
     if (has_base)
         errors = print_verdict_on_base(text_of(parsed, "base"), found.value(),
                                        options.scenarios.front(), options);
+    if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     if (!errors.empty()) return report_errors(errors);
     const bool is_other = !has_base && is_other_raft(found.value(), parsed, options);
     return replay(found.value(), shrunk.value(), options,

@@ -5,8 +5,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <csignal>
-#include <cstdlib>
 
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/libraries/build_cache.hpp"
@@ -95,14 +93,12 @@ std::string variables_of_builds() {
                        shell_word(guests));
 }
 
-// Standard output may be JSON, so the build prints to standard error.
+// Standard output may be JSON, so the build prints to standard error. system() would keep Ctrl-C
+// from this process, and a tool such as Maven answers it with an ordinary exit code.
 bool run_build(const std::string& script, const fs::path& folder) {
-    const std::string whole = fmt::format("export {}; exec >&2 </dev/null; set -e; cd {}\n{}",
-                                          variables_of_builds(), shell_word(folder), script);
-    const int status = std::system(whole.c_str());
-    // system() has kept Ctrl-C from this process.
-    if (WIFSIGNALED(status) && WTERMSIG(status) == SIGINT) std::raise(SIGINT);
-    return status == 0;
+    return output_in(folder,
+                     fmt::format("(export {}; set -e\n{}\n) >&2", variables_of_builds(), script))
+        .has_value();
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
