@@ -8,19 +8,15 @@
 #include "kv/linearizability/explain/observed.hpp"
 #include "kv/linearizability/readers/parse_data.hpp"
 #include "sim/base/printable.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
 using namespace linearizability;
 
 std::string as_argument(const std::string& value) {
-    constexpr std::string_view plain =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-";
-    if (!value.empty() && value.find_first_not_of(plain) == std::string::npos) return value;
     constexpr std::size_t longest = 40;
-    const bool is_quotable = value.size() <= longest && printable(value) == value &&
-                             value.find('\'') == std::string::npos;
-    return is_quotable ? '\'' + value + '\'' : "VALUE";
+    return value.size() <= longest && printable(value) == value ? shell_word(value) : "VALUE";
 }
 
 std::string hint_at(const std::string& value, std::string_view state) {
