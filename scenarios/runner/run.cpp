@@ -55,7 +55,11 @@ class Run {
     }
 
     RunResult run() {
-        if (await_formation()) options_.until ? run_until(*options_.until) : run_to_the_end();
+        const bool has_formed = await_formation();
+        if (has_formed && options_.until)
+            run_until(*options_.until);
+        else if (has_formed)
+            run_to_the_end();
         activity_.is_simulating = false;
         conclude();
         if (options_.trace != nullptr)
