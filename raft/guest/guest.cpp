@@ -35,7 +35,7 @@ Guest::Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder
       harness_(std::make_unique<Harness>(*this)),
       members_(members_of(Configuration(settings.voters, settings.learners))),
       make_folder_(make_folder),
-      filter_(std::make_unique<StatusFilter>(settings)),
+      filter_(std::make_unique<StatusFilter>(settings.self)),
       observer_(settings.self, configuration_of(members_)) {
     if (adapter.needs(WW_NEEDS_ORDERED_LINKS)) links_.emplace();
 }

@@ -19,30 +19,22 @@ void StatusFilter::sends(const Outgoing& message) {
     if (is_from_a_leader(message.kind)) led_in_ = std::max(led_in_, message.term);
 }
 
-void StatusFilter::follow(const Claim& claim, std::int64_t now_us) {
-    if (claim != claim_) claimed_since_us_ = now_us;
-    has_old_role_ = claim.leads && (has_old_role_ || (claim_.leads && claim.term > claim_.term));
-    highest_term_ = std::max(highest_term_.value_or(claim.saved_term), claim.term);
-    claim_ = claim;
-}
-
 void StatusFilter::filter(Call::Status& status, const Moment& moment) {
     const Term term{status.fields.term};
-    follow({status.fields.role == WW_LEADER, term, moment.saved.term}, moment.now_us);
+    const bool leads = status.fields.role == WW_LEADER;
     const bool is_idle = !moment.is_waiting && moment.now_us >= awake_us_;
-    // The thread that will step down may also sleep, or wait for a reply, and we can't see that. A
-    // real leader sends its heartbeats long before this time is up.
-    const bool insists = is_idle && moment.now_us - claimed_since_us_ >= patience_us_;
     // The only voter sends nothing. But an entry in the term of its own vote must be its own.
-    const bool has_led =
-        led_in_ == term ||
-        (moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term);
-    if (has_led || insists) has_old_role_ = false;
+    const bool has_own_entry =
+        moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term;
+    const bool has_led = led_in_ == term || has_own_entry;
+    has_old_role_ =
+        (has_old_role_ || term > claimed_.value_or(term)) && leads && !has_led && !is_idle;
+    claimed_ = leads ? std::optional(term) : std::nullopt;
 
     // A term below one that the server had before doesn't lag. It has gone back, which is a bug.
-    const bool lags = term < moment.saved.term && term == highest_term_;
-    if (has_old_role_ || (lags && !(claim_.leads && insists)))
-        show_as_follower(status.fields, std::max(term, moment.saved.term));
+    highest_term_ = std::max(highest_term_.value_or(moment.saved.term), term);
+    const bool lags = term < moment.saved.term && term == highest_term_ && !(leads && is_idle);
+    if (has_old_role_ || lags) show_as_follower(status.fields, std::max(term, moment.saved.term));
     if (is_idle) return;
     if (asked_in_ != term) std::fill(status.votes.begin(), status.votes.end(), 0);
     if (!has_led) std::fill(status.matches.begin(), status.matches.end(), 0);

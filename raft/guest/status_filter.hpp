@@ -31,31 +31,18 @@ class StatusFilter {
         bool is_waiting = true;  // the call goes on, or some thread waits for the disk
     };
 
-    explicit StatusFilter(const Settings& settings)
-        : self_(settings.self), patience_us_(settings.election_min.us) {}
+    explicit StatusFilter(NodeId self) : self_(self) {}
 
     void sends(const Outgoing& message);
     void stalls_until(std::int64_t end_us) { awake_us_ = std::max(awake_us_, end_us); }
     void filter(Call::Status& status, const Moment& moment);
 
   private:
-    // The parts of a status that a change of term concerns.
-    struct Claim {
-        bool leads = false;
-        Term term;
-        Term saved_term;
-        friend bool operator==(const Claim&, const Claim&) = default;
-    };
-
-    void follow(const Claim& claim, std::int64_t now_us);
-
     NodeId self_;
-    std::int64_t patience_us_;
-    std::int64_t awake_us_ = 0;  // a thread stalls until then
-    Term asked_in_;              // the last term in which it asked for votes
-    Term led_in_;                // the last term in which it sent what only a leader sends
-    Claim claim_;                // of the last status
-    std::int64_t claimed_since_us_ = 0;
+    std::int64_t awake_us_ = 0;         // a thread stalls until then
+    Term asked_in_;                     // the last term in which it asked for votes
+    Term led_in_;                       // the last term in which it sent what only a leader sends
+    std::optional<Term> claimed_;       // the term that it led, by its last status
     std::optional<Term> highest_term_;  // that it has reported, or found on its disk
     bool has_old_role_ = false;         // it says that it leads, as it did in an earlier term
 };

@@ -1,4 +1,4 @@
-// A status that catches a server halfway counts only once the server acts on it, or insists.
+// A status that catches a server halfway counts only once the server acts on it, or is idle.
 #include <gtest/gtest.h>
 
 #include <array>
@@ -22,10 +22,14 @@ class Halfway : public GuestOrder {
         harness.send(&harness, &message);
     }
 
-    // Leads term 1, and then says that it leads term 2.
+    // Leads term 1, and then says that it leads term 2, while a thread stalls for a second.
     void lead_and_set_the_term() {
         lead();
-        EXPECT_EQ(call([this](ww_harness&) { status.term = 2; }), "follower, term 2");
+        EXPECT_EQ(call([this](ww_harness& h) {
+                      status.term = 2;
+                      h.stall(&h, 1'000'000, "before it steps down");
+                  }),
+                  "follower, term 2");
     }
 
     std::string after(Duration time) {
@@ -52,18 +56,15 @@ TEST_F(Halfway, ALeaderWithANewTermLeadsItOnceItSendsEntriesThere) {
 
 TEST_F(Halfway, ALeaderWithANewTermLeadsItIfItStillSaysSoWhenItIsIdle) {
     lead_and_set_the_term();
-    EXPECT_EQ(after(Settings{}.election_min / 2), "");
-    EXPECT_EQ(after(Settings{}.election_min), "leader");
+    EXPECT_EQ(after(milliseconds(999)), "");
+    EXPECT_EQ(after(milliseconds(1)), "leader");
 }
 
-TEST_F(Halfway, AServerIsNotIdleWhileAThreadWaitsForASaveOrStalls) {
+TEST_F(Halfway, AServerIsNotIdleWhileAThreadWaitsForASave) {
     lead_and_set_the_term();
     call([](ww_harness& h) { Script::save(h, 1, 2); });
-    EXPECT_EQ(after(seconds(1)), "");
-    call([](ww_harness& h) { h.stall(&h, 2'000'000, "here"); });
-    EXPECT_EQ(end_sync(), "");
-    EXPECT_EQ(after(seconds(1)), "");
-    EXPECT_EQ(after(seconds(1)), "leader");
+    EXPECT_EQ(after(seconds(2)), "");
+    EXPECT_EQ(end_sync(), "leader");
 }
 
 TEST_F(Halfway, TheOnlyVoterLeadsItsNextTermWithItsVoteAndItsEntry) {
@@ -78,6 +79,7 @@ TEST_F(Halfway, TheOnlyVoterLeadsItsNextTermWithItsVoteAndItsEntry) {
         save.entries = &entry;
         save.entry_count = 1;
         h.save(&h, &save);
+        h.stall(&h, 1'000'000, "elsewhere");
     });
     EXPECT_EQ(end_sync(), "leader");
 }
@@ -91,11 +93,10 @@ TEST_F(Halfway, AStatusMayLagBehindASavedTermButNotGoBack) {
     EXPECT_EQ(call([this](ww_harness&) { status.term = 1; }), "term 1");
 }
 
-TEST_F(Halfway, ALeaderThatInsistsOnATermBelowItsSavedOneHasGoneBack) {
+TEST_F(Halfway, AnIdleLeaderOfATermBelowItsSavedOneHasGoneBack) {
     lead();
     EXPECT_EQ(call([](ww_harness& h) { Script::save(h, 1, 2); }), "follower, term 2, write");
-    EXPECT_EQ(end_sync(), "");
-    EXPECT_EQ(after(seconds(1)), "term 1, leader");
+    EXPECT_EQ(end_sync(), "term 1, leader");
 }
 
 TEST_F(Halfway, VotesCountOnlyOnceTheCandidateHasAskedOrIsIdle) {
