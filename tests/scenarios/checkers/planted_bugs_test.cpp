@@ -62,6 +62,8 @@ TEST(PlantedBugs, ViolateEachCheck) {
     EXPECT_EQ(violated.erase("liveness"), 1U);
     // Only a guest observes, so the bugs for that check are planted in the Python example.
     EXPECT_TRUE(violated.insert("agreed_observations").second);
+    // Two of its three bugs need a Raft that switches when it applies, so tests/dialects has them.
+    EXPECT_TRUE(violated.insert("committed_configuration").second);
     EXPECT_EQ(violated, Names(raft::check_names().begin(), raft::check_names().end()));
 }
 

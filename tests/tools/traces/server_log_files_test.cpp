@@ -59,7 +59,7 @@ TEST(ServerLogFiles, HaveAResultInJson) {
     EXPECT_EQ(line["verdict"], "safety");
     EXPECT_EQ(line["exit"], 1);
     EXPECT_EQ(line["findings"][0]["name"], "log_matching");
-    EXPECT_EQ(line["not_checked"].size(), 32U);
+    EXPECT_EQ(line["not_checked"].size(), 33U);
 }
 
 TEST(ServerLogFiles, AreVacuousIfNoPropertyCanBeChecked) {
