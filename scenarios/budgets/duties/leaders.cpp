@@ -126,7 +126,9 @@ void on_append_sent(Model& at, const Event& event, Peer& peer) {
         peer.sent = m.index;
         if (m.index > peer.may_match) peer.flight.push_back(m.index);
         count_limits(at, s, peer, m);
-        at.count("stale_commits", s, {m.commit < std::min(s.committed_before, m.prev)});
+        // In some Rafts, only heartbeats carry the commit index.
+        if (m.commit != 0)
+            at.count("stale_commits", s, {m.commit < std::min(s.committed_before, m.prev)});
     }
     peer.prev = m.prev;
 }

@@ -67,6 +67,17 @@ const std::string writes =
 const std::string backlog = "elect n1\nwait 100ms\ncrash n3\n" + writes + "restart n3\n";
 const std::string reads = "elect n1\nload c1 get 100% on 1 keys every 70ms for 1s\n";
 
+TEST(Duties, NoticeAStaleCommitIndexButNotAnAppendWithoutOne) {
+    const auto showing = [](std::uint64_t index) {
+        return Alteration{.change = [index](raft::Effects& effects) {
+            for (raft::Outgoing& each : effects.messages)
+                if (each.content) each.content->commit = {index};
+        }};
+    };
+    expect_noticed({"stale_commits", writes, showing(1)});
+    EXPECT_EQ(count_of({"stale_commits", writes, showing(0)}).cost.needless, 0U);
+}
+
 TEST(Duties, NoticeASettingWithoutItsEffect) {
     using S = raft::Settings;
     const std::string compacts = "raft snapshot-every 20 keep 0 chunk 40B\n" + backlog;
