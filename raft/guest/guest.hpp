@@ -115,6 +115,7 @@ class Guest final : public Consensus {
 
     // -- starting.cpp
     void boot();
+    void warn_of_promoted_learners();
 
     // -- guest.cpp: events
     void set_clock(LocalTime now);

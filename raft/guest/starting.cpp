@@ -112,6 +112,16 @@ void Guest::boot() {
     server_ = with_first_failure([&] { return adapter_.start(*harness_, from); });
     if (server_ == nullptr) fail("start", "returned_null", "start() returned NULL");
     end_call();
+    if (settings_.incarnation == 1 && !failure_) warn_of_promoted_learners();
+}
+
+// An adapter that passes all of ww_start.members to the library's bootstrap makes voters of the
+// learners. The checks would then blame the library for counting them.
+void Guest::warn_of_promoted_learners() {
+    if ((reported_members().voters() & settings_.learners).is_empty()) return;
+    effects_->notices.push_back({Notice::Kind::warning,
+                                 "its first status has a learner as a voter; let only those of "
+                                 "ww_start.members vote that have `voter` set"});
 }
 
 }  // namespace whitewater::raft::guest

@@ -86,11 +86,14 @@ static void status(void *self, ww_status *out) {
     const server *s = self;
     out->role = s->role;
     out->term = s->term;
+    static const ww_member all[] = {{1, 1}, {2, 1}, {3, 1}, {4, 1}};
+    if (is("all_vote")) out->members = all, out->member_count = s->size;
     out->next_tick_us = is("no_tick") ? 0 : is("postpones") ? s->now + 200000 : s->due;
 }
 
 const ww_raft *whitewater_raft(void) {
-    static const ww_raft raft = {sizeof raft, WW_HEADER_VERSION, "voting", "1", .start = start,
+    static const ww_raft raft = {sizeof raft, WW_HEADER_VERSION, "voting", "1",
+                                 WW_SUPPORTS_LEARNERS, .start = start,
                                  .step = step, .status = status, .crash = free};
     return &raft;
 }
