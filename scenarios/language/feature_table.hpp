@@ -1,6 +1,7 @@
 // The features that a scenario can require of a Raft.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <set>
 #include <string_view>
@@ -41,6 +42,7 @@ enum class Feature {
     follower_reads,
     sessions,
     visible_log,
+    two_voters,
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -93,11 +95,18 @@ inline constexpr FeatureRow feature_rows[] = {
      "this Raft has its own state machine, without our store and its sessions"},
     {Feature::visible_log, "visible-log",
      "this is a whole server, whose log and kinds of messages are hidden"},
+    {Feature::two_voters, "two-voters", "this Raft needs at least three voters"},
 };
 // clang-format on
 
 constexpr const FeatureRow& row_of(Feature feature) {
     return feature_rows[static_cast<int>(feature)];
+}
+
+// Returns the smallest number of voters with which a Raft without these features can run.
+inline std::uint32_t fewest_voters(const std::set<Feature>& missing) {
+    if (missing.contains(Feature::two_voters)) return 3;
+    return missing.contains(Feature::single_voter) ? 2 : 1;
 }
 
 }  // namespace whitewater::scenarios

@@ -57,6 +57,7 @@ void add_kinds_of_changes(const Scenario& scenario, std::set<Feature>& used) {
             voters = voters - *who;
         }
         if (voters.size() == 1) used.insert(single_voter);
+        if (voters.size() == 2) used.insert(two_voters);
         if (request->lasting) return;  // it may fail
     }
 }
@@ -115,6 +116,7 @@ std::set<Feature> requirements_of(const Scenario& scenario) {
     const Setup& setup = scenario.setup;
     std::set<Feature> used = setup.requirements.value_or(std::set<Feature>());
     if (setup.nodes == 1) used.insert(single_voter);
+    if (setup.nodes == 2) used.insert(two_voters);
     if (setup.learners > 0) used.insert(learners);
     if (setup.spares > 0) used.insert(membership);
     if (!setup.logs.empty()) used.insert(own_raft);  // only it can read such entries

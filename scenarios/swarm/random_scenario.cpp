@@ -74,8 +74,8 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
     const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
-    if (draws["few voters"].one_in(4) && is_free(Setting::nodes))
-        base.nodes = draws["few voters"].between(has(Feature::single_voter) ? 1 : 2, 2);
+    if (draws["few voters"].one_in(4) && has(Feature::two_voters) && is_free(Setting::nodes))
+        base.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
     if (base.machines() + 7 <= max_nodes) {
         if (has(Feature::learners) && is_free(Setting::learners))
             base.learners = draws["learners"].between(0, 1);

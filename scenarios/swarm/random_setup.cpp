@@ -45,7 +45,7 @@ class SetupDraw {
 
     Setup draw() {
         const Draws nodes = draws_["nodes"];
-        const std::uint32_t fewest = lacks(Feature::single_voter) ? 2 : 1;
+        const std::uint32_t fewest = fewest_voters(swarm_.missing);
         const std::uint32_t most = lacks(Feature::visible_log) ? 4 : 7;  // whole servers are large
         set(Setting::nodes, setup_.nodes, nodes.one_in(3) ? 3U : nodes.between(fewest, most));
         draw_rows(Among::all, draws_);

@@ -71,6 +71,8 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
                                "the saves of each call are moved before its other actions"});
     if (written.source.is_random && !guest->has(Feature::single_voter))
         exemptions_.push_back(for_need(Feature::single_voter, "clusters with one voter"));
+    if (written.source.is_random && !guest->has(Feature::two_voters))
+        exemptions_.push_back(for_need(Feature::two_voters, "clusters with two voters"));
 }
 
 std::set<Feature> FittedScenario::lacking() const {

@@ -274,7 +274,8 @@ std::optional<Feature> Administrator::lacking_for(const Configuration& current,
         {Feature::replacement,
          !(added & removed_ & cluster_.world().lost_disks().all()).is_empty()},
         {Feature::demotion, !(target.learners() & current.voters()).is_empty()},
-        {Feature::single_voter, target.voters().size() == 1}};
+        {Feature::single_voter, target.voters().size() == 1},
+        {Feature::two_voters, target.voters().size() == 2}};
     for (const auto& [feature, is_used] : uses)
         if (is_used && lacking_.contains(feature)) return feature;
     return std::nullopt;

@@ -168,6 +168,7 @@ void stand_with_old_members(Script& script) {
     const std::uint32_t changes = rivals.size() - (before - rivals).size() + 1;
     const NodeSet added = script.filled({}, script.servers() - before, changes);
     const NodeSet removed = script.filled({}, rivals - NodeSet::of(slow), changes - added.size());
+    if ((before - removed).size() < script.fewest_voters()) return;
     const Duration change = two_digits((script.setup().raft.heartbeat + script.trip()) * 8);
     script.add("apply {} slow by {}", names_of(rivals),
                to_text(change * changes + script.timeout() * 8));

@@ -49,7 +49,7 @@ void interrupt_change(Script& script) {
         request = demotes ? fmt::format("add {} as learner", names_of(voters - next))
                           : "remove " + names_of(voters - next);
     }
-    if (next.size() < (script.may_use(Feature::single_voter) ? 1U : 2U)) return;
+    if (next.size() < script.fewest_voters()) return;
     voters = next;
     // Each further heartbeat takes the change into its next phase.
     const Duration lasting =
@@ -63,8 +63,7 @@ void read_during_demotions(Script& script) {
         if (!script.may_use(needed)) return;
     const NodeId leader = script.position.leader;
     const NodeSet voters = script.position[leader].voters;
-    const NodeSet few =
-        script.filled(NodeSet::of(leader), voters, script.may_use(Feature::single_voter) ? 1 : 2);
+    const NodeSet few = script.filled(NodeSet::of(leader), voters, script.fewest_voters());
     const Duration change = (script.setup().raft.heartbeat + script.trip()) * 2;
     for (int round = 0; round < 3 && few != voters; ++round) {
         script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));

@@ -52,6 +52,7 @@ class Script {
     NodeSet servers() const { return NodeSet::first(setup_.machines()); }
     NodeSet reached() const { return reached_; }  // those that confine() has left together
     bool may_use(Feature feature) const { return !missing_.contains(feature); }
+    std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
     Duration trip() const;  // of a request and its answer
     Duration timeout() const { return setup_.raft.election.max; }

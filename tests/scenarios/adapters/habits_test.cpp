@@ -165,6 +165,8 @@ TEST(RandomChanges, RespectEachNeedAndSaySo) {
     const Changes two_voters(declaring(supports, WW_NEEDS_TWO_VOTERS));
     EXPECT_TRUE(!two_voters.has_one_voter && two_voters.names("needs.single-voter"));
     EXPECT_TRUE(two_voters.demotes);
+    const Changes three_voters(declaring(supports, WW_NEEDS_THREE_VOTERS));
+    EXPECT_TRUE(!three_voters.has_one_voter && three_voters.names("needs.two-voters"));
     const Changes no_learners(declaring(supports - WW_SUPPORTS_LEARNERS));
     EXPECT_TRUE(!no_learners.demotes && no_learners.reuses);
 }

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "scenarios/swarm/random_scenario.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
 
@@ -55,6 +56,20 @@ TEST(Requirements, FollowFromTheSteps) {
         EXPECT_FALSE(runs(declaring(all_changes, need), text)) << text;
         EXPECT_TRUE(runs(declaring(all_changes, all - need), text)) << text;
     }
+}
+
+TEST(Requirements, ThreeVotersRuleOutOneAndTwo) {
+    const ww_raft raft = declaring(all_changes, WW_NEEDS_THREE_VOTERS);
+    for (const char* text : {"nodes 1", "nodes 2", "nodes 3\nremove n1"})
+        EXPECT_FALSE(runs(raft, text)) << text;
+    EXPECT_TRUE(runs(raft, "nodes 4\nremove n1"));
+
+    const GuestRaft guest(raft);
+    Swarm swarm;
+    fit_to_guest(swarm, guest);
+    swarm.applies_late = true;
+    for (std::uint64_t seed = 1; seed <= 2'000; ++seed)
+        ASSERT_EQ(guest.obstacle(random_scenario(seed, swarm)), "") << seed;
 }
 
 TEST(AnAdapterOfVersionOne, GetsNoNewMachineWithAnOldId) {

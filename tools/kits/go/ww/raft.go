@@ -115,6 +115,8 @@ const (
 	// NeedsNewProcess gives each start of a server its own process, and so its own package
 	// variables.
 	NeedsNewProcess
+	// NeedsThreeVoters rules out configurations with only one or two voters.
+	NeedsThreeVoters
 )
 
 // Settings is a set of the fields of Start that a Raft may or may not obey.
@@ -139,7 +141,7 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
-	if r.Supports >= FormsCluster {
+	if r.Supports >= FormsCluster || r.Needs >= NeedsThreeVoters {
 		return 8
 	}
 	if r.Supports >= OwnState || r.Needs >= NeedsNewProcess || r.Requests != 0 ||

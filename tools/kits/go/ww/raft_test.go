@@ -10,6 +10,8 @@ func TestOnlyAnAdapterThatNeedsVersion8DeclaresIt(t *testing.T) {
 		expectEqual(t, uint64(flag), uint64(1)<<bit)
 		expectEqual(t, Raft{Supports: flag}.headerVersion(), uint64(8))
 	}
+	expectEqual(t, uint64(NeedsThreeVoters), uint64(256))
+	expectEqual(t, Raft{Needs: NeedsThreeVoters}.headerVersion(), uint64(8))
 }
 
 func TestOnlyARetransmissionHasItsField(t *testing.T) {

@@ -57,6 +57,7 @@ class Needs(Flag):
     SAVES_FIRST = 1 << 5
     RETIREMENT = 1 << 6
     NEW_PROCESS = 1 << 7
+    THREE_VOTERS = 1 << 8
 
 
 class Obeys(Flag):

@@ -192,6 +192,8 @@ flags! {
         SAVES_FIRST = 32,
         /// A leader that has lost its vote must be told to transfer its leadership.
         RETIREMENT = 64,
+        /// No configuration has only one or two voters.
+        THREE_VOTERS = 256,
     }
 }
 

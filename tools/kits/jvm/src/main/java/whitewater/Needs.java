@@ -17,5 +17,7 @@ public enum Needs {
   /** A leader that is no longer a voter is asked to transfer its leadership. */
   RETIREMENT,
   /** Each start gets its own JVM, so servers share no static fields. This is very slow. */
-  NEW_PROCESS
+  NEW_PROCESS,
+  /** No configuration has only one or two voters. */
+  THREE_VOTERS
 }
