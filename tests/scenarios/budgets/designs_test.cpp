@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "scenarios/budgets/run_meter.hpp"
 #include "scenarios/language/scenario.hpp"
@@ -27,8 +28,7 @@ class Story {
     void wait(Duration time) { now_ = now_ + time; }
     void become(std::uint32_t server, Role role) { add(TraceKind::role_changed, server, role); }
     template <class Kind, class Label = int>
-    void add(Kind kind, std::uint32_t server, Label label = {}, sim::Record event = {},
-             const sim::DetailList& details = {}) {
+    void add(Kind kind, std::uint32_t server, Label label = {}, sim::Record event = {}) {
         event.seq = ++seq_;
         event.time = now_;
         event.node = node(server);
@@ -37,11 +37,12 @@ class Story {
         if (event.term == 0) event.term = term;
         event.cause = seq_ - 1;
         meter.on_record(event, "");
-        meter.on_details(details.view());
+        meter.on_details(std::exchange(next_details, {}).view());
     }
     sim::Seq send(std::uint32_t from, std::uint32_t to, MessageKind kind,
                   const sim::DetailList& details = {}) {
-        add(sim::Kind::send, from, kind, with(node(to)), details);
+        next_details = details;
+        add(sim::Kind::send, from, kind, with(node(to)));
         return seq_;
     }
     void deliver(std::uint32_t from, std::uint32_t to, MessageKind kind, sim::Seq sent) {
@@ -77,7 +78,8 @@ class Story {
 
   public:
     RunMeter meter;
-    std::uint64_t term = 4;  // of the next events
+    std::uint64_t term = 4;        // of the next events
+    sim::DetailList next_details;  // of the next event alone
 };
 
 TEST(Designs, APreVoteMayLeaveJustAfterItsSenderHasGivenUp) {
@@ -175,8 +177,8 @@ TEST(Designs, AnotherRaftMayRefuseRequestsWhileSomeArePending) {
         sim::Record of_client = Story::with(client(1));
         of_client.op = {1};
         run.add(sim::Kind::deliver, 1, MessageKind::request, of_client);
-        run.add(sim::Kind::send, 1, MessageKind::reply, of_client,
-                sim::DetailList().add(TraceDetail::outcome, kv::MessageOutcome::busy));
+        run.next_details.add(TraceDetail::outcome, kv::MessageOutcome::busy);
+        run.add(sim::Kind::send, 1, MessageKind::reply, of_client);
         EXPECT_EQ(run.bad("refused_requests"), last == 1 ? 1U : 0U);
     }
 }
