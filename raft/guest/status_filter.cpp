@@ -29,7 +29,8 @@ void StatusFilter::filter(Call::Status& status, const Moment& moment) {
     const bool has_led = led_in_ == term || has_own_entry;
     has_old_role_ =
         (has_old_role_ || term > claimed_.value_or(term)) && leads && !has_led && !is_idle;
-    claimed_ = leads ? std::optional(term) : std::nullopt;
+    // A candidate may win term 1 and hear of term 2 between two statuses.
+    claimed_ = leads || status.fields.role == WW_CANDIDATE ? std::optional(term) : std::nullopt;
 
     // A term below one that the server had before doesn't lag. It has gone back, which is a bug.
     highest_term_ = std::max(highest_term_.value_or(moment.saved.term), term);

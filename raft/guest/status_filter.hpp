@@ -42,7 +42,7 @@ class StatusFilter {
     std::int64_t awake_us_ = 0;         // a thread stalls until then
     Term asked_in_;                     // the last term in which it asked for votes
     Term led_in_;                       // the last term in which it sent what only a leader sends
-    std::optional<Term> claimed_;       // the term that it led, by its last status
+    std::optional<Term> claimed_;       // the term in which its last status led or stood
     std::optional<Term> highest_term_;  // that it has reported, or found on its disk
     bool has_old_role_ = false;         // it says that it leads, as it did in an earlier term
 };

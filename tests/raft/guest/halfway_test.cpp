@@ -67,6 +67,20 @@ TEST_F(Halfway, AServerIsNotIdleWhileAThreadWaitsForASave) {
     EXPECT_EQ(end_sync(), "leader");
 }
 
+TEST_F(Halfway, ACandidateMayHaveWonItsTermBeforeItSetTheNext) {
+    start();
+    call([this](ww_harness&) {
+        status.role = WW_CANDIDATE;
+        status.term = 1;
+    });
+    EXPECT_EQ(call([this](ww_harness& h) {
+                  status.role = WW_LEADER;
+                  status.term = 2;
+                  Script::save(h, 1, 2);
+              }),
+              "term 2, follower, write");
+}
+
 TEST_F(Halfway, TheOnlyVoterLeadsItsNextTermWithItsVoteAndItsEntry) {
     lead();
     call([this](ww_harness& h) {
