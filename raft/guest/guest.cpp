@@ -35,7 +35,9 @@ Guest::Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder
       harness_(std::make_unique<Harness>(*this)),
       members_(members_of(Configuration(settings.voters, settings.learners))),
       make_folder_(make_folder),
-      filter_(std::make_unique<StatusFilter>(settings.self)),
+      filter_(std::make_unique<StatusFilter>(settings.self, adapter.supports(WW_SUPPORTS_THREADS)
+                                                                ? settings.election_min
+                                                                : Duration{})),
       observer_(settings.self, configuration_of(members_)) {
     if (adapter.needs(WW_NEEDS_ORDERED_LINKS)) links_.emplace();
 }

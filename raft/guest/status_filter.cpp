@@ -15,6 +15,7 @@ void show_as_follower(ww_status& status, Term term) {
 }  // namespace
 
 void StatusFilter::sends(const Outgoing& message) {
+    sent_in_ = std::max(sent_in_, message.term);
     if (message.kind == MessageKind::request_vote) asked_in_ = std::max(asked_in_, message.term);
     if (is_from_a_leader(message.kind)) led_in_ = std::max(led_in_, message.term);
 }
@@ -27,8 +28,15 @@ void StatusFilter::filter(Call::Status& status, const Moment& moment) {
     const bool has_own_entry =
         moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term;
     const bool has_led = led_in_ == term || has_own_entry;
-    has_old_role_ =
-        (has_old_role_ || term > claimed_.value_or(term)) && leads && !has_led && !is_idle;
+    if (term > claimed_.value_or(term)) {
+        has_old_role_ = true;
+        old_role_since_us_ = moment.now_us;
+    }
+    // n1 sets term 2, and waits under its mutex for a thread that sleeps. Nothing shows that wait,
+    // but n1 hasn't answered the message yet.
+    const bool has_finished =
+        sent_in_ == term || moment.now_us >= old_role_since_us_ + patience_us_;
+    if (!leads || has_led || (is_idle && has_finished)) has_old_role_ = false;
     // A candidate may win term 1 and hear of term 2 between two statuses.
     claimed_ = leads || status.fields.role == WW_CANDIDATE ? std::optional(term) : std::nullopt;
 

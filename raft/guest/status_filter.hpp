@@ -31,7 +31,8 @@ class StatusFilter {
         bool is_waiting = true;  // the call goes on, or some thread waits for the disk
     };
 
-    explicit StatusFilter(NodeId self) : self_(self) {}
+    // A server with threads gets `patience` to finish a step in which it has sent nothing yet.
+    StatusFilter(NodeId self, Duration patience) : self_(self), patience_us_(patience.us) {}
 
     void sends(const Outgoing& message);
     void stalls_until(std::int64_t end_us) { awake_us_ = std::max(awake_us_, end_us); }
@@ -39,6 +40,9 @@ class StatusFilter {
 
   private:
     NodeId self_;
+    std::int64_t patience_us_;
+    std::int64_t old_role_since_us_ = 0;
+    Term sent_in_;                      // the last term in which it sent anything
     std::int64_t awake_us_ = 0;         // a thread stalls until then
     Term asked_in_;                     // the last term in which it asked for votes
     Term led_in_;                       // the last term in which it sent what only a leader sends

@@ -67,6 +67,21 @@ TEST_F(Halfway, AServerIsNotIdleWhileAThreadWaitsForASave) {
     EXPECT_EQ(end_sync(), "leader");
 }
 
+TEST_F(Halfway, AServerWithThreadsIsIdleOnlyOnceItHasAnswered) {
+    supports |= WW_SUPPORTS_THREADS;
+    lead();
+    EXPECT_EQ(call([this](ww_harness&) { status.term = 2; }), "follower, term 2");
+    EXPECT_EQ(call([](ww_harness& h) { send(h, WW_APPEND_ENTRIES_REPLY, 2); }), "leader, send");
+}
+
+TEST_F(Halfway, AServerWithThreadsIsIdleAfterAnElectionTimeout) {
+    supports |= WW_SUPPORTS_THREADS;
+    lead();
+    call([this](ww_harness&) { status.term = 2; });
+    EXPECT_EQ(after(Settings{}.election_min / 2), "");
+    EXPECT_EQ(after(Settings{}.election_min), "leader");
+}
+
 TEST_F(Halfway, ACandidateMayHaveWonItsTermBeforeItSetTheNext) {
     start();
     call([this](ww_harness&) {
