@@ -161,7 +161,8 @@ constexpr JudgeRow all[] = {
 
     // -- Logs, states, and leases -----------------------------------------------------------------
 
-    // n1 led term 1. It takes the entries of the leader of term 2 before its role says so.
+    // n1 led term 1. It takes the entries of the leader of term 2 before its role or its term says
+    // so.
     {"leader_append_only", term_is_over, advice,
      "here, because its term was over and none was committed",
      "Designs.ALeaderMayTakeLaterEntriesBeforeItsRoleChanges"},

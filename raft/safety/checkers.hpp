@@ -173,6 +173,7 @@ class Checkers {
                       Facts facts);
     bool contiguous_log(ObservedServer& s, EntryId entry);
     void contiguous_log_of_terms(const ObservedServer& s, EntryId entry);
+    bool is_lacked_by_later_leader(const ObservedServer& s, EntryId entry) const;
     void removes_only_conflicts(ObservedServer& s, Index from);
     void keeps_committed(ObservedServer& s, Index from);
     void keeps_promised_entries(ObservedServer& s);

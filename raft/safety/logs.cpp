@@ -106,6 +106,16 @@ std::string Checkers::leadership_of(const ObservedServer& s) const {
                        s.term.value);
 }
 
+// n2 is in term 1, gets the entries of n3 for term 2, and saves them before it enters that term. So
+// its entries conflict with the sender's. If a later leader lacks one, it can never be committed in
+// term 1. The same holds if one batch also brings term 3, whose leader has that entry again.
+bool Checkers::is_lacked_by_later_leader(const ObservedServer& s, EntryId entry) const {
+    const Term before = std::min(s.term, s.written_term);
+    for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > before; ++e)
+        if (leaders_entry(e->term, entry.index) != entry) return true;
+    return false;
+}
+
 // Leader Append-Only (§3.5, Figure 3.2): "a leader never overwrites or deletes entries in its log;
 // it only appends new entries". `index` is where the leader writes or truncates.
 // A server that has entered a later term no longer leads, whatever its role still says.
@@ -117,7 +127,8 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
     const EntryId first = entry_at(s.log, index);
     const bool is_open = !committed_.holds(first);
     const Facts facts{{Fact::only_copy, is_open && holders_of(first) == NodeSet::of(s.self)},
-                      {Fact::term_is_over, is_open && s.led_in != s.term}};
+                      {Fact::term_is_over,
+                       is_open && (s.led_in != s.term || is_lacked_by_later_leader(s, first))}};
     report_with(Check::leader_append_only, facts, [&] {
         return details({"removed_own_entries", {s.self}, {entry_at(s.log, index)}},
                        "{}, {}, removed {} from its own log.", s.self, leadership_of(s),
@@ -208,10 +219,7 @@ void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     count_comparison(Check::removes_only_conflicts);
     const EntryId removed = entry_at(s.log, from);
     if (!leader.log.holds(removed)) return;
-    // n2 follows n1 in term 1, gets the entries of n3 for term 2, and saves them before that term.
-    // They conflict with the sender's. If a later leader lacks an entry, n1 can never commit it.
-    for (auto later = elections_.rbegin(); later->term > s.term; ++later)
-        if (leaders_entry(later->term, from) != removed) return;
+    if (is_lacked_by_later_leader(s, removed)) return;
     owe(s.owed_to_leader, s, {from, previous(TermRuns::first_difference(s.log, leader.log))},
         event_);
     report_with(Check::removes_only_conflicts, Fact::only_in_memory, [&] {

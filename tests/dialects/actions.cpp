@@ -46,6 +46,7 @@ void Server::step_core(const Event& event) {
     ww_status torn{};
     if (may_tear) status(torn);
     raft_.step(now_, event, output_);
+    if (raft_.role() != Role::follower) leads_until_ = {};  // it has set another role since
     if (!may_tear || raft_.term().value == torn.term || !shows(term_first)) return;
     torn.struct_size = sizeof torn;
     torn.term = raft_.term().value;

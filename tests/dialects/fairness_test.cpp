@@ -171,6 +171,26 @@ wait 1s
     EXPECT_TRUE(shown.has(entries_first));
 }
 
+// In one batch, n4 gets an append that replaces its entry, and one of a later leader that has it.
+TEST(Mixtures, MayRemoveAnEntryForAnEarlierLeaderOfTheSameBatch) {
+    speak({switches_when_applied, adds_learners_early, never_check_quorum, resumes_term,
+           paired_terms, batches, reports});
+    exemptions_of(R"(nodes 4
+clients 5
+seed 31
+liveness off
+elect n3
+add n4 as learner
+crash n1
+wait 1s
+disk n1 slow by 600ms for 1s
+restart n1
+disk n3 slow by 600ms for 1s
+c5 put x 1 via n3
+wait 2s
+)");
+}
+
 TEST(OnlyVotersStand, SoAStepThatAwaitsAnotherLeaderIsNotApplicable) {
     speak({only_voters_stand});
     const std::string stuck =

@@ -193,6 +193,18 @@ TEST(Designs, ALeaderMayTakeLaterEntriesBeforeItsRoleChanges) {
     EXPECT_EQ(h.advice(), "leader_append_only.removed_own_entries ");
 }
 
+TEST(Designs, ALeaderMayTakeLaterEntriesBeforeItsTermChanges) {
+    for (const bool has_successor : {true, false}) {
+        CheckerHarness h(5);
+        h.elect(n1, 1, n2);
+        for (const NodeId n : {n1, n2}) h.append(n, 1);
+        if (has_successor) h.elect(n3, 2, n4);
+        h.truncate(n1, 1);
+        EXPECT_EQ(h.first(Check::leader_append_only)->gravity,
+                  has_successor ? Gravity::advice : Gravity::harm);
+    }
+}
+
 TEST(Designs, TwoLeasesMayOverlapUntilTheLaterLeaderCommits) {
     CheckerHarness h;
     for (const NodeId n : {n1, n2}) {
