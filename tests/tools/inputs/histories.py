@@ -211,6 +211,8 @@ class Spellings(CheckTest):
         for got in "7.0", "07", "7e0", "7.00":
             self.expect_choice(TABLE.replace(",a,", ",7,").format(got))
         self.expect_choice(put_and_get("k", "x", "x", 1))
+        self.expect_choice(edn(("append", "[1 0]", "[1 0]"), ("put", "[2 4]", "[2 4]"),
+                               ("get", "[2 nil]", '[2 "4"]')))
         self.expect_choice(edn(("enqueue", "7", "7"), ("dequeue", "nil", '"7"')))
         self.expect_choice(edn(("txn", "[[:append 1 7]]", "[[:append 1 7]]"),
                                ("txn", "[[:r 1 nil]]", '[[:r 1 ["7"]]]')))

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <map>
+#include <set>
 
 #include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/readers/characters.hpp"
@@ -29,9 +30,29 @@ bool change_within(Datum& value, DataStore& store, const auto& change) {
     return is_changed;
 }
 
+// In Jepsen's histories, the key is still a part of the value: [key value].
+std::string key_of(const Logged& operation) {
+    const bool is_pair = !operation.has_key && operation.argument.is_list_of(2);
+    return is_pair ? text_of(operation.argument.items[0]) : std::string(operation.key);
+}
+
+// Returns the keys whose values are text, whatever they look like. After appends of 0 and 7, a read
+// of "07" is right, and has nothing to do with the number 7.
+std::set<std::string> keys_with_joined_digits(const Log& log) {
+    std::set<std::string> keys;
+    for (const Logged& each : log.operations)
+        if (const Datum& added =
+                each.argument.is_list_of(2) ? each.argument.items[1] : each.argument;
+            each.f == "append" && (added.kind == Datum::Kind::integer || log.style == "csv"))
+            keys.insert(key_of(each));
+    return keys;
+}
+
 void change_all(Log& log, const auto& change) {
+    const std::set<std::string> joined = keys_with_joined_digits(log);
     if (log.initial) change_within(*log.initial, *log.store, change);
     for (Logged& each : log.operations) {
+        if (!joined.empty() && joined.contains(key_of(each))) continue;
         Datum key{each.key_kind, each.call_line, 0, 0, each.key, {}};
         if (each.has_key && change(key, "key ")) each.key = key.text;
         change_within(each.argument, *log.store, change);
@@ -61,12 +82,6 @@ bool is_string(const Datum& value, const Log& log) {
 
 // Most histories have only strings, or only plain integers. They needn't pay for a map of values.
 bool may_have_spellings(Log& log) {
-    // After appends of 0 and 7, a read of "07" is right, and has nothing to do with the number 7.
-    for (const Logged& each : log.operations)
-        if (const Datum& added =
-                each.argument.is_list_of(2) ? each.argument.items[1] : each.argument;
-            each.f == "append" && (added.kind == Datum::Kind::integer || log.style == "csv"))
-            return false;
     unsigned forms[2] = {};  // of words, and of numbers: 1 for strings, 2 for others, or both
     change_all(log, [&](const Datum& value, const char*) {
         const bool is_number =
