@@ -105,6 +105,8 @@ constexpr Conflict conflicts[] = {
     // A restarted server takes every configuration but the last for committed. A repeated one would
     // make it switch too early.
     {repeats_members, switches_when_applied},
+    // A restarted leader would commit with the members from before the changes that it replays.
+    {resumes_term, switches_slowly},
     // One of two voters removes itself, and leaves. If the other never hears that this was
     // committed, it waits for that vote forever.
     {leaves, switches_when_applied},
