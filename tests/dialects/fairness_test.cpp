@@ -126,6 +126,12 @@ TEST(AResumedLeader, MayReplaceAnEntryThatItNeverSent) {
                   "x 2 via n1\nwait 50ms\n");
 }
 
+// An idle leader appends no no-op, but the write is of its own term, so it can commit it.
+TEST(ALoneLeader, CommitsTheOpenWritesOfATermThatItLeadsAgain) {
+    speak({leads_alone, idle_leader});
+    exemptions_of("nodes 1\nc1 put x 1\nwait 1s\ncrash n1\nrestart n1\nwait 1s\n");
+}
+
 // The call that ends the save of the no-op commits it, and applies an older configuration.
 TEST(ALateSwitch, ReliesOnTheLeadersOwnEntryForAnOlderConfiguration) {
     speak({switches_when_applied, never_pre_vote, priorities, two_terms, receipts, reports});
