@@ -23,6 +23,7 @@ void read_detail(const sim::Detail& detail, Message& m) {
     if (key == Key::offset) m.offset = detail.value;
     if (key == Key::end) m.end = detail.value;
     if (key == Key::size) m.size = detail.value;
+    // The transport repeats a message of unknown age, so it can't be the news that a duty awaits.
     if (key == Key::retransmission) m.sent = long_ago;
     if (key == Key::leader) m.leader = {static_cast<std::uint32_t>(detail.value)};
 }

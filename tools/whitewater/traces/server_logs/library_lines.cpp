@@ -101,13 +101,16 @@ std::string in_words_of_etcd(LogText line) {
     return fmt::format("{} became {}", id, word_after(line, "became ", ""));
 }
 
+bool is_known_message(LogText message) {
+    return (!etcd_role(message).empty() && !id_before(message, " became ").empty()) ||
+           !entered_role(message).empty() || contains(message, "raft.node: ") ||
+           contains(message, "] cast MsgVote for ");
+}
+
 }  // namespace
 
 bool is_library_line(LogText written) {
-    const std::string line = in_words_of_etcd(written);
-    return (!etcd_role(line).empty() && !id_before(line, " became ").empty()) ||
-           !entered_role(line).empty() || contains(line, "raft.node: ") ||
-           contains(line, "] cast MsgVote for ");
+    return is_known_message(in_words_of_etcd(written));
 }
 
 LogText LibraryLines::renamed_field(LogText name) const {
@@ -132,7 +135,7 @@ bool LibraryLines::take(LogText line) {
     }
     const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
     const std::string message = in_words_of_etcd(line_);
-    if (!is_hashicorp && !is_library_line(line_) && etcd_role(message).empty() &&
+    if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
         !contains(message, "newRaft "))
         return false;
     // Only one message of a line is read.
