@@ -16,7 +16,7 @@ struct Profile {
     std::string_view text;
 };
 
-// A test compares these with tools/docs/language.md.
+// `chaos NAME for D` stands for a block with these lines. tools/docs/language.md links here.
 constexpr std::array<Profile, 3> profiles = {{
     {"calm", R"(
     crash      1 nodes         every 8s..15s    for 500ms..2s
