@@ -1,4 +1,4 @@
-// The settings of a cluster, from its cluster.yaml. tools/docs/server.md describes each of them.
+// The settings of a cluster, from its cluster.yaml. tools/server/README.md describes each of them.
 #pragma once
 
 #include <filesystem>

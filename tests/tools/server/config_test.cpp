@@ -19,8 +19,8 @@ std::string error_in(const std::string& text) {
     return fmt::format("{}:{} {}", first.place.line, first.place.column, first.message);
 }
 
-TEST(Config, HasTheSettingsAndDefaultsOfTheManual) {
-    const std::string page = testing::read_project_file("tools/docs/server.md");
+TEST(Config, HasTheSettingsAndDefaultsOfTheReadme) {
+    const std::string page = testing::read_project_file("tools/server/README.md");
     const std::size_t begin = page.find("```yaml\n") + 8;
     const Result<Config> read =
         parse_config(page.substr(begin, page.find("```", begin) - begin), "/etc/cluster.yaml");

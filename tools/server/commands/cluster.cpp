@@ -148,7 +148,7 @@ std::vector<Diagnostic> create(const fs::path& file, const Parsed& parsed) {
     const std::uint64_t port = count_within(parsed, "port", {1, 65'535 - 10 * max_nodes}, errors);
     if (!errors.empty()) return errors;
     std::string text = fmt::format(
-        "# A cluster on this machine. tools/docs/server.md describes all settings.\n"
+        "# A cluster on this machine. tools/server/README.md describes all settings.\n"
         "name: local-{:06x}\njournal: {}\nservers:\n",
         random_number() >> 40, parsed.options.count("trace") != 0 ? "64MiB" : "off");
     for (std::uint64_t i = 0; i < nodes; ++i)

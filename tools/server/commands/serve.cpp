@@ -73,7 +73,7 @@ int serve_command(const Words& words) {
     const tools::Help help{
         "usage: whitewater serve [--config FILE] --node N",
         "Runs one server of a real cluster, and logs to standard error. After SIGTERM or Ctrl-C, "
-        "it hands over if it leads, and finishes its requests. tools/docs/server.md describes "
+        "it hands over if it leads, and finishes its requests. tools/server/README.md describes "
         "the settings.\nExit codes: 0 stopped, 2 wrong settings, or damaged or outdated data, 4 a "
         "port or the disk can't be used.\n",
         false};
