@@ -1,4 +1,29 @@
 // The names in a trace of replicas and clients.
+//
+// sim/trace.hpp and trace_schema.hpp describe the kinds. A program that reads traces also needs
+// these special cases:
+//
+//   timer_fired  A timer also fires when its cause sets the node's clock back.
+//   deliver      `copy` is 0 for the original, and otherwise counts the duplicates.
+//   crash        With the styles `killed` and `stopped`, only the process ended. If a server stops
+//                by itself, the cause is the fault_on of its disk, or its boot.
+//   file_call    The text of a rename is "OLD -> NEW".
+//   recovered    One `append` follows for each entry on the disk.
+//   vote         Without a peer, the server has cleared its vote.
+//   truncate     If the peer is the node itself, its store has failed to write these entries.
+//   persisted    All writes with smaller tokens are durable, too.
+//   overloaded   The leader refused a command, because too many entries are uncommitted.
+//   replaced     The node returns with an empty or older disk.
+//   invoke       If the operation must use a certain server, that is the peer.
+//   result       With own_state, a write whose outcome is unknown has the result `timeout`. One
+//                that was certainly refused has the text "never happened".
+//
+// With hidden_log, `commit` and `apply` only repeat a server's status, and the numbers of
+// `recovered` mean nothing.
+//
+// observe/message_details.cpp chooses the details of a message, and sim/fault_events.cpp those of
+// a fault. A fault of machines has `nodes`, one of links or messages has `from` and `to`, and a
+// partition has `groups`. An empty set is left out, so a `heal` without `nodes` heals everything.
 #include "kv/trace_schema.hpp"
 
 #include <algorithm>

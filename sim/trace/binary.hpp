@@ -1,4 +1,4 @@
-// Writes and reads binary traces, for archives and the replay page. See tools/docs/traces.md.
+// Writes and reads binary traces, for archives and the replay page. See tools/docs/formats.md.
 #pragma once
 
 #include <cstdint>

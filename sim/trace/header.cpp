@@ -1,5 +1,27 @@
 // Converts the header of a trace file to JSON and back.
 //
+// Both forms of a trace begin with this object, whose keys are in this order:
+//
+//   format         always "whitewater-trace"
+//   version        of the format; header.hpp says which ones we read
+//   whitewater     the version that wrote the trace
+//   raft, known, fail_on, raft_flags
+//                  the Raft under test and the options of the run, if there were any
+//   scenario_file  the name of the scenario's file, for people only
+//   seed           the seed of the run, which is never negative
+//   fingerprint    a hash of all events, as a hexadecimal string. The same scenario, seed, and
+//                  version give the same one on every machine
+//   verdict        one line for people; empty until the run ends
+//   findings       only in JSON Lines, and only if there are any. They are as in --json, but
+//                  `at_us` is called `time`, and `signature` and empty lists are left out
+//   events, facts, texts
+//                  the number of each in the file
+//   scenario       the text of the scenario
+//   schema         the names of kinds, labels, fields, and details
+//
+// If a label, `a`, `b`, or a field has the name of a list in `labels`, its values stand for the
+// words of that list. The binary form has their positions, and JSON Lines has the words.
+//
 // The schema has these keys. The details and words that no event uses may be left out.
 //
 //   kinds    a list of {kind, name, label, a, b}

@@ -12,7 +12,7 @@
 
 namespace whitewater::sim {
 
-// The format version that we write, and the oldest one that we read (see tools/docs/traces.md).
+// The format version that we write, and the oldest one that we read (see tools/docs/formats.md).
 inline constexpr std::uint64_t trace_format_version = 4;
 inline constexpr std::uint64_t oldest_trace_format_version = 2;
 

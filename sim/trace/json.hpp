@@ -1,4 +1,4 @@
-// Writes and reads traces as JSON Lines, for jq, grep, and diff. See tools/docs/traces.md.
+// Writes and reads traces as JSON Lines, for jq, grep, and diff. See tools/docs/formats.md.
 #pragma once
 
 #include <functional>

@@ -72,7 +72,7 @@ TEST(Models, AQueueIsFirstInFirstOutAndAStackIsNot) {
     EXPECT_EQ(judged<Stack>(with("push", "pop")).judgement, bad);
 }
 
-// tools/docs/histories.md says so. A store compares values as texts instead.
+// Unlike these models, a store compares values as texts.
 TEST(Models, DistinguishANumberFromItsText) {
     const auto taken = [](const std::string& value) {
         return judged<Queue>(R"({"p":0,"e":"invoke","f":"enqueue","v":3}

@@ -120,24 +120,23 @@ TEST(TraceSchema, NamesEveryKindOnceInOrderAndEveryLabel) {
     EXPECT_EQ(words_in(schema, "operation"), static_cast<std::size_t>(OperationKind::cas) + 1);
 }
 
-// The table has one row per kind, with the names of its three fields.
+// The table lists each kind with the names of its fields, as in `sync_failed(file, ticket)`.
 TEST(TraceDocument, DescribesEveryKindOfTheSchema) {
-    const std::string document = testing::read_project_file("tools/docs/traces.md");
+    const std::string document = testing::read_project_file("tools/docs/formats.md");
     const std::size_t begin = document.find("## The kinds");
     ASSERT_NE(begin, std::string::npos);
     const std::string section = document.substr(begin, document.find("\n##", begin) - begin);
-    const auto cell = [](const std::string& name) {
-        return name.empty() ? std::string() : "`" + name + "`";
-    };
     std::size_t rows = 0;
     for (const sim::Schema::KindRow& kind : trace_schema().kinds) {
-        const std::string row = "\n|`" + kind.name + "`|" + cell(kind.label) + "|" + cell(kind.a) +
-                                "|" + cell(kind.b) + "|";
+        std::string fields;
+        for (const std::string& name : {kind.label, kind.a, kind.b})
+            if (!name.empty()) fields.append(fields.empty() ? "" : ", ").append(name);
+        const std::string row = "`" + kind.name + "(" + fields + ")`";
         EXPECT_NE(section.find(row), std::string::npos) << row;
         ++rows;
     }
     std::size_t written = 0;
-    for (std::size_t at = 0; (at = section.find("\n|`", at)) != std::string::npos; ++at) ++written;
+    for (std::size_t at = 0; (at = section.find(")`", at)) != std::string::npos; ++at) ++written;
     EXPECT_EQ(written, rows);
 }
 

@@ -32,7 +32,7 @@ TEST(TraceJson, LooksAsDocumented) {
 }
 
 TEST(TraceJson, IsQuotedCorrectlyInTheManual) {
-    std::istringstream page(testing::read_project_file("tools/docs/traces.md"));
+    std::istringstream page(testing::read_project_file("tools/docs/formats.md"));
     const std::string text = to_jsonl(small_trace());
     int quotes = 0;
     for (std::string line; std::getline(page, line);) {

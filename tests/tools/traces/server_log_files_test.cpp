@@ -17,7 +17,7 @@ constexpr const char* wrong =
 
 // Returns the contents of the first block of the manual's page that starts with this text.
 std::string block_of_manual(const std::string& opening) {
-    const std::string text = testing::read_project_file("tools/docs/histories.md");
+    const std::string text = testing::read_project_file("tools/docs/formats.md");
     const std::size_t start = text.find("\n```" + opening);
     EXPECT_NE(start, std::string::npos) << opening;
     const std::size_t first_line = text.find('\n', start + 1) + 1;
@@ -25,13 +25,14 @@ std::string block_of_manual(const std::string& opening) {
 }
 
 TEST(ServerLogFiles, TheExampleOfTheManualHasTheOutputShownThere) {
-    const std::string file = file_of("example.log", block_of_manual("json\n"));
+    const std::string file = file_of("example.log", block_of_manual("json\n{\"node\""));
     CommandResult result = result_of(check_command, {file});
     EXPECT_EQ(result.code, 1);
     for (std::size_t at = result.out.find(file); at != std::string::npos;
          at = result.out.find(file))
         result.out.replace(at, file.size(), "example.log");
-    const std::string shown = block_of_manual("\nFAILED");
+    const std::string command = "$ whitewater check example.log\n";
+    const std::string shown = block_of_manual("console\n" + command).substr(command.size());
     const std::size_t cut = shown.rfind("…");  // the last line is shortened
     EXPECT_EQ(result.out.substr(0, cut), shown.substr(0, cut));
     EXPECT_EQ(result.out.find('\n', cut), result.out.size() - 1);

@@ -1,6 +1,6 @@
 """A key-value service that replicates store.py with library.py, and answers its clients itself.
 
-It is the example of tools/docs/state-machine.md:
+It is the example of tools/docs/storage.md:
 
     whitewater explore --swarm --raft-command 'python3 service.py --mistake local-clock'
 """

@@ -1,4 +1,4 @@
-// The adapter, which runs main on each simulated machine. tools/docs/servers.md explains it.
+// The adapter, which runs main on each simulated machine. tools/docs/storage.md explains it.
 
 //go:build whitewater
 

@@ -37,7 +37,7 @@ func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.E
 			n.hasWarned = true
 			n.harness.Warn(fmt.Sprintf("%s changes the real file %q, which no crash touches; "+
 				"if it holds state, use Save, or keep it in sim.Folder in a run with files "+
-				"(see files.md)", placeOfCall(), file))
+				"(see storage.md)", placeOfCall(), file))
 		}
 	}
 	return call.Pass()

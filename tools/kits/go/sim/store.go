@@ -10,7 +10,7 @@ import (
 )
 
 // Folder is where a server with files keeps them. The path doesn't really exist: each server sees
-// its own simulated disk there, and can't write anywhere else. tools/docs/files.md is the guide.
+// its own simulated disk there, and can't write anywhere else. tools/docs/storage.md is the guide.
 const Folder = files.Folder
 
 type store struct {

@@ -1,8 +1,15 @@
 // Package whole runs a whole Go server under Whitewater, unchanged, with its own transport,
-// storage, and state machine. tools/docs/servers.md is the guide.
+// storage, and state machine. tools/docs/storage.md is the guide.
 //
 // Each start of a server is a process of its own. Package net gives it simulated TCP, its files are
 // in sim.Folder, which is also its working directory, and what it prints goes to the trace.
+// Only Go's built-in println doesn't. To save time, a server may silence its log unless
+// Machine.IsRecorded, but only if stalls don't cover the logger. Otherwise, recording would change
+// the run.
+//
+// The machine has one processor, its own 127.0.0.1, and the real environment variables. Its clock
+// begins in the year 2000. Loss and partitions delay a stream, and a power loss says nothing. When
+// a process ends, its peers see a reset, and may miss its last bytes.
 package whole
 
 import (
@@ -24,7 +31,9 @@ type Server interface {
 	// After any other error, the outcome is unknown.
 	Execute(ww.Request) (ww.Result, error)
 	// Status is called while all goroutines stand still, perhaps with their locks, so it must take
-	// none. Only the role is required.
+	// none. Only the role is required. With several Raft groups, report the one that holds the keys.
+	// The cluster has converged when each member has applied what the leader has committed. If one
+	// of those two indexes is 0, the other stands for both.
 	Status() ww.Status
 }
 
@@ -49,7 +58,9 @@ func (m *Machine) Run(main func(), arguments ...string) {
 func Host(id uint64) string { return tcp.Host(id) }
 
 // Main runs the adapter. start starts the server, and may block, even forever. Network and files
-// work meanwhile, and requests are refused.
+// work meanwhile, and requests are refused. If it must create something first, such as a bucket,
+// it should retry, because another server may have been faster. A server that will join later
+// starts, too, although Machine.Members lacks it.
 //
 // Called from main, it doesn't return. Called from an init function, it returns at once, and takes
 // the place of main. So one more file in a server's package main is a complete adapter.

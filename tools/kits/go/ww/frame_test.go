@@ -1,4 +1,4 @@
-// Tests the bytes of frames against the protocol in tools/docs/adapters.md.
+// Tests the bytes of frames against the protocol in tools/docs/formats.md.
 
 package ww
 

@@ -1,4 +1,4 @@
-// Package ww connects a Raft to Whitewater, over the pipe that tools/docs/adapters.md describes.
+// Package ww connects a Raft to Whitewater, over the pipe that tools/docs/formats.md describes.
 //
 // It says in Go what whitewater.h says in C, and that header documents each field. A Raft that runs
 // step by step needs only this package: see Serve. For one with goroutines, see package sim.

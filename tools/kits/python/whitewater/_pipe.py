@@ -1,4 +1,4 @@
-"""Reads and writes the frames of the manual's adapters.md, and gives each run its own process."""
+"""Reads and writes the frames of the manual's formats.md, and gives each run its own process."""
 import os
 import signal
 import struct

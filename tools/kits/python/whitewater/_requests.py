@@ -1,4 +1,4 @@
-"""The types for a state machine of your own, which the manual's state-machine.md explains."""
+"""The types for a state machine of your own, which the manual's storage.md explains."""
 from dataclasses import dataclass
 from enum import Enum, Flag
 
