@@ -1,8 +1,8 @@
 // Package lab runs a solution of the Raft lab of MIT's course 6.5840, from part 3C on.
 //
 // End and Persister are our stand-ins for the course's labrpc.ClientEnd and Persister.
-// `whitewater-go build` puts them in their place, for that build only. tools/docs/goroutines.md
-// shows the two small files that a student adds.
+// `whitewater-go build` puts them in their place, for that build only. tools/docs/go.md
+// links to the two small files that a student adds.
 //
 // The checks read messages by the field names of Figure 2 of the Raft paper, and a warning names
 // each one that is missing. As in the course, private fields don't arrive. While a scenario makes

@@ -3,7 +3,7 @@
 //
 // Each start of a server gets its own clock, timers, and random numbers. Its goroutines run one at
 // a time, in an order that the seed chooses, so an adapter needs no locks. A crash ends them all,
-// and runs no deferred call. tools/docs/goroutines.md is the guide.
+// and runs no deferred call. tools/docs/go.md is the guide.
 //
 // An adapter calls [Main] with a function that makes a [Server] from a [Node]. Each further feature
 // needs one more method: see [Reader], [Compacter], [Reconfigurer], [Changer], [Transferer], and
@@ -14,6 +14,10 @@
 // example, with "go 1.22" in go.mod, or in GOPATH mode, a tick that nobody has read survives
 // Timer.Reset, as it does with `go build`. Go 1.27 no longer has these old timers. The exception is
 // rand.Seed, which never has an effect, as in any module from Go 1.24 on.
+//
+// Computing takes no simulated time. All random numbers follow the seed, even those of crypto/rand.
+// A loop that computes for 3 seconds is reported with its stack. With a newer Go than it supports,
+// the build tests its changes to the runtime, and stops if one doesn't work. Set GOTOOLCHAIN then.
 //
 // A panic of a server is reported with its message and its stack, so the ID of the failure doesn't
 // depend on what the library prints. If your adapter recovers a panic, call

@@ -1,4 +1,4 @@
-"""What an adapter says about its library. The manual's adapters.md explains each flag."""
+"""What an adapter says about its library. The header whitewater.h explains each flag."""
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Flag

@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::Member;
 use crate::disk::Entry;
 
-/// The library under test. The manual's `adapters.md` explains each part.
+/// The library under test. The header `whitewater.h` explains each part.
 ///
 /// ```
 /// use whitewater::{Needs, Raft, Supports, Switch};

@@ -1,6 +1,6 @@
 package whitewater;
 
-/** A feature of a Raft, or a trait of its design. The manual's adapters.md has the rules. */
+/** A feature of a Raft, or a trait of its design. The header whitewater.h has the rules. */
 public enum Supports {
   /** It implements {@link Server#read}. Otherwise, reads go through the log as commands. */
   READS(0),

@@ -17,5 +17,27 @@
  *
  * <p>Servers, indexes, and terms count from 1, and 0 means none. Everything runs on one thread. The
  * kit doesn't copy arrays of bytes, so don't change one that you have passed or received.
+ *
+ * <p>An adapter can also be a class among your own tests. Add the folder {@code
+ * /usr/share/whitewater/guests/jvm/src/main/java} to their sources. Maven does that with the goal
+ * {@code add-test-source} of {@code build-helper-maven-plugin}, and needs {@code mvn clean} after
+ * an upgrade of Whitewater. With a {@code module-info.java}, set {@code useModulePath} to false.
+ * Gradle has {@code sourceSets.test.java.srcDir}. For any other tool, {@code whitewater-jvm
+ * classpath} compiles the kit, and prints the folder of its classes.
+ *
+ * <p>These are the rarer limits:
+ *
+ * <ul>
+ *   <li>The clock stands still during an event, so a loop that waits for it hangs.
+ *   <li>{@code CompletableFuture.orTimeout} starts a thread, so use {@link whitewater.Host#after}.
+ *   <li>An exception in a later stage of a future, such as {@code thenApply}, goes unnoticed.
+ *   <li>A {@code ThreadLocal}, a static {@code Random} with a seed, and a static {@code
+ *       SplittableRandom} survive from run to run, so runs may not repeat.
+ *   <li>{@code RandomGenerator.of} and {@code getDefault} don't follow the seed.
+ *   <li>All identity hashes are equal, so a large map is slow if its keys lack a {@code hashCode}.
+ *   <li>The heap has 640 MB, unless you pass {@code -Xmx} to {@code java}.
+ *   <li>The trace gets log lines from the level {@code info} on. A flag such as {@code
+ *       -Dwhitewater.log=debug} changes that, also in {@code JDK_JAVA_OPTIONS}.
+ * </ul>
  */
 package whitewater;
