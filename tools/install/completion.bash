@@ -19,7 +19,7 @@ _whitewater() {
     elif [[ $before == *' --raft '"$word" && $word == @* ]]; then
         words=$("$program" list --rafts 2> /dev/null | cut -d ' ' -f 1)
     elif [[ $word == @* ]]; then
-        words=$("$program" list 2> /dev/null | sed -n 's|^\(\(@[^/]*\)/[^ ]*\).*|\1 \2|p')" @all"
+        words=$("$program" list 2> /dev/null | sed -n 's|^\(\(@[^/]*\)/[^ ]*\).*|\1 \2|p')" @all @standard"
     else
         return # bash completes the names of files
     fi

@@ -46,7 +46,8 @@ std::string_view last_part(std::string_view name) {
 // Returns "; did you mean '@election/a_leader_emerges'?" or another hint. Compares only the last
 // parts of the names, so that it also helps if the folder is wrong or missing.
 std::string hint_for(std::string_view name, const Words& names) {
-    std::map<std::string_view, std::string_view> by_last_part = {{"all", "all"}};
+    std::map<std::string_view, std::string_view> by_last_part = {{"all", "all"},
+                                                                 {"standard", "standard"}};
     for (const std::string& known : names) {
         const std::string_view folder = std::string_view(known).substr(0, known.find('/'));
         by_last_part.emplace(folder, folder);
@@ -58,6 +59,12 @@ std::string hint_for(std::string_view name, const Words& names) {
     const std::string_view found = scenarios::closest(last_part(name), candidates);
     if (found.empty()) return "; 'whitewater list' prints all names";
     return fmt::format("; did you mean '@{}'?", by_last_part[found]);
+}
+
+// Other Rafts can run the scenarios of our planted bugs, too. But if one of them fails there, its
+// name suggests a bug that this Raft may not have.
+bool is_standard(std::string_view name) {
+    return !name.starts_with("bugs/") && !name.starts_with("bug_");
 }
 
 // Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
@@ -79,7 +86,8 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
     const std::string folder = fmt::format("{}/", chosen);
     const std::size_t before = files.size();
     for (const std::string& name : names)
-        if (name == chosen || name.starts_with(folder) || chosen == "all")
+        if (name == chosen || name.starts_with(folder) || chosen == "all" ||
+            (chosen == "standard" && is_standard(name)))
             files.push_back({"@" + name, (library / name).string().append(extension)});
     if (files.size() > before) return "";
     return "there is no such scenario" + hint_for(chosen, names);
@@ -88,6 +96,13 @@ std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& f
 // Does the same for a path.
 std::string add_from_path(const std::string& path, std::vector<ScenarioFile>& files) {
     std::error_code none;
+    if (std::vector<ScenarioFile> unused; !fs::exists(path, none)) {
+        const std::string file = path + std::string(extension);
+        const bool is_file = fs::exists(file, none);
+        if (is_file || add_from_library("@" + path, unused).empty())
+            return fmt::format("there is no such file; did you mean '{}'?",
+                               is_file ? file : "@" + path);
+    }
     if (!fs::is_directory(path, none)) {
         files.push_back({path, path});
         return "";
