@@ -86,6 +86,7 @@ std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project)
 
 Result<KeptExample> read_example(const std::string& folder) {
     const FailureFolder files(folder);
+    if (!files.has(".")) return Diagnostic{{folder}, "there is no such folder", ""};
     if (!files.is_complete())
         return Diagnostic{{folder},
                           fmt::format("this is no failure's folder, which has {} and {}",

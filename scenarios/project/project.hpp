@@ -24,7 +24,7 @@ struct ProjectValue {
     Diagnostic mistake(std::string message) const { return {place, std::move(message), line}; }
 };
 
-// tools/docs/commands.md describes the fields.
+// tools/docs/project.md describes the fields.
 struct Project {
     struct Profile {
         ProjectValue seeds;

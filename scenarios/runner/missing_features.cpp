@@ -2,13 +2,13 @@
 #include "scenarios/runner/missing_features.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <string>
 
 #include "raft/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/verdict.hpp"
@@ -23,6 +23,20 @@ bool names_liveness(std::string_view word) {
            std::find(service_ids.begin(), service_ids.end(), word) != service_ids.end();
 }
 
+std::vector<std::string_view> names_to_violate() {
+    std::vector<std::string_view> names(raft::check_names().begin(), raft::check_names().end());
+    names.insert(names.end(), recovery_ids.begin(), recovery_ids.end());
+    names.emplace_back(scenarios::name_of(Verdict::liveness));
+    return names;
+}
+
+// There are too many names to print, so this gives the nearest one, or the command that lists them.
+std::string hint_for(std::string_view word, const std::vector<std::string_view>& names,
+                     std::string_view command) {
+    const std::string hint = did_you_mean(word, names);
+    return hint.empty() ? fmt::format("; 'whitewater {}' lists all names", command) : hint;
+}
+
 }  // namespace
 
 std::vector<Diagnostic> missing_features(const Scenario& scenario) {
@@ -32,8 +46,10 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
     };
     const Setup& setup = scenario.setup;
     if (setup.mutation && !bugs::is_known(*setup.mutation))
-        report(setup.mutation_at, fmt::format("there is no mutation called '{}'; known: {}",
-                                              *setup.mutation, fmt::join(bugs::names(), " ")));
+        report(setup.mutation_at,
+               fmt::format("there is no mutation called '{}'{}", *setup.mutation,
+                           hint_for(*setup.mutation, {bugs::names().begin(), bugs::names().end()},
+                                    "list @bugs")));
     if (setup.must) {
         std::vector<std::string> checks = setup.must->alternatives;
         std::erase(checks, scenarios::name_of(Verdict::liveness));
@@ -41,10 +57,8 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
             checks.insert(checks.begin(), setup.must->property);
         for (const std::string& name : checks)
             if (!raft::check_named(name))
-                report(
-                    setup.must->at,
-                    fmt::format("nothing called '{}' is checked; known: {} liveness {}", name,
-                                fmt::join(raft::check_names(), " "), fmt::join(recovery_ids, " ")));
+                report(setup.must->at, fmt::format("nothing called '{}' is checked{}", name,
+                                                   hint_for(name, names_to_violate(), "explain")));
     }
     return found;
 }

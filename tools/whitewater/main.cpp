@@ -35,30 +35,34 @@ struct Subcommand {
     WithoutReader without_reader = WithoutReader::ends;
 };
 
+// The help sets the first six apart, because a new user needs no others.
+constexpr std::size_t first_commands = 6;
+
 constexpr std::array subcommands = {
-    Subcommand{"init", "write whitewater.toml, and an adapter's skeleton if needed", init_command},
-    Subcommand{"test", "test the project's Raft, and list what is new, known, or gone",
-               test_command, WithoutReader::goes_on},
-    Subcommand{"keep", "save a failure in the project, perhaps as a known bug", keep_command,
+    Subcommand{"init", "set up the project in this folder, with an example adapter if needed",
+               init_command},
+    Subcommand{"test", "test the project's Raft, and fail only for what is new", test_command,
+               WithoutReader::goes_on},
+    Subcommand{"keep", "save a failure as a regression test, or as a known bug", keep_command,
                WithoutReader::goes_on},
     Subcommand{"run", "run scenarios and check the results", run_command, WithoutReader::goes_on},
-    Subcommand{"explore", "search many random runs for failures, and shrink them", explore_command,
+    Subcommand{"replay", "repeat a seed or a saved failure with today's code", replay_command,
                WithoutReader::goes_on},
-    Subcommand{"merge", "print one report for the shards of a search", merge_command,
-               WithoutReader::goes_on},
-    Subcommand{"replay", "repeat a saved failure with today's code", replay_command,
+    Subcommand{"view", "write a web page that replays a scenario, a trace, or a failure",
+               view_command},
+    Subcommand{"explain", "say what a word of the output means, and what to do", explain_command},
+    Subcommand{"explore", "search random scenarios for failures, also without a project",
+               explore_command, WithoutReader::goes_on},
+    Subcommand{"merge", "print one report for a search that ran on several machines", merge_command,
                WithoutReader::goes_on},
     Subcommand{"shrink", "find the shortest scenario that fails in the same way", shrink_command,
                WithoutReader::goes_on},
-    Subcommand{"explain", "say what an ID, a check, an exemption, or an exit code means",
-               explain_command},
     Subcommand{"show", "print a trace as text: one event per line, one column per node",
                show_command},
     Subcommand{"trace", "convert a trace for ShiViz, Perfetto, Mermaid, jq, or other checkers",
                trace_command},
     Subcommand{"diff", "show where two traces diverge, and the consequences", diff_command,
                WithoutReader::goes_on},
-    Subcommand{"view", "write a web page that replays a trace", view_command},
     Subcommand{"check", "check a trace, or a recorded history of any store", check_command,
                WithoutReader::goes_on},
     Subcommand{"list", "list the scenarios that are installed with Whitewater", list_command},
@@ -72,17 +76,18 @@ constexpr std::array subcommands = {
 };
 
 std::string usage() {
-    std::string of_simulator;
-    std::string of_server;
-    for (const Subcommand& command : subcommands)
-        (command.run == nullptr ? of_server : of_simulator) +=
+    std::array<std::string, 3> groups;
+    for (std::size_t i = 0; i < subcommands.size(); ++i) {
+        const Subcommand& command = subcommands[i];
+        groups[i < first_commands       ? 0
+               : command.run != nullptr ? 1
+                                        : 2] +=
             fmt::format("  {:<8} {}\n", command.name, command.purpose);
+    }
     return "Whitewater, a deterministic simulator and test harness for Raft.\n\n"
-           "    whitewater init    # once, in the folder of your Raft\n"
-           "    whitewater test    # lists its failures: new, known, and gone\n\n"
            "usage: whitewater COMMAND [OPTION]... FILE...\n\n" +
-           of_simulator + "\nFor Whitewater's real server, which no test of your Raft needs:\n" +
-           of_server +
+           groups[0] + "\nFurther commands:\n" + groups[1] +
+           "\nFor Whitewater's real server, which no test of your Raft needs:\n" + groups[2] +
            "\n'whitewater COMMAND --help' lists a command's options; 'whitewater --version'\n"
            "prints the version.\n"
            "Exit codes: 0 passed, 1 safety, 2 bad input, 3 not linearizable, 4 liveness,\n"
@@ -94,9 +99,13 @@ int unknown(const std::string& word) {
     std::vector<std::string_view> names;
     names.reserve(subcommands.size());
     for (const Subcommand& command : subcommands) names.push_back(command.name);
-    const std::string hint = scenarios::did_you_mean(word, names);
-    print_err("whitewater: unknown command '{}'{}\n\n", word, hint);
-    print_err_lines(usage());
+    std::string hint = scenarios::did_you_mean(word, names);
+    if (word == "search" || word == "fuzz" || word == "swarm")
+        hint = "; did you mean 'explore --swarm'?";
+    if (word.ends_with(".scenario") || word.starts_with('@'))
+        hint = fmt::format("; did you mean 'whitewater run {}'?", word);
+    print_err("whitewater: unknown command '{}'{}\n'whitewater --help' lists all commands\n", word,
+              hint);
     return scenarios::exit_code(scenarios::Verdict::usage);
 }
 
@@ -106,11 +115,13 @@ int dispatch(const Words& words) {
         return scenarios::exit_code(scenarios::Verdict::usage);
     }
     const std::string& first = words.front();
+    if (first == "help" && words.size() > 1 && words[1] != "help")
+        return dispatch({words[1], "--help"});
     if (first == "--help" || first == "-h" || first == "help") {
         print_lines(usage());
         return 0;
     }
-    if (first == "--version") {
+    if (first == "--version" || first == "version") {
         print_out("whitewater {}\n", WHITEWATER_VERSION);
         return 0;
     }
@@ -146,7 +157,7 @@ std::string lack_of_memory(const Words& words) {
     }
     return fmt::format(
         "{}: there is not enough memory for this; allow more (see 'ulimit -v'), or give less "
-        "input. tools/docs/limits.md says how much to expect",
+        "input. tools/docs/figures.md says how much to expect",
         input.empty() ? "whitewater" : input);
 }
 

@@ -15,7 +15,9 @@ using scenarios::Scenario;
 Result<Scenario> load_scenario(const ScenarioFile& file) {
     const Result<std::string> text = read_scenario_text(file);
     if (!text) return text.errors();
-    return scenarios::parse(text.value(), file.name);
+    Result<Scenario> scenario = scenarios::parse(text.value(), file.name);
+    if (scenario || !file.name.ends_with(".trace")) return scenario;
+    return about(file.name, "this is a trace; use 'whitewater replay' or 'whitewater view'");
 }
 
 Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& files,
@@ -45,7 +47,10 @@ Result<std::vector<Scenario>> load_scenarios(const std::vector<ScenarioFile>& fi
 Result<sim::Trace> load_trace(const std::string& file) {
     const Result<Bytes> bytes = read_input(file);
     if (!bytes) return bytes.errors();
-    return sim::read_trace(bytes.value(), file);
+    Result<sim::Trace> trace = sim::read_trace(bytes.value(), file);
+    if (trace || !file.ends_with(".scenario")) return trace;
+    return about(file,
+                 "this is a scenario; for its trace, use 'whitewater run FILE --trace run.trace'");
 }
 
 }  // namespace whitewater::tools

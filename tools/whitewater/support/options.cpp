@@ -7,6 +7,7 @@
 
 #include <sstream>
 
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -14,6 +15,21 @@
 namespace whitewater::tools {
 
 namespace po = boost::program_options;
+
+namespace {
+
+// Returns the nearest option, or the command that does what the user is after.
+std::string hint_for_option(std::string name, const po::options_description& options) {
+    name.resize(std::min(name.find('='), name.size()));
+    if (name == "--swarm" || name == "--for")
+        return "; 'whitewater explore --swarm' searches random scenarios, and 'whitewater replay "
+               "--seed N' repeats one";
+    Words names;
+    for (const auto& each : options.options()) names.push_back("--" + each->long_name());
+    return scenarios::did_you_mean(name, {names.begin(), names.end()});
+}
+
+}  // namespace
 
 std::optional<int> parse_words(const Words& words, const po::options_description& options,
                                const Help& help, Parsed& parsed) {
@@ -28,7 +44,10 @@ std::optional<int> parse_words(const Words& words, const po::options_description
                   parsed.options);
         po::notify(parsed.options);
     } catch (const po::error& error) {
-        print_err("whitewater: {}\n{}\n", error.what(), help.usage);
+        const auto* unknown = dynamic_cast<const po::unknown_option*>(&error);
+        print_err("whitewater: {}{}\n", error.what(),
+                  unknown == nullptr ? "" : hint_for_option(unknown->get_option_name(), all));
+        print_err_lines(help.usage + "\n");
         return scenarios::exit_code(scenarios::Verdict::usage);
     }
     if (parsed.options.count("help") != 0) {
@@ -40,7 +59,7 @@ std::optional<int> parse_words(const Words& words, const po::options_description
     }
     if (parsed.options.count("file") != 0) parsed.files = parsed.options["file"].as<Words>();
     if (parsed.files.empty() && help.needs_file) {
-        print_err("whitewater: name at least one file\n{}\n", help.usage);
+        print_err_lines("whitewater: name at least one file\n" + help.usage + "\n");
         return scenarios::exit_code(scenarios::Verdict::usage);
     }
     return std::nullopt;
