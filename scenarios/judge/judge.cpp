@@ -95,7 +95,7 @@ void list_known(RunResult& result) {
         exempt_rest_of_run(each.word, result.exemptions);
         Finding& end = result.findings.emplace_back(
             make_finding(Verdict::vacuous, ended_by_known,
-                         fmt::format("the known finding {} ended the run: {}", each.word,
+                         fmt::format("the known failure {} ended the run: {}", each.word,
                                      each.finding.sentence)));
         end.at = each.finding.at;
         end.event = each.finding.event;

@@ -28,7 +28,7 @@ std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
                              "no run passed, and some were not applicable to this Raft")};
     if (tally.ended > 0 && tally.passed == 0)
         return {make_finding(Verdict::vacuous, "campaign.ended_by_known",
-                             "no run passed, because known findings ended them")};
+                             "no run passed, because known failures ended them")};
     if (tally.runs > 1 && tally.operations > 0 && tally.answered == 0)
         return {make_finding(Verdict::vacuous, "campaign.nothing_answered",
                              fmt::format("none of {} operations got an answer", tally.operations))};

@@ -78,7 +78,7 @@ void exempt_consequence(const std::string& id, const std::string& word,
 }
 
 void exempt_rest_of_run(const std::string& word, std::vector<Exemption>& list) {
-    add_once({rest_of_run, "the rest of the run", "the known finding " + word + " ended it", "",
+    add_once({rest_of_run, "the rest of the run", "the known failure " + word + " ended it", "",
               "known." + word},
              list);
 }

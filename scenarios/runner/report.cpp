@@ -52,13 +52,14 @@ std::string sentence_of(const Finding& finding) {
 constexpr std::size_t max_other_findings = 5;
 
 // Returns "durability (harm)".
-std::string with_gravity(const std::string& name, const Finding& finding) {
+std::string with_gravity(const std::string& name, const Finding& finding, Wording wording) {
     const std::string_view gravity = gravity_of(finding);
-    return gravity.empty() ? name : fmt::format("{} ({})", name, gravity);
+    return gravity.empty() || wording == Wording::plain ? name
+                                                        : fmt::format("{} ({})", name, gravity);
 }
 
 // Describes the first few known findings, and under each what followed from it.
-std::string excused_lines(const RunResult& result) {
+std::string excused_lines(const RunResult& result, Wording wording) {
     std::string text;
     for (const std::string& word : result.known) {
         std::size_t shown = 0;
@@ -66,15 +67,17 @@ std::string excused_lines(const RunResult& result) {
             for (const ExcusedFinding& each : result.excused)
                 if (each.word == word && each.is_consequence == is_consequence &&
                     shown++ < max_other_findings)
-                    text += fmt::format("  {}: {}: {}\n", is_consequence ? "  it led to" : "known",
-                                        printable(with_gravity(each.finding.id, each.finding)),
-                                        sentence_of(each.finding));
+                    text +=
+                        fmt::format("  {}: {}: {}\n", is_consequence ? "  it led to" : "known",
+                                    printable(with_gravity(each.finding.id, each.finding, wording)),
+                                    sentence_of(each.finding));
     }
     return text;
 }
 
 // Describes the gravest findings after the first, and only names the rest.
-std::string other_lines(const RunResult& result, const kv::Explanation& explanation) {
+std::string other_lines(const RunResult& result, const kv::Explanation& explanation,
+                        Wording wording) {
     constexpr std::size_t most_described = 3;
     const std::vector<Finding> findings = distinct_findings(result.findings);
     std::string text;
@@ -85,7 +88,7 @@ std::string other_lines(const RunResult& result, const kv::Explanation& explanat
         if (is_told(each, explanation)) continue;
         if (explanation.sentences.empty() && described.size() <= most_described &&
             described.insert(each.name).second)
-            text += fmt::format("  also: {}: {}\n", with_gravity(each.name, each),
+            text += fmt::format("  also: {}: {}\n", with_gravity(each.name, each, wording),
                                 each.summary.empty() ? sentence_of(each) : printable(each.summary));
         else
             rest.push_back(printable(each.id));
@@ -131,7 +134,8 @@ std::string headline(const Scenario& scenario, const RunResult& result) {
                        plural(figures.operations, "operation", "operations"));
 }
 
-std::string details(const RunResult& result) {
+std::string details(const RunResult& result, Wording wording) {
+    const bool is_complete = wording == Wording::complete;
     const RunFigures& figures = result.figures;
     const bool is_linearizable =
         std::none_of(result.excused.begin(), result.excused.end(), [](const ExcusedFinding& each) {
@@ -139,19 +143,20 @@ std::string details(const RunResult& result) {
         });
     std::string text =
         fmt::format("  {} of {} operations answered", figures.answered, figures.operations);
-    text += is_linearizable
-                ? fmt::format("; the history is linearizable ({})\n", figures.linearizability)
-                : "\n";
+    if (is_linearizable) text += "; the history is linearizable";
+    text += is_linearizable && is_complete ? fmt::format(" ({})\n", figures.linearizability) : "\n";
     // With five servers and no fault, the four followers may refuse eight of ten operations.
     if (figures.answered < figures.operations && figures.recovery && !result.raft.empty())
         text += "  unanswered operations are normal, because followers may refuse them\n";
     if (!figures.fault_counts.empty())
         text += fmt::format("  faults that took effect: {}\n", fault_list(figures.fault_counts));
     if (figures.recovery.has_value())
+        text += fmt::format("  after the last step, the cluster recovered in {}\n",
+                            kv::span_text(*figures.recovery));
+    text += excused_lines(result, wording) + exemption_lines(result.exemptions);
+    if (is_complete)
         text +=
-            fmt::format("  liveness phase: recovered in {}\n", kv::span_text(*figures.recovery));
-    text += excused_lines(result) + exemption_lines(result.exemptions);
-    text += fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
+            fmt::format("  {} events, fingerprint {:016x}\n", figures.records, result.fingerprint);
     for (const std::string& warning : result.warnings)
         text += fmt::format("  warning: {}\n", printable(warning));
     return text;
@@ -164,7 +169,7 @@ std::string failure(const Scenario& scenario, const RunResult& result,
 }
 
 std::string failure_lines(const Scenario& scenario, const RunResult& result,
-                          const kv::Explanation& explanation) {
+                          const kv::Explanation& explanation, Wording wording) {
     const Finding& first = result.findings.front();
     std::string text = failed_line(scenario, first);
     text += fmt::format("FAILED  {}  seed {}{}\n", printable(scenario.source.file), result.seed,
@@ -174,10 +179,12 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
     if (!first.hint.empty()) text += fmt::format("  hint: {}\n", printable(first.hint));
-    text += other_lines(result, explanation);
+    text += other_lines(result, explanation, wording);
     text += stack_lines(first, result.stacks) + telling_lines(first, result.standard_error);
-    text += excused_lines(result) + exemption_lines(result.exemptions);
-    if (!gravity_of(first).empty()) text += fmt::format("  gravity: {}\n", gravity_of(first));
+    text += excused_lines(result, wording) + exemption_lines(result.exemptions);
+    // Advice fails a run only on request, or with our own Raft. So the reader needs that word.
+    if (wording == Wording::complete ? !gravity_of(first).empty() : gravity_of(first) == "advice")
+        text += fmt::format("  gravity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
     if (first.signature != first.id)  // scripts for older versions look for it
         text += fmt::format("  signature: {}\n", printable(first.signature));

@@ -2,6 +2,7 @@
 // escapes control characters, because keys and values could otherwise control the terminal.
 #pragma once
 
+#include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
@@ -21,8 +22,11 @@ const char* unchecked_recovery(const Scenario& scenario);
 // entries committed, 4 operations".
 std::string headline(const Scenario& scenario, const RunResult& result);
 
+// Plain wording leaves out what needs the glossary: gravities, the witness, and the fingerprint.
+enum class Wording : std::uint8_t { complete, plain };
+
 // Returns the details of a run that passed, as a few indented lines.
-std::string details(const RunResult& result);
+std::string details(const RunResult& result, Wording wording = Wording::complete);
 
 // Describes a failure: the verdict, the line of the scenario, what happened, and when. Then come
 // other findings, the ID, and the command that reproduces the run.
@@ -31,7 +35,7 @@ std::string failure(const Scenario& scenario, const RunResult& result,
 
 // Does the same without the command. Leaves out the sentences that the explanation will tell.
 std::string failure_lines(const Scenario& scenario, const RunResult& result,
-                          const kv::Explanation& explanation);
+                          const kv::Explanation& explanation, Wording wording = Wording::complete);
 
 // Returns true if a step of the explanation states the finding.
 bool is_told(const Finding& finding, const kv::Explanation& explanation);

@@ -290,7 +290,7 @@ TEST(Merge, FindsShardsAmongOtherThingsAndSaysWhatItSkipped) {
             expect_result(merged, 0, fmt::format("skipped {}/{}: ", all, name));
     }
     fs::permissions(all + "/lost+found", fs::perms::owner_all);
-    expect_result(result_of(merge_command, {all + "/logs"}), 2, "no campaign's folder");
+    expect_result(result_of(merge_command, {all + "/logs"}), 2, "no search's folder");
     expect_result(result_of(merge_command, {all, all + "/typo"}), 2, "no such folder");
     fs::remove(all + "/1/campaign.json");
     expect_result(result_of(merge_command, {all}), 2, "it has no campaign.json");
@@ -369,7 +369,7 @@ TEST(Replay, DoesNotCallAnExcusedFailureGone) {
 TEST(Explore, WarnsAboutAKnownFindingThatNoRunHad) {
     const CommandResult result = explore({file_of("scenario", "wait 1s\n"), "--seeds", "1..2",
                                           "--out", new_folder(), "--known", "election_safty"});
-    EXPECT_NE(result.err.find("no run had the known finding 'election_safty'"), std::string::npos);
+    EXPECT_NE(result.err.find("no run had the known failure 'election_safty'"), std::string::npos);
 }
 
 TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {

@@ -36,7 +36,7 @@ TEST(KnownFindings, AreNamedIfNoRunHadThem) {
     const CommandResult result =
         result_of(run_command, {"@election/a_leader_emerges", "--known", "a finding with a typo"});
     EXPECT_EQ(result.code, 0);
-    EXPECT_NE(result.err.find("no run had the known finding 'a finding with a typo'"),
+    EXPECT_NE(result.err.find("no run had the known failure 'a finding with a typo'"),
               std::string::npos)
         << result.err;
 }

@@ -41,7 +41,7 @@ TEST(Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
 NEW    lost write (durability.at_election), in 1 run
        n1 lacks a write.
        It needs: a crash, a snapshot
-       Also as: a.b
+       It also fails: a.b
 
 NEW    no leader (recovery.no_leader), in 9 runs
        nobody was elected
@@ -57,7 +57,7 @@ TEST(Digest, GivesManyWordsOfKnownOneLine) {
     Digest digest;
     for (const char* word : {"a", "b", "c", "d", "e", "f"})
         digest.failures.push_back({known, make_finding(Verdict::passed, word, "")});
-    EXPECT_EQ(to_text(digest, Length::brief), "known  6 findings: a, b, c, d, e, f\n\npassed: \n");
+    EXPECT_EQ(to_text(digest, Length::brief), "known  6 failures: a, b, c, d, e, f\n\npassed: \n");
 }
 
 TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {

@@ -139,8 +139,11 @@ std::string Pipeline::save_apart(FailedRun failed, const std::string& stem) {
 
 void Pipeline::announce(const FailedRun& failed) {
     line_.clear();
-    print_err("seed {} of {} fails: {}\n", failed.run.seed,
-              summary_.plan().name_of_scenario(failed.run.scenario), failed.finding.id);
+    const Plan& plan = summary_.plan();
+    const std::size_t index = failed.run.scenario;
+    print_err("seed {}{} fails: {}\n", failed.run.seed,
+              plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
+              failed.finding.id);
     last_named_ = failed.finding.id;
 }
 

@@ -16,6 +16,11 @@ std::string words_of_raft(const Plan& plan) {
                              : fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
 }
 
+// --project builds the Raft again, which the path of its adapter doesn't.
+std::string words_of_raft(const SimulationOptions& options) {
+    return options.is_raft_of_project ? " --project" : words_of_raft(plan_of(options, {}));
+}
+
 }  // namespace
 
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
@@ -23,13 +28,14 @@ std::string command_to_run(const SimulationOptions& options, const std::string& 
     const std::string range = seeds.first == seeds.last
                                   ? fmt::format("--seed {}", seeds.first)
                                   : fmt::format("--seeds {}..{}", seeds.first, seeds.last);
-    return fmt::format("whitewater run {} {}{}{}{}", shell_word(file), range, option_words(options),
-                       options.twice ? " --twice" : "", words_of_raft(plan_of(options, {})));
+    return fmt::format(
+        "whitewater {} {}{}{}{}", file == name_of_drawn ? "replay" : "run " + shell_word(file),
+        range, option_words(options), options.twice ? " --twice" : "", words_of_raft(options));
 }
 
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace) {
     return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options),
-                       words_of_raft(plan_of(options, {})));
+                       words_of_raft(options));
 }
 
 std::string command_to_repeat(const Plan& plan, const RunId& run,

@@ -7,8 +7,11 @@
 
 namespace whitewater::tools {
 
-// Returns "whitewater run FILE --seed N" with all options that can change a run or its verdict,
-// quoted for a shell.
+// Stands in place of a file for a scenario that its seed has drawn.
+inline constexpr const char* name_of_drawn = "a random scenario";
+
+// Returns "whitewater run FILE --seed N", or "whitewater replay --seed N" for `name_of_drawn`. It
+// has all options that can change a run or its verdict, quoted for a shell.
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds);
 // Returns the command for one run of a search. It needs nothing from the campaign's folder.

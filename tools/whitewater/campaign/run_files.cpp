@@ -127,11 +127,11 @@ RunResult without_bookkeeping(RunResult result) {
     return result;
 }
 
-void print_failure(const Scenario& scenario, const RunResult& result, const std::string& command,
-                   const sim::Trace* trace) {
+void RunFiles::print_failure(const Scenario& scenario, const RunResult& result,
+                             const std::string& command, const sim::Trace* trace) const {
     const kv::Explanation explanation =
         trace != nullptr ? explanation_of(*trace) : kv::Explanation();
-    std::string lines = failure_lines(scenario, result, explanation);
+    std::string lines = failure_lines(scenario, result, explanation, wording());
     // The runner, which also runs in the page, doesn't have the table of common names.
     const scenarios::Finding& first = result.findings.front();
     const std::string heading = fmt::format("\n  {}: {}", name_of(result.verdict), first.name);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "kv/explanation/explanation.hpp"
+#include "scenarios/runner/report.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "tools/whitewater/campaign/base/first_difference.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
@@ -41,6 +42,14 @@ class RunFiles {
     // Returns the names of requested files that were not written: "run.trace and run.html".
     std::string unwritten() const;
 
+    scenarios::Wording wording() const {
+        return options_.verbose ? scenarios::Wording::complete : scenarios::Wording::plain;
+    }
+    // Prints the failure, how it happened, and the command that repeats it. Each finding appears
+    // once. If `trace` is null, there is no explanation.
+    void print_failure(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
+                       const std::string& command, const sim::Trace* trace) const;
+
   private:
     void write_trace(const Bytes& trace, const std::string& remark) const;
 
@@ -60,10 +69,5 @@ kv::Explanation explanation_of(const sim::Trace& trace);
 // Leaves out what only --verbose prints of a run: its signature, the stacks of its threads, and
 // the exemptions, which the summary counts.
 scenarios::RunResult without_bookkeeping(scenarios::RunResult result);
-
-// Prints the failure, how it happened, and the command that repeats it. Each finding appears once.
-// If `trace` is null, there is no explanation.
-void print_failure(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
-                   const std::string& command, const sim::Trace* trace);
 
 }  // namespace whitewater::tools

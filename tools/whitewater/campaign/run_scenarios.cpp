@@ -206,8 +206,8 @@ class Runner {
         progress_.clear();
         if (!prints_runs()) return;
         const std::optional<sim::Trace> trace = trace_to_explain(result.seed);
-        print_failure(scenario(), to_print(result), reproduction(result),
-                      trace ? &*trace : nullptr);
+        files_.print_failure(scenario(), to_print(result), reproduction(result),
+                             trace ? &*trace : nullptr);
         flush_output();  // before the next messages on standard error
     }
 
@@ -285,7 +285,7 @@ class Runner {
         } else if (tally().failed == 0) {
             print_out("{}\n", headline(scenario(), last));
             if (prints_details())
-                print_wrapped(details(to_print(last)));
+                print_wrapped(details(to_print(last), files_.wording()));
             else if (!options_.quiet)
                 for (const std::string& each : last.warnings)
                     print_out("  warning: {}\n", printable(each));

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "scenarios/failure/saved_defaults.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
@@ -66,17 +67,21 @@ std::string started_by(const std::string& command) {
     return is_class ? last : command;
 }
 
-// A user who forgets --raft tests Whitewater's own Raft, and sees it pass.
-void mention_other_raft_of_project(const Guest* guest) {
+// A user who forgets --project tests Whitewater's own Raft, and sees it pass. So inside a project,
+// the last line says which Raft it was.
+void say_which_raft(const Parsed& parsed, SimulationOptions& options) {
     const Result<scenarios::Project> project = project_here();
-    if (!project) return;
-    const scenarios::RaftSource named = raft_of(project.value());
-    const scenarios::RaftSource used = guest == nullptr ? scenarios::RaftSource() : guest->source();
-    if (named.is_empty() || is_raft_of(project.value(), used)) return;
-    print_err(
-        "note: this tests {}, but {} names another Raft; for that, use 'whitewater test', or {}\n",
-        guest == nullptr ? "Whitewater's own Raft" : guest->title(), project.value().file,
-        raft_words(named));
+    if (!project || raft_of(project.value()).is_empty()) return;
+    const Guest* guest = options.guest.get();
+    const std::string title = guest == nullptr ? "Whitewater's own Raft" : guest->title();
+    options.ending = "; tested " + title;
+    // In a fork, --raft alone may be meant for the checkout. With a version, it clearly isn't.
+    if (options.is_raft_of_project || parsed.has("raft-version") ||
+        (guest != nullptr && is_raft_of(project.value(), guest->source())))
+        return;
+    options.ending += ", NOT the project's";
+    print_err("note: this tests {}, but {} names another Raft; for that, {}add --project\n", title,
+              project.value().file, names_raft(parsed) ? "leave out the Raft and " : "");
 }
 
 // Reads the options whose values are counts.
@@ -108,7 +113,10 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
         else if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
             inert.insert(*kind);
         else
-            wrong = about("--set", fmt::format("there is no fault called '{}'", name));
+            wrong = about("--set",
+                          fmt::format("there is no fault called '{}'{}", name,
+                                      scenarios::did_you_mean(
+                                          name, scenarios::words_for<scenarios::FaultKind>())));
     }
     return wrong;
 }
@@ -128,7 +136,7 @@ void add_simulation_options(po::options_description& options) {
         "test this version of the library, from its language's registry")(
         "raft-source", text_value("DIR"), "test the library as it is in this checkout")(
         "raft-command", text_value("CMD"),
-        "test the Raft of a program that speaks the protocol of tools/docs/adapters.md on its "
+        "test the Raft of a program that speaks the protocol of tools/docs/formats.md on its "
         "standard input and output")("raft-option",
                                      po::value<Words>()->composing()->value_name("NAME=VALUE"),
                                      "set an option that this Raft's adapter declares")(
@@ -138,7 +146,7 @@ void add_simulation_options(po::options_description& options) {
         "beyond-needs",
         "also do what this Raft doesn't promise to survive, such as reordering messages")(
         "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
-        "ignore the finding with this ID, or all of this check, and whatever follows from it")(
+        "ignore the failure with this ID, or all of this check, and whatever follows from it")(
         "strict", "also fail if the store broke real-time order without any client noticing");
     add_fail_on_option(options);
 }
@@ -189,14 +197,15 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
     return std::nullopt;
 }
 
-Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms) {
+Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
+                                        const std::string& directory) {
     const po::variables_map& given = parsed.options;
     if (const std::string name = text_of(parsed, "raft"); names_library(name))
         return Guest::build(name, build_request_of(parsed), terms);
     if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
     if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
     if (given.count("raft-command") != 0)
-        return Guest::start(given["raft-command"].as<std::string>(), terms);
+        return Guest::start(given["raft-command"].as<std::string>(), terms, directory);
     if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
     return std::shared_ptr<Guest>();
 }
@@ -208,9 +217,7 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
         if (!guest) return report_errors(guest.errors());
         options.guest = std::move(guest.value());
     }
-    // In a fork, --raft alone may be meant for the checkout. With a version, it clearly isn't.
-    if (parsed.options.count("raft-version") == 0)
-        mention_other_raft_of_project(options.guest.get());
+    say_which_raft(parsed, options);
     return fit_to_raft(options, scenarios);
 }
 
@@ -253,7 +260,9 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
 }
 
 Diagnostic unnamed_raft(const std::string& file, const std::string& raft) {
-    return about(file, fmt::format("this tested {}: name it with --raft or --raft-command", raft));
+    return about(
+        file, fmt::format("this tested {}: name it with --raft or --raft-command, or add --project",
+                          raft));
 }
 
 scenarios::RunOptions run_options(const SimulationOptions& options) {

@@ -42,6 +42,7 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     unsigned jobs = 1;                           // the number of runs at the same time
     std::function<bool()> is_interrupted;        // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
+    bool is_raft_of_project = false;             // --project has opened the guest
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the guest can't run
 
     // Returns the title and hash of the Raft to test; empty for ours.
@@ -66,8 +67,10 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
-// These are its two halves. The guest is null if the command line names none.
-Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms);
+// These are its two halves. The guest is null if the command line names none. A program starts in
+// `directory`.
+Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
+                                        const std::string& directory = ".");
 std::optional<int> fit_to_raft(SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 

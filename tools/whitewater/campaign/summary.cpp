@@ -138,16 +138,17 @@ void Summary::judge_scenarios(std::vector<Problem>& problems) const {
         const scenarios::Tally& tally = tallies_[i];
         if (tally.runs == 0 && total_.failed == 0 && !gap_)
             problems.push_back({make_finding(Verdict::undecided, "campaign.never_ran",
-                                             "it never ran; give the campaign more time or seeds"),
+                                             "it never ran; give the search more time or seeds"),
                                 i});
         const auto found = tally.exemptions.find(scenarios::vacuous_run);
         if (found == tally.exemptions.end() || found->second.runs < tally.runs) continue;
         const auto& vacuous = found->second;
-        problems.push_back({make_finding(Verdict::vacuous, "campaign.always_vacuous",
-                                         fmt::format("every run was vacuous; with seed {}: {}",
-                                                     vacuous.first.seed, vacuous.example.reason)),
-                            i,
-                            {command_to_repeat(plan_, vacuous.first)}});
+        problems.push_back(
+            {make_finding(Verdict::vacuous, "campaign.always_vacuous",
+                          fmt::format("no run tested all that it asks for; with seed {}: {}",
+                                      vacuous.first.seed, vacuous.example.reason)),
+             i,
+             {command_to_repeat(plan_, vacuous.first)}});
     }
 }
 
@@ -179,7 +180,7 @@ int Summary::finish(const std::string& junit_file) const {
     for (const std::string& word : plan_.options.known)
         if (!total_.exemptions.contains("known." + word) && !excused.contains(word))
             unused += (unused.empty() ? "'" : " or '") + word + "'";
-    if (!unused.empty()) print_err("no run had the known finding {}\n", unused);
+    if (!unused.empty()) print_err("no run had the known failure {}\n", unused);
     if (!junit_file.empty()) write_file(junit_file, junit());
     return exit_code(verdict());
 }

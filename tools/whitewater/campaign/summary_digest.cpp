@@ -1,5 +1,5 @@
 // Lists the failures of a campaign, and shortens its bookkeeping to a few lines.
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -27,7 +27,7 @@ ListedFailure known_word(const scenarios::Tally& tally, const std::string& word)
     ListedFailure known{ListedFailure::Status::known};
     known.finding.id = word;
     std::string& sentence = known.finding.sentence;
-    sentence = "It doesn't fail the campaign, because --known names it.";
+    sentence = "It doesn't fail the test, because --known names it.";
     const auto found = tally.consequences.find(std::string(known_prefix) + word);
     if (found == tally.consequences.end()) return known;
     for (const auto& [id, group] : found->second) {
@@ -40,21 +40,23 @@ ListedFailure known_word(const scenarios::Tally& tally, const std::string& word)
     return known;
 }
 
-// Adds a line such as "advice of 3 kinds: a, and 2 more", the most frequent first.
-void add_note(std::string_view title, std::vector<ListedRemark> remarks, Words& notes) {
-    constexpr std::size_t one_line = 80;
-    if (remarks.empty()) return;
-    std::stable_sort(remarks.begin(), remarks.end(),
-                     [](const auto& a, const auto& b) { return a.runs > b.runs; });
-    Words ids;
-    for (const ListedRemark& each : remarks) ids.push_back(each.id);
-    const std::string opening = fmt::format("{} ({}): ", title, counted(ids.size(), "kind"));
-    notes.push_back(opening + first_few(ids, one_line - opening.size()));
+// Returns "ran 30 of 34 checks, excused 7 things, saw 5 harmless oddities". A newcomer knows
+// neither exemptions nor advice, but must see that there were some.
+std::string counts_of(const scenarios::Tally& tally, const Digest& digest) {
+    Words parts;
+    if (tally.checked)
+        parts.push_back(
+            fmt::format("ran {} of {} checks", tally.checked->count(), raft::check_count));
+    if (!digest.exemptions.empty())
+        parts.push_back("excused " + counted(digest.exemptions.size(), "thing"));
+    if (const std::size_t count = digest.advice.size(); count > 0)
+        parts.push_back(
+            fmt::format("saw {} harmless {}", count, count == 1 ? "oddity" : "oddities"));
+    return fmt::format("{}", fmt::join(parts, ", "));
 }
 
-// Adds a line for each thing that the adapter could report, with the checks that need it. Removes
-// their exemptions from `remarks`.
-void add_lacking(const scenarios::Tally& tally, std::vector<ListedRemark>& remarks, Words& notes) {
+// Adds a line for each thing that the adapter could report, with the checks that need it.
+void add_lacking(const scenarios::Tally& tally, Words& notes) {
     constexpr std::size_t room = 90;
     std::map<std::string, Words> checks;  // by a clause of their remedy
     for (const auto& each : tally.exemptions) {
@@ -62,7 +64,6 @@ void add_lacking(const scenarios::Tally& tally, std::vector<ListedRemark>& remar
         for (std::size_t at = 0, end = 0; at < lost.remedy.size(); at = end + 2) {
             end = std::min(lost.remedy.find("; ", at), lost.remedy.size());
             checks[lost.remedy.substr(at, end - at)].push_back(lost.what);
-            std::erase_if(remarks, [&](const ListedRemark& one) { return one.id == lost.id; });
         }
     }
     for (const auto& [remedy, names] : checks)
@@ -73,9 +74,9 @@ std::string title_of_plan(const Plan& plan) {
     std::string subject = plan.scenarios.size() == 1 ? plan.scenarios.front().name
                                                      : counted(plan.scenarios.size(), "scenario");
     subject.erase(0, subject.rfind('/') + 1);  // a long path would push the failures down
-    const bool has_files = !plan.scenarios.empty() && !plan.scenarios.front().text.empty();
-    return fmt::format("{}: {}{}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft,
-                       subject, plan.is_swarm && has_files ? " and the swarm" : "",
+    if (plan.is_swarm)
+        subject = plan.is_all_drawn(0) ? "random scenarios" : subject + " with random faults";
+    return fmt::format("{}: {}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft, subject,
                        plan.seeds ? ", " + to_text(*plan.seeds) : "");
 }
 
@@ -173,14 +174,9 @@ void Summary::add_notes(Digest& digest) const {
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
     if (warned.size() == 1) digest.notes.push_back(warned.front());
     if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
-    add_note("advice", digest.advice, digest.notes);
-    std::vector<ListedRemark> exemptions = digest.exemptions;
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp.
-    if (!plan_.raft_option.starts_with("--raft @")) add_lacking(total_, exemptions, digest.notes);
-    add_note("exempt", exemptions, digest.notes);
-    if (total_.checked)
-        digest.notes.push_back(
-            fmt::format("checked {} of {}", total_.checked->count(), raft::check_count));
+    if (!plan_.raft_option.starts_with("--raft @")) add_lacking(total_, digest.notes);
+    digest.counts = counts_of(total_, digest);
 }
 
 Digest Summary::digest() const {

@@ -67,7 +67,9 @@ std::string left_out_lines(const Plan& plan) {
 }  // namespace
 
 std::string Summary::run_name(const RunId& run) const {
-    if (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run)) return seed_of(run);
+    if (plan_.is_all_drawn(run.scenario) ||
+        (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run)))
+        return seed_of(run);
     return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
 }
 
@@ -158,7 +160,7 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem
     if (tally.runs == 0)
         test.message = "not reached";
     else if (tally.ended > 0 && tally.passed == 0)
-        test.message = "a known finding ended " + counted(tally.ended, "run");
+        test.message = "a known failure ended " + counted(tally.ended, "run");
     else if (tally.inapplicable > 0 && tally.passed == 0)
         test.message = "not applicable in " + counted(tally.inapplicable, "run");
     else if (index >= finished_)
@@ -188,7 +190,7 @@ std::string Summary::junit() const {
         const scenarios::Tally& tally = tallies_[i];
         if (tally.ended > 0 && (tally.passed > 0 || whole.outcome == failed))
             cases.push_back({whole.name + ": " + scenarios::ended_by_known, skipped,
-                             "a known finding ended " + counted(tally.ended, "run")});
+                             "a known failure ended " + counted(tally.ended, "run")});
     }
     const scenarios::RunResult together = judge_together();
     for (const scenarios::Finding& each : together.advice)
@@ -201,7 +203,7 @@ std::string Summary::junit() const {
 }
 
 std::string ended_runs(const scenarios::Tally& tally) {
-    return (tally.ended == 0 ? "" : fmt::format(", {} ended by a known finding", tally.ended)) +
+    return (tally.ended == 0 ? "" : fmt::format(", {} ended by a known failure", tally.ended)) +
            (tally.inapplicable == 0 ? "" : fmt::format(", {} not applicable", tally.inapplicable));
 }
 

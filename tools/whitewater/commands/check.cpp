@@ -145,7 +145,7 @@ int check_command(const Words& words) {
         "recorded histories of any store for linearizability, and logs of any Raft for safety. "
         "A FILE may be packed with gzip, a folder, or - for standard input. "
         "Nothing is run again. If a file cannot be read, none is checked. The exit code is that "
-        "of the worst verdict.\ntools/docs/histories.md describes the formats and the models.\n"};
+        "of the worst verdict.\ntools/docs/formats.md describes the formats and the models.\n"};
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

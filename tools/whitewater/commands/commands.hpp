@@ -5,6 +5,8 @@
 
 namespace whitewater::tools {
 
+struct Parsed;
+
 int test_command(const Words& words);
 bool is_option_of_test(const std::string& name);  // without its dashes
 int keep_command(const Words& words);
@@ -12,6 +14,7 @@ int run_command(const Words& words);
 int explore_command(const Words& words);
 int merge_command(const Words& words);
 int replay_command(const Words& words);
+int replay_as_parsed(Parsed parsed);  // for `view`, which has some of its options
 int shrink_command(const Words& words);
 int explain_command(const Words& words);
 int show_command(const Words& words);

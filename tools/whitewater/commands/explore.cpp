@@ -1,6 +1,7 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"
@@ -27,7 +28,7 @@ po::options_description explore_options() {
     add("fail-fast", "stop after the first failure");
     add("out", text_value("DIR"), "write the results to this folder (default: whitewater-out/N)");
     add("resume", text_value("DIR"),
-        "go on with the campaign in this folder; with FILE or --swarm, start it there if "
+        "go on with the search in this folder; with FILE or --swarm, start it there if "
         "necessary");
     add("shard", text_value("I/N"), "run only every N-th seed, beginning with the I-th");
     add("junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
@@ -36,13 +37,15 @@ po::options_description explore_options() {
     add("coverage", "list the functions of the library that never ran; needs --raft @NAME");
     add("print", "only print the scenario of the first run");
     add_digest_options(options);
+    add_project_option(options);
     add_simulation_options(options);
     return options;
 }
 
 // Reads everything except the scenarios and the Raft. Returns the mistakes.
 std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
-    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    std::vector<Diagnostic> errors = read_options_and_project(
+        parsed, options, parsed.files.empty() ? ScenarioOrigin::drawn : ScenarioOrigin::written);
     options.junit_file = text_of(parsed, "junit");
     options.shrinks = !parsed.has("no-shrink");
     options.has_coverage = parsed.has("coverage");
@@ -63,7 +66,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& optio
     }
     if (parsed.has("out") && parsed.has("resume") &&
         text_of(parsed, "out") != text_of(parsed, "resume"))
-        errors.push_back(about("--out", "a campaign stays in the folder that --resume names"));
+        errors.push_back(about("--out", "a search stays in the folder that --resume names"));
     if (parsed.files.empty() && !plan.is_swarm && !parsed.has("resume"))
         errors.push_back(about("whitewater explore", "name scenarios, or add --swarm"));
     return errors;
@@ -103,7 +106,7 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
         if (folder.has_plan() || plan.scenarios.empty()) return folder.complete(plan);
     } else if (parsed.has("out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
         return {about(text_of(parsed, "out"),
-                      "this folder has a campaign; go on with --resume, or name another folder")};
+                      "this folder has a search; go on with --resume, or name another folder")};
     }
     if (!plan.seeds && !plan.lasting) plan.lasting = seconds(60);
     return {};

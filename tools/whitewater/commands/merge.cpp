@@ -60,7 +60,7 @@ Result<Words> shards_in(const Words& paths) {
     }
     if (found.folders.empty()) {
         for (Diagnostic& each : found.skipped)
-            each.message = "this is no campaign's folder: " + each.message;
+            each.message = "this is no search's folder: " + each.message;
         return found.skipped;
     }
     for (const Diagnostic& each : found.skipped)
@@ -88,7 +88,7 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
         if (!read) return report_errors(read.errors());
         const Plan& plan = read.value();
         if (const std::string other = difference(first.value(), plan); !other.empty())
-            return report_errors({about(path, "unlike the first one, this campaign has " + other)});
+            return report_errors({about(path, "unlike the first one, this search has " + other)});
         if (const auto [same, is_new] = shards.emplace(plan.shard.number, path); !is_new)
             return report_errors({about(path, "this is the same shard as " + same->second)});
         if (const auto errors = summary.add_times_of(folder); !errors.empty())
@@ -119,13 +119,13 @@ int merge_command(const Words& words) {
     options.add_options()("junit", po::value<std::string>()->value_name("FILE"),
                           "write the results for a CI server, as JUnit XML")(
         "html", po::value<std::string>()->value_name("FILE"),
-        "write the campaign's page to this file (default: whitewater-out/index.html)");
+        "write the search's page to this file (default: whitewater-out/index.html)");
     add_digest_options(options);
     Parsed parsed;
     const Help help{"usage: whitewater merge [OPTION]... DIR...",
                     "Prints one report for the folders that 'whitewater explore --shard' wrote. "
                     "DIR may also contain them. "
-                    "The campaign doesn't pass if a shard is missing or unfinished.\n"};
+                    "The search doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "html", "markdown"});
     const Result<Words> shards = shards_in(parsed.files);

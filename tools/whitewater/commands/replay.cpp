@@ -1,9 +1,13 @@
-// whitewater replay: repeats a saved failure with today's code, and says whether it is still there.
+// whitewater replay: repeats a failure or a seed with today's code, and says whether it still
+// fails.
 #include "tools/whitewater/campaign/failure/replay.hpp"
 #include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/campaign/failure/whose_failure.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/runs.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/outputs.hpp"
@@ -16,7 +20,11 @@ namespace {
 
 po::options_description replay_options() {
     po::options_description options("options");
-    options.add_options()("explain", "explain step by step how the failure happened")(
+    options.add_options()(
+        "seed", text_value("N"),
+        "run the scenario with this seed; without a scenario, run the random one of this seed")(
+        "explain", "explain step by step how the failure happened")("trace", text_value("FILE"),
+                                                                    "write the trace of the run")(
         "html", po::value<std::string>()->value_name("FILE"),
         "write a web page that replays the run")(
         "original", "repeat the run of a folder as it was found, and not the shrunk one")(
@@ -28,22 +36,61 @@ po::options_description replay_options() {
         "base", po::value<std::string>()->value_name("BASE"),
         "first say whether the failure is new against this version, as 'test --base' does");
     add_verbose_option(options);
+    add_project_option(options);
     add_simulation_options(options);
     return options;
 }
 
+// Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
+// this opens the Raft first.
+Result<FailureFile> draw(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
+    if (options.guest == nullptr) {
+        Result<std::shared_ptr<Guest>> guest = guest_of(parsed, options.terms);
+        if (!guest) return guest.errors();
+        options.guest = std::move(guest.value());
+    }
+    Plan plan;
+    plan.is_swarm = true;
+    plan.scenarios = {{name_of_drawn, ""}};
+    const Result<Runs> runs = Runs::of(plan, options);
+    if (!runs) return runs.errors();
+    return FailureFile{runs.value().scenario({seed.first, 0}), seed, {}, {}};
+}
+
+// Returns the run that the command line names.
+Result<FailureFile> named_run(const Parsed& parsed, std::optional<Seeds> seed,
+                              SimulationOptions& options) {
+    if (parsed.files.empty()) return draw(parsed, seed.value(), options);
+    Result<FailureFile> found = read_failure(parsed.files.front(), options.setup, seed);
+    if (found && seed) found.value().scenario.setup.seed = seed->first;
+    return found;
+}
+
+// Returns the mistakes in what the command line names, and in its output files.
+std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seeds> seed) {
+    if (parsed.files.size() > 1) return {about("FAILURE", "replay one failure at a time")};
+    if (parsed.files.empty() && !seed)
+        return {about("whitewater replay", "name a failure's folder or a trace, or add --seed N")};
+    if (seed && seed->first != seed->last)
+        return {about("--seed", "name one seed; for many, use 'whitewater test --seeds A..B'")};
+    const FailureFolder folder(parsed.files.empty() ? "" : parsed.files.front());
+    if (seed && !parsed.files.empty() && folder.is_complete())
+        return {about("--seed", "a failure's folder has its own seed; name a scenario in it")};
+    return output_errors(parsed.files.empty() ? Words() : folder.originals(),
+                         outputs_given(parsed, {"html", "trace"}));
+}
+
 // Runs the failure once its options are read.
-int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
+int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandOptions& options) {
     std::vector<Diagnostic> errors;
     const auto event = parsed.has("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
     const bool debugs = parsed.has("debug") || parsed.has("stop-at");
-    if (debugs && (parsed.has("explain") || parsed.has("html")))
-        errors.push_back(about("--debug", "cannot be combined with --explain or --html"));
+    if (debugs && (parsed.has("explain") || parsed.has("html") || parsed.has("trace")))
+        errors.push_back(about("--debug", "cannot be combined with --explain, --html, or --trace"));
     const bool has_base = parsed.has("base") && text_of(parsed, "base") != no_base;
     if (debugs && has_base) errors.push_back(about("--debug", "cannot be combined with --base"));
     if (!errors.empty()) return report_errors(errors);
-    const Result<FailureFile> found =
-        read_failure(parsed.files.front(), options.setup, std::nullopt);
+    const Result<FailureFile> found = named_run(parsed, seed, options);
     if (!found) return report_errors(found.errors());
     const Result<FailureFile> shrunk =
         parsed.has("original") ? found : shrunk_form(found.value(), options.setup);
@@ -74,29 +121,38 @@ int replay_or_debug(const Parsed& parsed, RunCommandOptions& options) {
 
 }  // namespace
 
+int replay_as_parsed(Parsed parsed) {
+    std::vector<Diagnostic> errors;
+    const std::optional<Seeds> seed = seeds_given(parsed.options, errors);
+    if (errors.empty()) errors = errors_in_files(parsed, seed);
+    if (!errors.empty()) return report_errors(errors);
+    // A seed comes from the output of `test`, so it must get the same Raft.
+    if (seed && scenarios::find_project()) parsed.options.try_emplace("project");
+    RunCommandOptions options;
+    errors = read_options_and_project(
+        parsed, options, parsed.files.empty() ? ScenarioOrigin::drawn : ScenarioOrigin::written);
+    if (!errors.empty()) return report_errors(errors);
+    options.explain = parsed.has("explain");
+    options.html_file = text_of(parsed, "html");
+    options.trace_file = text_of(parsed, "trace");
+    return replay_or_debug(parsed, seed, options);
+}
+
 int replay_command(const Words& words) {
     Parsed parsed;
     const Help help{
-        "usage: whitewater replay [OPTION]... FAILURE",
-        "Repeats a failure with today's code, and says how many of the recorded decisions happened "
-        "again. FAILURE is a failure's folder or a trace. A folder names its Raft, which is loaded "
-        "or executed unless you name another one. If its run no longer fails, many other seeds "
-        "are tried, so the exit code 0 means that the failure is gone. A trace, or --original, "
-        "gets "
-        "only one run.\n"};
+        "usage: whitewater replay [OPTION]... FAILURE\n"
+        "       whitewater replay [OPTION]... [SCENARIO] --seed N",
+        "Repeats a run with today's code.\n"
+        "FAILURE is a failure's folder or a trace. A folder names its Raft, which is loaded or "
+        "executed unless you name another one. If its run no longer fails, many other seeds are "
+        "tried, so the exit code 0 means that the failure is gone. A trace, or --original, gets "
+        "only one run.\n"
+        "With --seed, it runs the scenario with that seed, or else the random scenario that 'test' "
+        "draws for it. Inside a project, it then builds and tests the project's Raft.\n",
+        false};
     if (const auto code = parse_words(words, replay_options(), help, parsed)) return *code;
-
-    RunCommandOptions options;
-    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
-    if (parsed.files.size() > 1) errors.push_back(about("FAILURE", "replay one failure at a time"));
-    options.explain = parsed.options.count("explain") != 0;
-    if (errors.empty() && parsed.options.count("html") != 0) {
-        options.html_file = text_of(parsed, "html");
-        errors = output_errors(FailureFolder(parsed.files.front()).originals(),
-                               {{"--html", options.html_file}});
-    }
-    if (!errors.empty()) return report_errors(errors);
-    return replay_or_debug(parsed, options);
+    return replay_as_parsed(parsed);
 }
 
 }  // namespace whitewater::tools

@@ -2,6 +2,7 @@
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"
@@ -32,13 +33,14 @@ po::options_description run_options() {
         "unconfirmed writes; with --json, add this to the run's line")(
         "quiet,q", "print exactly one line for each scenario that passes");
     add_digest_options(options, "print one line of JSON per run on standard output");
+    add_project_option(options);
     add_simulation_options(options);
     return options;
 }
 
 // Reads the options that only this command has. Returns the mistakes.
 std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& options) {
-    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
     const po::variables_map& given = parsed.options;
     options.seeds = seeds_given(given, errors);
     options.trace_file = text_of(parsed, "trace");
@@ -70,10 +72,12 @@ std::vector<Diagnostic> take_from_folder(Parsed& parsed, RunCommandOptions& opti
 
 int run_command(const Words& words) {
     Parsed parsed;
-    const Help help{"usage: whitewater run [OPTION]... FILE...",
-                    "Runs scenarios, checks safety, liveness, and linearizability, and prints the "
-                    "verdicts.\nThe exit code is that of the worst verdict.\n" +
-                        std::string(about_names)};
+    const Help help{
+        "usage: whitewater run [OPTION]... FILE...",
+        "Runs scenarios, checks safety, liveness, and linearizability, and prints the "
+        "verdicts. It tests Whitewater's own Raft, unless you add --project or name another one. "
+        "The exit code is that of the worst verdict.\n" +
+            std::string(about_names)};
     if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
 
     RunCommandOptions options;

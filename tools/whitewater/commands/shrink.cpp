@@ -5,6 +5,7 @@
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/library.hpp"
@@ -116,6 +117,7 @@ po::options_description shrink_options() {
     options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
                           "write the scenario to this file (default: standard output)");
     add_seed_options(options);
+    add_project_option(options);
     add_simulation_options(options);
     return options;
 }
@@ -136,7 +138,7 @@ int shrink_command(const Words& words) {
     if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
 
     SimulationOptions options;
-    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
     const std::optional<Seeds> seeds = seeds_given(parsed.options, errors);
     if (parsed.files.size() > 1) errors.push_back(about("FAILURE", "shrink one failure at a time"));
     if (!errors.empty()) return report_errors(errors);

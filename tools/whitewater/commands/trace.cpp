@@ -174,7 +174,7 @@ int trace_command(const Words& words) {
         "  perfetto  Chrome's trace events, for ui.perfetto.dev (default: every event)\n"
         "  history   what the clients saw, for 'whitewater check' and other checkers\n"
         "  mermaid   a sequence diagram, for a README or an issue\n"
-        "tools/docs/traces.md describes these formats.\n"
+        "tools/docs/formats.md describes traces and histories.\n"
         "'whitewater trace merge' makes a trace of the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())

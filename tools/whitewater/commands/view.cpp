@@ -1,10 +1,11 @@
-// whitewater view: writes the page that replays a trace, or one without a trace.
+// whitewater view: writes the page that replays a trace or a scenario, or one without either.
 
 #include <filesystem>
 #include <system_error>
 
 #include "scenarios/failure/files.hpp"
 #include "sim/trace/binary.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -22,13 +23,16 @@ namespace po = boost::program_options;
 
 namespace {
 
-// Returns the default name of the page: "run.html" for "run.trace" and "run.trace.jsonl".
+// Returns the default name of the page: "run.html" for "run.trace", "run.trace.jsonl",
+// "run.scenario", and "@demos/run".
 std::string page_name(std::string name) {
     if (const scenarios::FailureFolder folder(name); folder.is_complete())
         return folder.file(scenarios::failure_files::page);
-    for (const std::string_view ending : {".jsonl", ".trace"})
+    for (const std::string_view ending : {".jsonl", ".trace", ".scenario"})
         if (name.ends_with(ending)) name.erase(name.size() - ending.size());
-    return name + ".html";
+    return (name.starts_with('@') ? name.substr(std::max<std::size_t>(name.rfind('/') + 1, 1))
+                                  : name) +
+           ".html";
 }
 
 void write_page(const std::string& text, const std::string& page) {
@@ -51,20 +55,56 @@ int view_one(const std::string& file, const std::string& page) {
     return 0;
 }
 
+// A trace may have any name, so only a scenario's name or a seed says that there is one to run.
+bool names_run(const Parsed& parsed) {
+    return parsed.has("seed") ||
+           std::any_of(parsed.files.begin(), parsed.files.end(), [](const std::string& file) {
+               return file.ends_with(".scenario") ||
+                      (file.starts_with('@') && !std::filesystem::exists(file));
+           });
+}
+
+// The page is the result, so a run that fails is no failure of this command.
+int view_run(Parsed parsed) {
+    if (parsed.files.size() > 1)
+        return report_errors({about("FILE", "view one scenario at a time")});
+    const std::string name =
+        parsed.files.empty() ? "seed-" + text_of(parsed, "seed") : parsed.files.front();
+    const std::string page = parsed.has("output") ? text_of(parsed, "output") : page_name(name);
+    parsed.options.try_emplace("html", page, false);
+    if (scenarios::find_project()) parsed.options.try_emplace("project");
+    const int code = replay_as_parsed(parsed);
+    using enum scenarios::Verdict;
+    for (const scenarios::Verdict problem : {usage, internal_error, interrupted})
+        if (code == exit_code(problem)) return code;
+    return 0;
+}
+
 }  // namespace
 
 int view_command(const Words& words) {
     po::options_description options("options");
     options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
                           "write the page to this file, or to standard output if it is - "
-                          "(default: the trace's name with the ending .html, or whitewater.html)");
+                          "(default: the name of FILE with the ending .html, or whitewater.html)")(
+        "seed", text_value("N"),
+        "run the scenario with this seed; without a scenario, run the random one of this seed");
+    po::options_description of_runs("options for a scenario");
+    add_simulation_options(of_runs);
+    options.add(of_runs);
     Parsed parsed;
     const Help help{
-        "usage: whitewater view [OPTION]... [TRACE|FOLDER]...",
-        "Writes a web page that replays a trace: one HTML file, which works offline. Without a "
-        "trace, the page begins with runs to choose from.\n",
+        "usage: whitewater view [OPTION]... [FILE]...",
+        "Writes a web page that replays a run: one HTML file, which works offline. FILE is a "
+        "trace, "
+        "a failure's folder, or a scenario. Inside a project, a scenario runs with the project's "
+        "Raft. Without FILE, the page begins with a tour of Raft, and with runs to choose from.\n",
         false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    if (names_run(parsed)) return view_run(parsed);
+    for (const auto& each : of_runs.options())
+        if (parsed.options.count(each->long_name()) != 0)
+            return report_errors({about("--" + each->long_name(), "needs a scenario or --seed")});
     const Words named = parsed.files;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

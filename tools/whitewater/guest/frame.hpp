@@ -1,4 +1,4 @@
-// The frames of the pipe protocol (tools/docs/adapters.md): a letter, numbers, and byte strings.
+// The frames of the pipe protocol (tools/docs/formats.md): a letter, numbers, and byte strings.
 #pragma once
 
 #include <algorithm>

@@ -34,7 +34,7 @@ class Guest {
     // for a newer whitewater.h.
     static Result<std::shared_ptr<Guest>> open(const std::string& file, Terms terms);
 
-    // Starts a program that speaks the protocol of tools/docs/adapters.md. `command` is for the
+    // Starts a program that speaks the protocol of tools/docs/formats.md. `command` is for the
     // shell, which runs it in `directory`.
     static Result<std::shared_ptr<Guest>> start(const std::string& command, Terms terms,
                                                 const std::string& directory = ".");

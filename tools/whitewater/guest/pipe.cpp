@@ -49,7 +49,7 @@ void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
     write_pairs(out, static_cast<const Pair*>(data.data), count);
 }
 
-// The order is that of the frame `B` in adapters.md.
+// The order is that of the frame `B` in formats.md.
 void write_start(FrameWriter& out, const ww_start& from) {
     out.numbers({from.id, from.incarnation, from.seed, from.now_us});
     write_pairs(out, from.members, from.member_count);

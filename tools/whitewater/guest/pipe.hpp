@@ -1,4 +1,4 @@
-// A Raft in another program, which speaks the protocol of tools/docs/adapters.md.
+// A Raft in another program, which speaks the protocol of tools/docs/formats.md.
 #pragma once
 
 #include <string>

@@ -83,7 +83,7 @@ const char* advice_for(std::string_view text) {
                "--field op=NAME. A server's log must be JSON or logfmt";
     return "plain text, without an election of etcd's raft, hashicorp/raft, raft-rs, or KRaft; "
            "leave "
-           "it out, or log the events that tools/docs/histories.md lists";
+           "it out, or log the events that tools/docs/formats.md lists";
 }
 
 // Says what the file isn't, and which of its first lines is in the way, such as a title or a

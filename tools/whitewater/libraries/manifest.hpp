@@ -11,7 +11,7 @@
 
 namespace whitewater::tools {
 
-// tools/docs/commands.md describes the fields, and what a builder must do.
+// tools/docs/formats.md describes the fields, and what a builder must do.
 struct Manifest {
     std::string name;               // as for --raft: "@etcd", or the path of a folder
     std::filesystem::path folder;   // of the adapter

@@ -8,9 +8,9 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/campaign/base/base.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -43,16 +43,10 @@ class TestPlanner {
     }
 
   private:
-    bool has_own_code() const { return parsed_.has("raft-source") || parsed_.has("raft-version"); }
-
     // Returns the value of an option, or else that of the file.
     ProjectValue given_or(const char* option, const ProjectValue& value) const {
         if (!parsed_.has(option)) return value;
         return {text_of(parsed_, option), {std::string("--") + option}};
-    }
-
-    void supply(const char* option, const ProjectValue& value) {
-        if (value) parsed_.options.try_emplace(option, value.text, false);
     }
 
     // Returns the result's value. Notes its mistake at the place of `origin`.
@@ -64,12 +58,7 @@ class TestPlanner {
     }
 
     void read_options() {
-        supply("fail-on", project_.fail_on);
-        for (const auto& [name, value] : project_.options)
-            plan_.options.add_settings({fmt::format("option {}={}", name, value.text)});
-        errors_ = read_simulation_options(parsed_, plan_.options);
-        for (const Project::Known& each : project_.known)
-            if (each.id) plan_.options.known.insert(each.id.text);
+        errors_ = read_options_over(project_, parsed_, plan_.options);
         plan_.options.junit_file = text_of(parsed_, "junit");
         plan_.options.shrinks = !parsed_.has("no-shrink");
         plan_.saves_baseline = parsed_.has("save-baseline");
@@ -98,7 +87,7 @@ class TestPlanner {
 
         Project::Profile profile = profiles[chosen];
         // The file's base goes with the file's Raft.
-        if (!names_raft(parsed_) && !has_own_code()) base_ = profile.base;
+        if (leaves_raft_to_file(parsed_)) base_ = profile.base;
         base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;
         if (parsed_.has("seeds") || parsed_.has("for"))
@@ -153,31 +142,8 @@ class TestPlanner {
                 baseline_file, "somebody has edited this file; to replace it, remove it first"));
     }
 
-    bool build() const {
-        print_err_lines(project_.build.text + "\n");
-        return run_build(project_.build.text, ".");
-    }
-
     void open_raft() {
-        const bool is_of_file = !names_raft(parsed_);
-        if (is_of_file) {
-            if (project_.build && !build())
-                return errors_.push_back(project_.build.mistake("this command has failed"));
-            supply("raft", project_.raft);
-            supply("raft-command", project_.command);
-        }
-        is_raft_of_file_ = is_of_file && !has_own_code();
-        if (is_raft_of_file_) {
-            supply("raft-source", project_.source);
-            supply("raft-version", project_.version);
-        }
-        take(guest_of(parsed_, plan_.options.terms), plan_.options.guest);
-        if (errors_.empty() || !is_raft_of_file_) return;
-        const Diagnostic error = errors_.front();
-        const ProjectValue* origin = project_.raft ? &project_.raft : &project_.command;
-        if (error.place.file == "--raft-source") origin = &project_.source;
-        if (error.place.file == "--raft-version") origin = &project_.version;
-        if (*origin && error.place.line == 0) errors_ = {origin->mistake(error.message)};
+        take(open_raft_of(project_, parsed_, plan_.options.terms), plan_.options.guest);
     }
 
     void check_with_raft() {
@@ -190,8 +156,9 @@ class TestPlanner {
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!base_ || base_.text == no_base) return;
         const Guest* guest = plan_.options.guest.get();
-        const Project change =
-            is_raft_of_file_ || guest == nullptr ? project_ : project_with(guest->source());
+        const Project change = leaves_raft_to_file(parsed_) || guest == nullptr
+                                   ? project_
+                                   : project_with(guest->source());
         Result<Base> base = open_base(base_.text, change, plan_.options.terms);
         if (!base && base.errors().front().place.line != 0) {
             errors_ = base.errors();
@@ -208,7 +175,6 @@ class TestPlanner {
     const Project& project_ = plan_.project;
     Parsed parsed_;
     ProjectValue base_;
-    bool is_raft_of_file_ = false;  // the command line doesn't change it
     Mistakes errors_;
 };
 

@@ -83,11 +83,8 @@ void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entri
             }
 }
 
-// Replaces the line that counts the advice.
 void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
     if (!plan.baseline || !plan.searches) return;
-    std::erase_if(digest.notes,
-                  [](const std::string& note) { return note.starts_with("advice ("); });
     Words lines;
     for (const auto& [id, sentence] : now.worse_than(*plan.baseline))
         lines.push_back("worse  " + sentence);

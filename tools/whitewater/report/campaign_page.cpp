@@ -226,7 +226,7 @@ std::string to_html(const CampaignPage& page, const StorySource& story_in) {
         "<meta http-equiv=\"Content-Security-Policy\" "
         "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
         "<title>{0} · Whitewater</title>\n<style>{1}</style>\n"
-        "<header><p class=\"quiet\">Whitewater campaign</p><h1 class=\"{2}\">{0}</h1>\n"
+        "<header><p class=\"quiet\">Whitewater search</p><h1 class=\"{2}\">{0}</h1>\n"
         "<p class=\"figures\">{3}</p>\n",
         html_of(page.verdict), campaign_style, state_names[static_cast<std::size_t>(page.state)],
         html_of(page.figures));

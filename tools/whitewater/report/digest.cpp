@@ -131,9 +131,9 @@ Words facts_about(const ListedFailure& failure, Length length) {
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? point_of_harm(failure.harm) : failure.harm);
-    add("Also as: ", failure.other_ids, Length::complete);  // a client may have seen any
+    add("It also fails: ", failure.other_ids, Length::complete);  // a client may have seen any
     add("Also in: ", failure.other_scenarios, length);
-    add("Advice on the same rule: ", failure.advice, length);
+    if (length == Length::complete) add("Advice on the same rule: ", failure.advice, length);
     facts.insert(facts.end(), failure.resembles.begin(), failure.resembles.end());
     return facts;
 }
@@ -142,6 +142,8 @@ nlohmann::ordered_json to_json(const Digest& digest) {
     auto failures = nlohmann::ordered_json::array();
     for (const ListedFailure& each : worst_first(digest.failures))
         failures.push_back(failure_json(each));
+    Words notes = digest.notes;
+    if (!digest.counts.empty()) notes.push_back(digest.counts);
     return {{"version", WHITEWATER_VERSION},
             {"title", digest.title},
             {"verdict", name_of(digest.verdict)},
@@ -154,7 +156,7 @@ nlohmann::ordered_json to_json(const Digest& digest) {
             {"exemptions", remarks_json(digest.exemptions)},
             {"not_applicable", remarks_json(digest.not_applicable)},
             {"checked", digest.checked},
-            {"notes", digest.notes},
+            {"notes", notes},
             {"details", digest.details}};
 }
 

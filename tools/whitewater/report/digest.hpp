@@ -53,6 +53,7 @@ struct Digest {
     std::string title{};
     std::vector<ListedFailure> failures{};  // in any order
     Words notes{};                          // bookkeeping, one line each
+    std::string counts{};                   // of the checks, the exemptions, and the advice
     std::string details{};                  // the complete bookkeeping, as lines
     std::string next{};                     // the lines that suggest a command
     scenarios::Verdict verdict{};

@@ -93,6 +93,7 @@ std::string to_markdown(const Digest& digest) {
     }
     Words notes;
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
+    if (!digest.counts.empty()) notes.push_back(markdown_line(digest.counts));
 
     std::string text =
         fmt::format("## Whitewater {}\n\n{}\n", prose(verdict_line(digest)), prose(digest.title));
@@ -102,7 +103,7 @@ std::string to_markdown(const Digest& digest) {
                 within_share(rows, share_of_known);
     if (!notes.empty()) text += "\n### Notes\n\n" + within_share(notes, share_of_notes);
     if (digest.details.empty()) return text;
-    return text + "\n<details><summary>Exemptions, checks, and advice</summary>\n\n" +
+    return text + "\n<details><summary>Details</summary>\n\n" +
            fenced("text", digest.details, share_of_details) + "\n</details>\n";
 }
 

@@ -39,7 +39,8 @@ void append_to_step_summary(const std::string& file, const std::string& markdown
 }  // namespace
 
 void add_verbose_option(po::options_description& options) {
-    options.add_options()("verbose,v", "print everything: exemptions, checks, advice, and more");
+    options.add_options()(
+        "verbose,v", "print everything, such as the checks that didn't run, and what was excused");
 }
 
 void add_digest_options(po::options_description& options, const char* json) {
@@ -65,7 +66,8 @@ void write_markdown(const Digest& digest, const DigestOptions& options) {
         write_file(file, to_markdown(digest));
 }
 
-void print_digest(const Digest& digest, const DigestOptions& options) {
+void print_digest(Digest digest, const DigestOptions& options) {
+    digest.totals += options.ending;
     const int descriptor = options.json ? STDERR_FILENO : STDOUT_FILENO;
     const Length length = options.verbose ? Length::complete : Length::brief;
     const std::string text =

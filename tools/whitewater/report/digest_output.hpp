@@ -13,6 +13,7 @@ struct DigestOptions {
     bool verbose = false;
     bool json = false;
     std::string markdown_file;
+    std::string ending{};  // of the last line on a terminal
 };
 
 void add_verbose_option(boost::program_options::options_description& options);
@@ -26,7 +27,7 @@ DigestOptions digest_options_in(const Parsed& parsed);
 // has, because other commands of the step may have written to it.
 void write_markdown(const Digest& digest, const DigestOptions& options);
 // Prints the text for people; with --json, on standard error.
-void print_digest(const Digest& digest, const DigestOptions& options);
+void print_digest(Digest digest, const DigestOptions& options);
 // Does both, and prints the JSON if that is wanted.
 void publish(const Digest& digest, const DigestOptions& options);
 

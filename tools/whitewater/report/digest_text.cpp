@@ -50,7 +50,7 @@ std::vector<ListedFailure> with_few_words(std::vector<ListedFailure> failures) {
     std::erase_if(failures, is_word);
     failures.push_back({ListedFailure::Status::known});
     failures.back().finding.id =
-        fmt::format("{} findings: {}", words.size(), first_few(words, text_width - 15));
+        fmt::format("{} failures: {}", words.size(), first_few(words, text_width - 15));
     return failures;
 }
 
@@ -145,15 +145,12 @@ class DigestText {
     }
 
     void add_bookkeeping(const Digest& digest) {
-        constexpr std::string_view hint = "--verbose has the details\n";
         if (!is_brief()) text_ += printable_lines(digest.details);
         for (const std::string& note : digest.notes)
             if (is_brief() || digest.details.find(note) == std::string::npos)
                 text_ += printable(note) + "\n";
-        if (!is_brief() || digest.details.empty()) return;
-        if (!digest.notes.empty() && digest.notes.back().starts_with("checked "))
-            text_.replace(text_.size() - 1, 1, "; ");
-        text_ += hint;
+        if (is_brief() && !digest.details.empty())
+            text_ += digest.counts + (digest.counts.empty() ? "" : "; ") + "see --verbose\n";
     }
 
     Length length_;

@@ -16,7 +16,7 @@ std::vector<Diagnostic> use_traces_of_folders(Words& files) {
             errors.push_back(about(file, lacking));
         } else if (!folder.is_complete()) {
             if (folder.has("failures"))
-                errors.push_back(about(file, "this is a campaign; name a folder in its failures/"));
+                errors.push_back(about(file, "this is a search; name a folder in its failures/"));
         } else if (folder.has(shrunk_trace)) {
             file = folder.file(shrunk_trace);
         } else if (folder.has(trace)) {

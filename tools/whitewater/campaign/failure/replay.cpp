@@ -161,27 +161,29 @@ class Replay {
 
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
-        const bool needs_trace = options_.explain || !options_.html_file.empty();
-        const Bytes binary = needs_trace ? trace_alone(scenario, options_) : Bytes();
-        const bool explains = options_.explain && !binary.empty();
+        RunCommandOptions alone = options_;
+        alone.scenarios = {scenario};
+        RunFiles files(alone);
+        const Bytes binary = options_.explain ? files.binary({result.seed, 0}) : Bytes();
+        const bool explains = !binary.empty();
         const sim::Trace trace = explains ? trace_in(binary) : sim::Trace();
         RunResult printed = options_.verbose ? result : without_bookkeeping(result);
         // A folder of version 1 has no ID, so scripts for it look for the signature.
         if (has_failed && result.findings.front().signature == failure_.saved.id)
             printed.findings.front().signature = failure_.saved.id;
         if (has_failed)
-            print_failure(scenario, printed, command, explains ? &trace : nullptr);
+            files.print_failure(scenario, printed, command, explains ? &trace : nullptr);
         else
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         if (has_failed && !is_the_same(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && !options_.explain) next_ = next_step_to_explain(command);
-        if (needs_trace && binary.empty())
+        if (options_.explain && !explains)
             return print_err("the first event ended the process: nothing to show\n");
         if (explains && !has_failed)
             print_lines(tools::to_text(explanation_of(trace), trace, title_of_explanation(false)));
-        if (!options_.html_file.empty())
-            write_file(options_.html_file, page_of_run(binary, result, command));
+        flush_output();  // before the next messages on standard error
+        if (files.are_wanted()) files.write(0, result, command, RunFiles::Rank::the_only_one);
     }
 
     const FailureFile& failure_;

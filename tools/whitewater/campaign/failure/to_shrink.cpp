@@ -53,8 +53,7 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     if (const std::string lacking = folder.lack(); !lacking.empty())
         return about(folder.path(), lacking);
     if (!folder.has(failure_files::verdict))
-        return about(folder.path(),
-                     "this is no failure's folder; a campaign has them in failures/");
+        return about(folder.path(), "this is no failure's folder; a search has them in failures/");
     const Result<SavedVerdict> saved = read_verdict(folder);
     if (!saved) return saved.errors();
     Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
@@ -170,7 +169,7 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
         return about(file.folder,
                      "only its test has the property that failed; run " + file.saved.test_command);
     options.terms.add(file.saved.terms.flags());
-    if (!file.saved.raft.empty() && !names_raft(parsed)) {
+    if (!file.saved.raft.empty() && !names_raft(parsed) && !parsed.has("project")) {
         Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);
         if (!guest) return guest.errors().front();
         options.guest = std::move(guest.value());

@@ -54,7 +54,8 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
                    const SimulationOptions& options) {
     const BuildRequest request = build_request_of(parsed);
     const SavedVerdict& saved = failure.saved;
-    if (!names_raft(parsed) && request.version.empty() && request.checkout.empty()) return false;
+    const bool is_chosen = names_raft(parsed) || (options.is_raft_of_project && options.guest);
+    if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
     // The folder of a test program doesn't say where its Raft is.
     if (saved.raft == options.raft() || (!saved.raft.empty() && saved.source.source.is_empty()))
         return false;

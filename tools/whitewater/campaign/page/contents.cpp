@@ -158,7 +158,7 @@ CampaignPage Summary::page(Stage stage) const {
     if (stage == Stage::running) {
         page.state = total_.failed > 0 ? failed : unfinished;
         page.verdict = total_.failed > 0 ? "FAILED, and not finished" : "Not finished";
-        page.facts.emplace_back("The campaign was running when it wrote this page. Reload it.");
+        page.facts.emplace_back("The search was running when it wrote this page. Reload it.");
         return page;
     }
     const scenarios::Verdict worst = verdict();

@@ -74,7 +74,7 @@ const FailureStory& PageFile::story_in(const std::string& folder) {
 std::string PageFile::try_to_write(const CampaignPage& page) {
     if (std::error_code none; name_ == Name::by_default) {
         if (fs::exists(path_, none) && !text_in(path_).starts_with(start_of_campaign_page))
-            return "did not write the campaign's page, because another file is in " + path_;
+            return "did not write the search's page, because another file is in " + path_;
         fs::create_directories(fs::path(path_).parent_path(), none);
     }
     const std::string html = to_html(

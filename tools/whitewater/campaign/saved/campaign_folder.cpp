@@ -63,7 +63,7 @@ bool CampaignFolder::has(const char* name) const {
 
 Result<Plan> CampaignFolder::read_plan() const {
     if (!has_plan())
-        return about(path_, fmt::format("this is no campaign's folder: it has no {}", plan_name_));
+        return about(path_, fmt::format("this is no search's folder: it has no {}", plan_name_));
     return plan_in_file(file(plan_name_));
 }
 
@@ -85,7 +85,7 @@ std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
     if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft(path_, saved.raft)};
     const std::string other = plan.shard == saved.shard ? difference(plan, saved) : "another shard";
     if (other.empty()) return {};
-    return {about(path_, fmt::format("this campaign has {}; start a new one", other))};
+    return {about(path_, fmt::format("this search has {}; start a new one", other))};
 }
 
 std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& times) const {
@@ -127,7 +127,7 @@ std::optional<Diagnostic> CampaignFolder::lock() {
     if (lock_ < 0) return about(path_, fmt::format("cannot write: {}", std::strerror(errno)));
     // Some network file systems have no locks. That must not stop a campaign.
     if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
-        return about(path_, "another campaign is running in this folder");
+        return about(path_, "another search is running in this folder");
     return std::nullopt;
 }
 

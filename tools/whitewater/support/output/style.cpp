@@ -42,6 +42,7 @@ constexpr std::array openings = {
     Opening{0, "what happened to ", Style::strong, Reach::heading},
     Opening{0, "next, ", Style::strong, Reach::heading},
     Opening{0, "checked ", Style::faint, Reach::line},
+    Opening{0, "ran ", Style::faint, Reach::line},
     Opening{0, "exempt ", Style::faint, Reach::line},
     Opening{0, "# ", Style::faint, Reach::line},
     Opening{2, "safety: ", Style::bad, Reach::second_colon},

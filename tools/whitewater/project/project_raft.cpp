@@ -1,0 +1,88 @@
+// Lets the project's file supply the options that the command line leaves out.
+#include "tools/whitewater/project/project_raft.hpp"
+
+#include <fmt/format.h>
+
+#include "tools/whitewater/libraries/builder.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Project;
+using scenarios::ProjectValue;
+
+namespace {
+
+void supply(Parsed& parsed, const char* option, const std::string& value) {
+    if (!value.empty()) parsed.options.try_emplace(option, value, false);
+}
+
+// Returns the error at the line of the file that has caused it.
+Diagnostic in_file(const Project& project, const Diagnostic& error) {
+    const ProjectValue* origin = project.raft ? &project.raft : &project.command;
+    if (error.place.file == "--raft-source") origin = &project.source;
+    if (error.place.file == "--raft-version") origin = &project.version;
+    return *origin && error.place.line == 0 ? origin->mistake(error.message) : error;
+}
+
+}  // namespace
+
+std::vector<Diagnostic> read_options_over(const Project& project, Parsed parsed,
+                                          SimulationOptions& options) {
+    supply(parsed, "fail-on", project.fail_on.text);
+    for (const auto& [name, value] : project.options)
+        options.add_settings({fmt::format("option {}={}", name, value.text)});
+    std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
+    for (const Project::Known& each : project.known)
+        if (each.id) options.known.insert(each.id.text);
+    return errors;
+}
+
+bool leaves_raft_to_file(const Parsed& parsed) {
+    return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
+}
+
+Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Parsed parsed,
+                                            Guest::Terms terms) {
+    if (names_raft(parsed)) return guest_of(parsed, terms);
+    const std::string folder = project.path_of(".");
+    if (project.build) {
+        print_err_lines(project.build.text + "\n");
+        if (!run_build(project.build.text, folder))
+            return project.build.mistake("this command has failed");
+    }
+    const bool is_all_of_file = leaves_raft_to_file(parsed);
+    const scenarios::RaftSource source = raft_of(project);
+    supply(parsed, "raft", source.file);
+    supply(parsed, "raft-command", source.command);
+    if (is_all_of_file) {
+        supply(parsed, "raft-source", source.checkout);
+        supply(parsed, "raft-version", source.version);
+    }
+    Result<std::shared_ptr<Guest>> guest = guest_of(parsed, terms, folder);
+    if (guest || !is_all_of_file) return guest;
+    return in_file(project, guest.errors().front());
+}
+
+void add_project_option(boost::program_options::options_description& options) {
+    options.add_options()("project",
+                          "build and test the Raft of whitewater.toml, with its options");
+}
+
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options,
+                                                 ScenarioOrigin origin) {
+    if (!parsed.has("project")) return read_simulation_options(parsed, options);
+    const Result<Project> project = project_here();
+    if (!project) return project.errors();
+    for (const ProjectValue& each : project.value().settings)
+        if (origin == ScenarioOrigin::drawn) options.add_settings({each.text});
+    if (auto errors = read_options_over(project.value(), parsed, options); !errors.empty())
+        return errors;
+    Result<std::shared_ptr<Guest>> guest = open_raft_of(project.value(), parsed, options.terms);
+    if (!guest) return guest.errors();
+    options.guest = std::move(guest.value());
+    options.is_raft_of_project = leaves_raft_to_file(parsed);
+    return {};
+}
+
+}  // namespace whitewater::tools

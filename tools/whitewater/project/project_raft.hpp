@@ -1,0 +1,32 @@
+// Gives a command the Raft and the options that the project's file names.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "tools/whitewater/campaign/simulation_options.hpp"
+
+namespace whitewater::tools {
+
+// Reads the options of a simulation from the file, and then from the command line, which wins.
+std::vector<Diagnostic> read_options_over(const scenarios::Project& project, Parsed parsed,
+                                          SimulationOptions& options);
+
+// Returns true unless the command line names another Raft, version, or checkout than the file.
+bool leaves_raft_to_file(const Parsed& parsed);
+
+// Builds and opens the file's Raft, or opens the one that the command line names.
+Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Parsed parsed,
+                                            Guest::Terms terms);
+
+void add_project_option(boost::program_options::options_description& options);
+
+// The file's `set` applies only to scenarios that are drawn at random.
+enum class ScenarioOrigin : std::uint8_t { written, drawn };
+
+// Works like read_simulation_options(). With --project, it also does the two things above.
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options,
+                                                 ScenarioOrigin origin = ScenarioOrigin::written);
+
+}  // namespace whitewater::tools
