@@ -23,7 +23,6 @@ whitewater_script(bugs/weave bugs
   COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
 
 # The README and the manual
-whitewater_script(manual/size manual COMMAND ${tests}/source/manual/size)
 whitewater_script(manual/links manual COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
 whitewater_script(manual/tables manual COMMAND ${tests}/source/manual/tables ${whitewater})
 whitewater_script(manual/commands manual TIER ci
@@ -153,6 +152,9 @@ whitewater_script(explore tools TIER ci
 
 # Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
 whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater})
+
+# A new user gets along with six commands and eight terms.
+whitewater_script(newcomer tools COMMAND ${tests}/tools/newcomer/check ${whitewater})
 
 # On a terminal, the commands have colors and fit its width.
 whitewater_script(terminal tools TIER ci

@@ -79,6 +79,8 @@ file(MAKE_DIRECTORY ${doc})
 file(CREATE_LINK ../../../whitewater/docs ${doc}/docs SYMBOLIC)
 install(FILES ${doc}/docs DESTINATION share/doc/whitewater/tools COMPONENT data)
 install(CODE "install_pages(. ^README.md$ share/doc/whitewater)" COMPONENT data)
+install(FILES ${PROJECT_SOURCE_DIR}/tools/server/README.md
+  DESTINATION share/doc/whitewater/tools/server COMPONENT simulator)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION share/doc/whitewater COMPONENT data)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE RENAME copyright
   DESTINATION share/doc/whitewater COMPONENT data)

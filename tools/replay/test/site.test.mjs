@@ -84,6 +84,12 @@ visit('the navigation leads to the tour', {}, async (page) => {
   await page.getByRole('region', { name: 'Lesson' }).waitFor();
 });
 
+visit('the address of a former page leads to its topic', {}, async (page) => {
+  await page.goto(`${home}ci.html#github`, { waitUntil: 'commit' });
+  await page.waitForURL(`${home}libraries.html#test-each-pull-request`);
+  await page.waitForSelector('h2:target');
+});
+
 visit('the home keeps its own anchors, and passes on the links to the page', {}, async (page) => {
   const heading = await page.locator('article h2').last().getAttribute('id');
   const shared = /^start (#name=\S+)/m.exec(readFileSync(join(root, 'tests/stored/links.txt')))[1];
