@@ -28,8 +28,9 @@ function(whitewater_embed file function)
 endfunction()
 whitewater_embed(replay/page.html replay_template)
 whitewater_embed(live/whitewater.wasm.gz simulator_module)
-# `whitewater explain` reads the tables of exit codes and exemptions.
-whitewater_embed(docs/checks.md page_of_checks)
+# The prose of `whitewater explain`
+whitewater_embed(whitewater/glossary/ids.md page_of_ids)
+whitewater_embed(whitewater/glossary/terms.md page_of_terms)
 
 # The hash that guards a campaign. It covers every source of the program, so it changes whenever
 # runs do.

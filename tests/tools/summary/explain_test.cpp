@@ -75,6 +75,29 @@ TEST(Explain, KnowsEveryVerdictAndExitCode) {
     }
 }
 
+TEST(Explain, BeginsWithTheTermInAnySpelling) {
+    const std::pair<const char*, const char*> cases[] = {{"adapter", "adapter"},
+                                                         {"campaign", "campaign"},
+                                                         {"Checks", "check"},
+                                                         {"events", "event"},
+                                                         {"searches", "search"},
+                                                         {"properties", "property"},
+                                                         {"false-alarms", "false alarm"},
+                                                         {"ids", "ID"},
+                                                         {"swarm", "swarm"}};
+    for (const auto& [typed, term] : cases) {
+        const std::string out = result_of(explain_command, {typed}).out;
+        EXPECT_TRUE(out.starts_with(fmt::format("{}: a term\n", term))) << typed << ": " << out;
+    }
+    EXPECT_TRUE(is_explained("adapter", "a check"));
+}
+
+// A cell with a stray | or without backticks would lose a word or its text.
+TEST(Explain, HasATextForEveryWord) {
+    for (const GlossaryEntry& each : glossary())
+        EXPECT_TRUE(each.meaning.ends_with('.') || !each.page.empty()) << each.word;
+}
+
 TEST(Explain, SuggestsWordsForATypo) {
     const std::pair<const char*, const char*> cases[] = {
         {"durability.at_electon", "mean 'durability.at_election'"},

@@ -61,6 +61,7 @@ std::string closest_example(const GlossaryEntry& entry) {
 }
 
 std::string paragraphs_of(const GlossaryEntry& entry) {
+    if (!entry.page.empty()) return entry.page;
     std::string text = fmt::format("{}: {}\n", entry.word, entry.kind);
     const auto add = [&text](const std::string& title, const std::string& paragraph) {
         if (!paragraph.empty()) text += fmt::format("\n{}\n  {}\n", title, paragraph);
@@ -73,13 +74,6 @@ std::string paragraphs_of(const GlossaryEntry& entry) {
     return text;
 }
 
-int list_words() {
-    std::set<std::string> words;
-    for (const GlossaryEntry& each : glossary()) words.insert(each.word);
-    print_lines(fmt::format("{}\n", fmt::join(words, "\n")));
-    return 0;
-}
-
 }  // namespace
 
 int explain_command(const Words& words) {
@@ -87,11 +81,16 @@ int explain_command(const Words& words) {
     const Help help{
         "usage: whitewater explain [WORD]",
         "Says what a word of the output means, why it matters, and what to do. WORD is "
-        "a name such as 'lost write', an ID such as recovery.no_leader, a check, an "
-        "exemption, a budget, a verdict, or an exit code. Without it, lists them all.\n",
+        "a term such as seed, a name such as 'lost write', an ID, an exit code, an adapter "
+        "such as @etcd, or one of its options. Without WORD, lists them all.\n",
         false};
     if (const auto code = parse_words(words, {"options"}, help, parsed)) return *code;
-    if (parsed.files.empty()) return list_words();
+    if (parsed.files.empty()) {
+        std::set<std::string> all;
+        for (const GlossaryEntry& each : glossary()) all.insert(each.word);
+        print_lines(fmt::format("{}\n", fmt::join(all, "\n")));
+        return 0;
+    }
 
     const std::string word = fmt::format("{}", fmt::join(parsed.files, " "));
     Words texts;

@@ -1,12 +1,11 @@
-// Builds the glossary from the tables of checks, budgets, common names, the judge, and the manual.
+// Builds the glossary from the tables of checks, budgets, common names, the judge, and Markdown.
 #include "tools/whitewater/glossary/glossary.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
 #include <map>
-#include <span>
 
 #include "raft/judge/table.hpp"
 #include "raft/safety/findings.hpp"
@@ -14,8 +13,9 @@
 #include "scenarios/budgets/counts.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "tools/whitewater/glossary/texts.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 
 namespace whitewater::tools {
 
@@ -40,52 +40,42 @@ std::string as_sentence(std::string_view clause) {
     return text.ends_with('.') ? text : text + ".";
 }
 
-std::string text_about(std::string_view word, std::span<const glossary_texts::Row> rows) {
-    for (const glossary_texts::Row& row : rows)
-        for (const std::string& each : pieces_of(row.words, ' '))
-            if (each == word) return std::string(row.text);
+struct MarkdownRow {
+    Words words;  // those in backticks in the first cell
+    Words cells;
+};
+
+// Returns the rows of the table that has this first line.
+std::vector<MarkdownRow> table_in(std::string_view page, std::string_view header) {
+    page.remove_prefix(std::min(page.find(header), page.size()));
+    const Words lines = pieces_of(page.substr(0, page.find("\n\n")), '\n');
+    std::vector<MarkdownRow> rows;
+    for (std::size_t i = 2; i < lines.size(); ++i) {
+        MarkdownRow row{{}, pieces_of(lines[i].substr(1), '|')};
+        row.cells.resize(pieces_of(header.substr(1), '|').size());
+        const Words pieces = pieces_of(row.cells[0], '`');
+        for (std::size_t k = 1; k < pieces.size(); k += 2) row.words.push_back(pieces[k]);
+        rows.push_back(row);
+    }
+    return rows;
+}
+
+std::string text_about(std::string_view word, const std::vector<MarkdownRow>& rows) {
+    for (const MarkdownRow& row : rows)
+        if (std::count(row.words.begin(), row.words.end(), word) > 0) return row.cells[1];
     return {};
 }
 
 std::string what_to_do(std::string_view id) {
-    const std::string own = text_about(id, glossary_texts::remedies);
+    static const auto remedies = table_in(page_of_ids(), "|ID or check|What to do|");
+    const std::string own = text_about(id, remedies);
     const std::string_view check = id.starts_with("audit_") ? "audit" : raft::check_in(id);
-    return own.empty() ? text_about(check, glossary_texts::remedies) : own;
+    return own.empty() ? text_about(check, remedies) : own;
 }
 
 std::string weight_of(raft::Gravity gravity) {
-    return fmt::format("{}: {}.", name_of(gravity),
-                       text_about(name_of(gravity), glossary_texts::gravities));
-}
-
-// Returns the cells of the table in checks.md that has this first line, with links as plain text.
-std::vector<Words> manual_table(std::string_view header) {
-    std::string page(page_of_checks());
-    page.erase(0, page.find(header));
-    page.resize(std::min(page.find("\n\n"), page.size()));
-    for (std::size_t at = 0; (at = page.find("](")) != std::string::npos;)
-        page.erase(at, page.find(')', at) + 1 - at);
-    std::erase(page, '[');
-    std::erase(page, '*');
-    std::vector<Words> rows;
-    const Words lines = pieces_of(page, '\n');
-    for (std::size_t i = 2; i < lines.size(); ++i)
-        rows.push_back(pieces_of(lines[i].substr(1), '|'));
-    return rows;
-}
-
-// Reads "`recovery.delays`, `.backlog`". In "`known.ID`", the capitals stand for any ending.
-Words ids_in_cell(const std::string& cell) {
-    const Words pieces = pieces_of(cell, '`');
-    Words ids;
-    for (std::size_t i = 1; i < pieces.size(); i += 2) {
-        std::string id = pieces[i];
-        if (id.starts_with('.')) id.insert(0, raft::check_in(ids.back()));
-        if (std::isupper(static_cast<unsigned char>(id.back())) != 0)
-            id = fmt::format("{}.*", raft::check_in(id));
-        ids.push_back(id);
-    }
-    return ids;
+    static const auto gravities = table_in(page_of_terms(), "|Gravity|Meaning|");
+    return fmt::format("{}: {}.", name_of(gravity), text_about(name_of(gravity), gravities));
 }
 
 GlossaryEntry entry_of_check(raft::Check check) {
@@ -113,7 +103,8 @@ std::string importance_of(const std::string& id) {
     if (row != nullptr)
         return fmt::format("{} Its gravity is {}", as_sentence(row->reason),
                            weight_of(raft::Gravity::advice));
-    return text_about(raft::check_in(id), glossary_texts::importances);
+    static const auto importances = table_in(page_of_ids(), "|Check|Why it matters|");
+    return text_about(raft::check_in(id), importances);
 }
 
 GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) {
@@ -131,17 +122,13 @@ GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) 
 Glossary entries_of_findings() {
     Glossary all;
     for (const auto& [id, text] : raft::described_ids()) all.push_back(entry_of_finding(id, text));
-    for (const glossary_texts::Row& row : glossary_texts::findings)
-        for (const std::string& id : pieces_of(row.words, ' '))
-            all.push_back(entry_of_finding(id, row.text));
-    for (const Words& row : manual_table("|ID|Rule|"))
-        all.push_back(
-            entry_of_finding(ids_in_cell(row.at(0)).at(0), "This didn't hold: " + row.at(1)));
+    for (const MarkdownRow& row : table_in(page_of_ids(), "|ID|Meaning|"))
+        for (const std::string& id : row.words) all.push_back(entry_of_finding(id, row.cells[1]));
     for (const scenarios::Budget& budget : scenarios::all_budgets())
         all.push_back(entry_of_finding(
             fmt::format("budget.{}", budget.name),
-            fmt::format("too many {}. The budget is {}% of the cases in a campaign, plus what "
-                        "chance explains",
+            fmt::format("too many {}. The budget is {}% of the cases in a search, plus the "
+                        "tolerance that 'whitewater explain budget' describes",
                         budget.what, budget.percent)));
     return all;
 }
@@ -179,25 +166,64 @@ void add_common_name_entries(Glossary& all) {
     }
 }
 
-void add_manual_entries(Glossary& all) {
-    for (const Words& row : manual_table("|Code|Verdict|Meaning|")) {
-        const std::string meaning = as_sentence(row.at(2));
-        const std::string remedy = what_to_do(row[0]);
-        all.push_back({row[0], "the exit code for '" + row[1] + "'", meaning, "", remedy});
-        all.push_back({row[1], "the verdict with exit code " + row[0], meaning, "", remedy});
+void add_verdicts_and_exemptions(Glossary& all) {
+    for (const auto& [codes, cells] : table_in(page_of_ids(), "|Code|Verdict|Meaning|")) {
+        const std::string remedy = what_to_do(codes.at(0));
+        all.push_back({codes[0], "the exit code for '" + cells[1] + "'", cells[2], "", remedy});
+        all.push_back({cells[1], "the verdict with exit code " + codes[0], cells[2], "", remedy});
     }
-    for (const Words& row : manual_table("|ID|When|Exemption|"))
-        for (const std::string& id : ids_in_cell(row.at(0))) {
-            // The remedies for "recovery" and "must" are about their findings.
-            const bool has_remedy =
-                !what_to_do(id).empty() && !id.starts_with("recovery.") && !id.starts_with("must.");
-            all.push_back(
-                {id, "an exemption", fmt::format("When: {}. Then {}.", row.at(1), row.at(2)),
-                 "It is no failure, but such a run proves less than others.",
-                 has_remedy
-                     ? what_to_do(id)
-                     : "Usually nothing. --verbose counts these runs, and names the first."});
+    const std::string usual = "Usually nothing. --verbose counts these runs, and names the first.";
+    for (const auto& [ids, cells] : table_in(page_of_ids(), "|Exemption|When|Then|What to do|"))
+        for (const std::string& id : ids)
+            all.push_back({id, "an exemption", fmt::format("If {}, then {}.", cells[1], cells[2]),
+                           "It is no failure, but such a run proves less than others.",
+                           cells[3].empty() ? usual : cells[3]});
+}
+
+// A table is too wide for a terminal, so the last cell of each row goes below the others.
+std::string without_tables(std::string_view markdown) {
+    std::string text;
+    for (const std::string& line : pieces_of(markdown, '\n')) {
+        if (!line.starts_with('|')) {
+            text += line + '\n';
+        } else if (const Words cells = pieces_of(line.substr(1), '|');
+                   line[1] != '-' && !cells.empty()) {
+            text += fmt::format("  {}\n      {}\n",
+                                fmt::join(cells.begin(), cells.end() - 1, " | "), cells.back());
         }
+    }
+    return text;
+}
+
+// Adds each installed adapter with its README, and the options that the README lists.
+void add_adapter_entries(Glossary& all) {
+    const Result<Words> names = shipped_libraries();
+    for (const std::string& name : names ? names.value() : Words{}) {
+        const auto file = read_file(installed_folder("guests") / name.substr(1) / "README.md");
+        if (!file) continue;
+        const std::string_view readme = as_text(ByteView(file.value()));
+        all.push_back({.word = name, .kind = "an adapter", .page = without_tables(readme)});
+        for (const auto& [options, cells] : table_in(readme, "|Option|Default|Others|Meaning|"))
+            for (const std::string& option : options)
+                all.push_back({option, "an option of " + name,
+                               fmt::format("{} The values are {} (the default), {}.", cells[3],
+                                           cells[1], cells[2])});
+    }
+}
+
+// A term such as "exemption" lists all of `others` that are of that kind.
+Glossary entries_of_terms(const Glossary& others) {
+    Glossary terms;
+    for (const auto& [words, cells] : table_in(page_of_terms(), "|Term|Meaning|")) {
+        GlossaryEntry entry{"", "a term", cells[1]};
+        for (std::size_t at = 0; (at = entry.meaning.find("<br>")) != std::string::npos;)
+            entry.meaning.replace(at, 4, "\n\n  ");
+        for (const GlossaryEntry& each : others)
+            if (each.kind == "a " + words.at(0) || each.kind == "an " + words[0])
+                entry.related.push_back(each.word);
+        for (const std::string& word : words) terms.emplace_back(entry).word = word;
+    }
+    return terms;
 }
 
 std::string plain_form(std::string word) {
@@ -210,30 +236,31 @@ std::string plain_form(std::string word) {
 
 }  // namespace
 
-Glossary glossary() {
-    Glossary all = entries_of_findings();
-    add_check_entries(all);
-    add_common_name_entries(all);
-    add_manual_entries(all);
-    for (const glossary_texts::Row& row : glossary_texts::gravities)
-        all.push_back({std::string(row.words), "a gravity", as_sentence(row.text), "",
-                       what_to_do(row.words)});
-    for (const glossary_texts::Row& row : glossary_texts::terms)
-        for (const std::string& word : pieces_of(row.words, ' '))
-            all.push_back({word, "a word of the summary", as_sentence(row.text)});
-    return all;
+const Glossary& glossary() {
+    static const Glossary entries = [] {
+        Glossary all = entries_of_findings();
+        add_check_entries(all);
+        add_common_name_entries(all);
+        add_verdicts_and_exemptions(all);
+        add_adapter_entries(all);
+        const Glossary terms = entries_of_terms(all);
+        all.insert(all.begin(), terms.begin(), terms.end());
+        return all;
+    }();
+    return entries;
 }
 
 Glossary entries_for(const std::string& word) {
     const std::string wanted = plain_form(word);
     Glossary exact;
     Glossary by_pattern;
-    static const Glossary all = glossary();
-    for (const GlossaryEntry& each : all) {
+    for (const GlossaryEntry& each : glossary()) {
         const std::string form = plain_form(each.word);
-        if (form == wanted || form == "budget." + wanted) exact.push_back(each);
-        if (form.ends_with('*') && wanted.starts_with(form.substr(0, form.size() - 1)))
-            by_pattern.push_back(each);
+        const std::string stem = form.substr(0, form.size() - 1);
+        const bool is_plural = wanted == form + "s" || wanted == form + "es" ||
+                               (form.ends_with('y') && wanted == stem + "ies");
+        if (form == wanted || is_plural || form == "budget." + wanted) exact.push_back(each);
+        if (form.ends_with('*') && wanted.starts_with(stem)) by_pattern.push_back(each);
     }
     return exact.empty() ? by_pattern : exact;
 }

@@ -16,19 +16,22 @@ struct GlossaryEntry {
     std::string remedy{};
     std::vector<std::string> related{};  // other words
     std::string check{};                 // that a planted bug may show
+    std::string page{};                  // printed in place of the paragraphs
 };
 
-// Returns all entries. A word may have several, as "interrupted" is a verdict and a check.
-std::vector<GlossaryEntry> glossary();
+// Returns all entries. A word may have several, as "interrupted" is a verdict and a check. The
+// terms come first, because a newcomer who asks for "adapter" doesn't mean the check of that name.
+const std::vector<GlossaryEntry>& glossary();
 
-// Returns the entries for a word. Capitals don't matter, nor whether a space, a hyphen, or an
-// underscore joins its parts.
+// Returns the entries for a word. Capitals and plurals don't matter, nor whether a space, a hyphen,
+// or an underscore joins its parts.
 std::vector<GlossaryEntry> entries_for(const std::string& word);
 
 // Returns a few words that are spelled almost like this one, or that contain it.
 std::vector<std::string> similar_words(const std::string& word);
 
-// Returns the manual's page checks.md. The build generates this function.
-std::string_view page_of_checks();
+// These return the two Markdown files of this folder. The build generates them.
+std::string_view page_of_ids();
+std::string_view page_of_terms();
 
 }  // namespace whitewater::tools
