@@ -109,31 +109,31 @@ std::string finding_text(const Scenario& scenario, const RunResult& result) {
     return text + fmt::format("  id: {}\n", finding.id);
 }
 
-std::string save_counterexample(const Scenario& scenario, const RunResult& result,
-                                const std::string& name, PropertyExecutor& executor) {
-    const auto shrunk = scenarios::Shrinker(executor).shrink(scenario);
-    if (!shrunk) return "It passes if it runs again, so the code keeps some state.\n";
+std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
+                                const std::string& name, const PropertyExecutor& executor) {
     const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
     std::error_code unknown;
     const std::string folder =
         std::filesystem::absolute(
             std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name), unknown)
             .lexically_normal();
-    const scenarios::Finder finder = finder_of_test(folder, result);
+    const scenarios::Finder finder = finder_of_test(folder, found.result);
     TestFolderWriter writer(finder, executor);
-    const std::string text = writer.text_of(*shrunk);
-    RunResult found = result;
-    found.raft = finder.raft;
+    const std::string text = writer.text_of(shrunk);
+    found.result.raft = finder.raft;
     const scenarios::FailureFolder saved(folder);
     // Scripts for older versions look for the two files beside the folder.
     const bool is_saved =
-        writer.save(saved, scenario, found) && writer.add(saved, *shrunk) &&
+        writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk) &&
         writer.write(folder + ".scenario", text) &&
         writer.write(folder + ".trace", saved.text_of(scenarios::failure_files::shrunk_trace));
     const std::string place =
-        is_saved ? fmt::format("  report: {}/{}\n  repeat it with\n    {}\n", folder,
-                               scenarios::failure_files::report, finder.test_command)
-                 : fmt::format("It could not be saved in {}.\n", folder);
+        is_saved
+            ? fmt::format(
+                  "  report: {}/{}\n  repeat it with\n    {}\n"
+                  "  write its replay page with\n    whitewater view {}\n",
+                  folder, scenarios::failure_files::report, finder.test_command, shell_word(folder))
+            : fmt::format("It could not be saved in {}.\n", folder);
     return place + "This is the shortest scenario that fails in the same way.\n\n" + text;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "scenarios/failure/files.hpp"
+#include "scenarios/project/retrial.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"
@@ -25,12 +26,16 @@ class PropertyExecutor : public scenarios::LocalExecutor {
         });
     }
     scenarios::RunResult judged(scenarios::RunResult result) const {
-        const bool has_ended = result.verdict == scenarios::Verdict::passed;
+        // A fault without an effect makes a run vacuous, which a random scenario may be. The
+        // property must still hold in that run.
+        const bool has_ended =
+            result.verdict == scenarios::Verdict::passed ||
+            (result.verdict == scenarios::Verdict::vacuous && !was_ended_by_known(result));
         const std::string problem = property_ && has_ended ? property_(result) : "";
         if (problem.empty()) return result;
         result.verdict = scenarios::Verdict::expectation;
-        result.findings.push_back(
-            make_finding(result.verdict, scenarios::failed_property, problem, {problem}));
+        result.findings = {
+            make_finding(result.verdict, scenarios::failed_property, problem, {problem})};
         result.findings.back().at = result.figures.ended;
         return result;
     }
@@ -42,10 +47,9 @@ class PropertyExecutor : public scenarios::LocalExecutor {
 // Returns a few lines about the first finding.
 std::string finding_text(const scenarios::Scenario& scenario, const scenarios::RunResult& result);
 
-// Shrinks the failure of the test `name`, and saves it. Returns what to print after finding_text().
-std::string save_counterexample(const scenarios::Scenario& scenario,
-                                const scenarios::RunResult& result, const std::string& name,
-                                PropertyExecutor& executor);
+// Saves the failure of the test `name`. Returns what to print after finding_text().
+std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
+                                const std::string& name, const PropertyExecutor& executor);
 
 // Returns the file to run in place of the test `name`, if WHITEWATER_REPLAY names its folder.
 std::optional<std::string> scenario_to_replay(const std::string& name);

@@ -16,6 +16,7 @@
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/overrides.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/test_project.hpp"
@@ -54,24 +55,99 @@ std::string seed_of(scenarios::RunId run) {
     return fmt::format("seed {}", run.seed);
 }
 
-std::string describe(const Scenario& scenario, const RunResult& result, const std::string& name,
-                     PropertyExecutor& executor) {
+// What to do with a failure.
+enum class Handling : std::uint8_t {
+    identify,  // only return its ID
+    shrink,
+    // A generator crashes one of three servers, and its property expects an answer to each request.
+    // Our shrinker would remove two servers, and the property would then fail for a correct Raft,
+    // too. So only the generator may shrink what breaks a property. Checks hold for any scenario.
+    shrink_for_checks,
+};
+
+struct Request {
+    std::string name;
+    Property property;
+    Handling handling;
+};
+
+std::string describe(const Scenario& scenario, const RunResult& result, const Request& test) {
+    const scenarios::Finding& finding = result.findings.front();
+    if (test.handling == Handling::identify) return finding.id;
     std::string text = finding_text(scenario, result);
     if (result.verdict == Verdict::vacuous || result.verdict == Verdict::undecided) return text;
-    return text + save_counterexample(scenario, result, name, executor);
+    PropertyExecutor executor(test.property);
+    const auto shrunk =
+        test.handling == Handling::shrink || finding.id != scenarios::failed_property
+            ? scenarios::Shrinker(executor).shrink(scenario)
+            : scenarios::Shrunk{scenario, finding};
+    if (!shrunk) return text + "It passes if it runs again, so the code keeps some state.\n";
+    return text + save_counterexample({scenario, result}, *shrunk, test.name, executor);
 }
 
 // A known failure has set the verdict. So this repeats and shrinks the run with these IDs known.
 std::string describe_behind(const std::set<std::string>& ids, const Scenario& scenario,
-                            const std::string& name, const Property& property) {
+                            const Request& test) {
     const std::set<std::string> usual = run_options().known;
     run_options().known.insert(ids.begin(), ids.end());
-    PropertyExecutor executor(property);
     const RunResult result = run_here(scenario, run_options());
     std::string text = result.findings.empty() ? "a failure doesn't repeat; the code keeps state\n"
-                                               : describe(scenario, result, name, executor);
+                                               : describe(scenario, result, test);
     run_options().known = usual;
     return text;
+}
+
+std::string try_seeds(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
+                      const Request& test) {
+    TestProject& project = TestProject::current();
+    if (!project.mistakes().empty()) return project.mistakes();
+    if (const auto replayed = replayed_failure(test.name, test.property)) return *replayed;
+    if (first == 1 && !scenario.source.is_random)
+        for (const Diagnostic& warning : warnings_about(scenario))
+            fmt::print(stderr, "{}", to_text(warning));
+    Scenario seeded = scenario;
+    for (const auto& [option, value] : project.options()) seeded.setup.options[option] = value;
+    for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;
+    if (const auto mistakes = option_mistakes(adapter(), seeded); !mistakes.empty())
+        return to_text(mistakes.front());
+    scenarios::Tally tally;
+    for (std::uint64_t seed = first; seed <= last; ++seed) {
+        seeded.setup.seed = seed;
+        RunResult result = PropertyExecutor(test.property).judged(run_here(seeded, run_options()));
+        excuse_expected(scenario, result);
+        // A random scenario need not have an effect.
+        if (scenario.source.is_random) excuse_vacuous(result);
+        const std::set<std::string> behind = project.excuse(seeded, result);
+        recent_runs().add(result);
+        if (!behind.empty()) return describe_behind(behind, seeded, test);
+        if (tally.add(result)) return describe(seeded, result, test);
+        if (tally.exemptions.contains(scenarios::expected_violation)) return {};
+    }
+    if (!scenario.setup.must) return {};
+    return fmt::format("{}: none of {} seeds violates {}", scenario.source.file, last - first + 1,
+                       scenario.setup.must->property);
+}
+
+// Returns the scenario, or its mistakes. These include what this build can't run.
+Result<Scenario> runnable(const std::string& text, const std::string& file) {
+    Result<Scenario> parsed = scenarios::parse(text, file);
+    if (!parsed) return parsed;
+    const std::vector<Diagnostic> mistakes = missing_features(parsed.value());
+    return mistakes.empty() ? parsed : mistakes;
+}
+
+// Returns nullopt if the Raft under test can't run the generated text.
+std::optional<std::string> try_text(const std::string& text, std::uint64_t seed,
+                                    const Request& test) {
+    Result<Scenario> parsed = runnable(text, test.name);
+    const std::vector<Diagnostic> mistakes =
+        parsed ? override_setup(parsed.value(), TestProject::current().settings())
+               : parsed.errors();
+    if (!mistakes.empty())
+        return test.handling == Handling::identify ? "a mistake" : to_text(mistakes.front());
+    parsed.value().source.is_random = true;
+    if (!obstacle(parsed.value()).empty()) return std::nullopt;
+    return try_seeds(parsed.value(), seed, seed, test);
 }
 
 std::uint64_t seeds_per_scenario() {
@@ -150,34 +226,19 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_real_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                                const std::string& name, const Property& property) {
-    TestProject& project = TestProject::current();
-    if (!project.mistakes().empty()) return project.mistakes();
-    if (const auto replayed = replayed_failure(name, property)) return *replayed;
-    if (first == 1 && !scenario.source.is_random)
-        for (const Diagnostic& warning : warnings_about(scenario))
-            fmt::print(stderr, "{}", to_text(warning));
-    PropertyExecutor executor(property);
-    Scenario seeded = scenario;
-    for (const auto& [option, value] : project.options()) seeded.setup.options[option] = value;
-    for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;
-    if (const auto mistakes = option_mistakes(adapter(), seeded); !mistakes.empty())
-        return to_text(mistakes.front());
-    scenarios::Tally tally;
-    for (std::uint64_t seed = first; seed <= last; ++seed) {
-        seeded.setup.seed = seed;
-        RunResult result = executor.judged(run_here(seeded, run_options()));
-        excuse_expected(scenario, result);
-        // A random scenario need not have an effect.
-        if (scenario.source.is_random) excuse_vacuous(result);
-        const std::set<std::string> behind = project.excuse(seeded, result);
-        recent_runs().add(result);
-        if (!behind.empty()) return describe_behind(behind, seeded, name, property);
-        if (tally.add(result)) return describe(seeded, result, name, executor);
-        if (tally.exemptions.contains(scenarios::expected_violation)) return {};
-    }
-    if (!scenario.setup.must) return {};
-    return fmt::format("{}: none of {} seeds violates {}", scenario.source.file, last - first + 1,
-                       scenario.setup.must->property);
+    return try_seeds(scenario, first, last, {name, property, Handling::shrink});
+}
+
+std::optional<std::string> id_of_failure(const std::string& text, std::uint64_t seed,
+                                         const Property& property) {
+    return try_text(text, seed, {"", property, Handling::identify});
+}
+
+std::string describe_generated(const std::string& text, std::uint64_t seed, const std::string& name,
+                               const Property& property) {
+    const auto failure = try_text(text, seed, {name, property, Handling::shrink_for_checks});
+    recent_runs() = {};  // id_of_failure() has counted this run
+    return failure.value_or("");
 }
 
 std::optional<std::string> replayed_failure(const std::string& name, const Property& property) {
@@ -185,9 +246,8 @@ std::optional<std::string> replayed_failure(const std::string& name, const Prope
     if (!file) return std::nullopt;
     const std::optional<std::string> text = content_of(*file);
     if (!text) return fmt::format("WHITEWATER_REPLAY: there is no file {}", *file);
-    const Result<Scenario> saved = scenarios::parse(*text, *file);
-    std::vector<Diagnostic> mistakes = saved ? missing_features(saved.value()) : saved.errors();
-    if (mistakes.empty()) mistakes = option_mistakes(adapter(), saved.value());
+    const Result<Scenario> saved = runnable(*text, *file);
+    const auto mistakes = saved ? option_mistakes(adapter(), saved.value()) : saved.errors();
     if (!mistakes.empty()) return to_text(mistakes.front());
     const RunResult result =
         PropertyExecutor(property).judged(run_here(saved.value(), run_options()));
@@ -233,11 +293,11 @@ std::vector<ScenarioPart> parts_of(const std::string& source, const std::string&
         return {whole};
     }
     const std::string origin = is_text ? fmt::format("{}:{}", file, line) : source;
-    Result<Scenario> scenario = scenarios::parse(*text, origin);
-    std::vector<Diagnostic> mistakes =
-        scenario ? missing_features(scenario.value()) : scenario.errors();
-    for (const Diagnostic& mistake : mistakes) whole.mistake += to_text(mistake);
-    if (!mistakes.empty()) return {whole};
+    Result<Scenario> scenario = runnable(*text, origin);
+    if (!scenario) {
+        for (const Diagnostic& mistake : scenario.errors()) whole.mistake += to_text(mistake);
+        return {whole};
+    }
     whole.scenario = std::move(scenario.value());
     whole.last = seeds_per_scenario();
     if (whole.scenario.setup.must) {

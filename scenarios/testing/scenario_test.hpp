@@ -53,8 +53,18 @@ std::string first_real_failure(const scenarios::Scenario& scenario, std::uint64_
                                std::uint64_t last, const std::string& name,
                                const Property& property = {});
 
+// Runs a generated scenario once, with the project's `set`, and saves nothing. Returns an empty
+// string if it passes, and nullopt if it has an obstacle. Otherwise returns a text that is the same
+// for all failures of one kind, such as their ID.
+std::optional<std::string> id_of_failure(const std::string& text, std::uint64_t seed,
+                                         const Property& property);
+// Returns the mistake in that scenario, or saves and describes its failure as first_failure() does.
+// It shrinks a failed check, but not a failed property, which may hold only for generated texts.
+std::string describe_generated(const std::string& text, std::uint64_t seed, const std::string& name,
+                               const Property& property);
+
 // If WHITEWATER_REPLAY names a folder failure_of_NAME, runs its shrunk scenario, and returns the
-// failure or an empty string. Otherwise returns nullopt. The two functions above begin with this.
+// failure or an empty string. Otherwise returns nullopt. The functions above begin with this.
 std::optional<std::string> replayed_failure(const std::string& name, const Property& property = {});
 
 // The tests honor the file whitewater.toml that WHITEWATER_PROJECT names, or else the nearest one

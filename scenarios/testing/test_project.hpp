@@ -20,6 +20,7 @@ class TestProject {
     // Returns the mistakes in its files as lines. If there are any, the project is empty.
     const std::string& mistakes() const { return mistakes_; }
     const scenarios::OptionValues& options() const { return options_; }
+    const std::vector<std::string>& settings() const { return settings_; }
     void apply_settings(scenarios::Swarm& swarm) const;
 
     // Lets known failures end the run, if each of its failures has the cause of one. Otherwise,

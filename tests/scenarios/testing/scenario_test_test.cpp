@@ -172,5 +172,63 @@ TEST(Properties, AreShrunkWithTheirScenario) {
     ::unsetenv("WHITEWATER_REPLAY");
 }
 
+// Returns the output of a generated test that must fail. Its folder is in TempDir().
+std::string failure_with(const rc::Gen<std::string>& texts, const Property& property,
+                         const std::string& name) {
+    ::setenv("WHITEWATER_COUNTEREXAMPLES", ::testing::TempDir().c_str(), 1);
+    ::testing::internal::CaptureStdout();
+    EXPECT_FALSE(holds_for_generated_scenarios(texts, property, name));
+    ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
+    return ::testing::internal::GetCapturedStdout();
+}
+
+std::string saved_scenario(const std::string& name) {
+    return testing::read_file(::testing::TempDir() + "failure_of_" + name + "/shrunk.scenario");
+}
+
+TEST(Generators, MayHaveFaultsWithoutAnEffect) {
+    const auto texts = rc::gen::just<std::string>(
+        "nodes 3\ndrop timeout_now from n1 to n2 for 1ms\nc1 put x 1 -> ok\n");
+    std::uint64_t runs = 0;
+    EXPECT_TRUE(holds_for_generated_scenarios(texts, [&runs](const scenarios::RunResult&) {
+        ++runs;
+        return "";
+    }));
+    EXPECT_GT(runs, 0U) << "the property must see these runs";
+}
+
+TEST(Generators, GetThePlaceOfAMistake) {
+    const auto texts = rc::gen::just<std::string>("wait 1s\ncrash leeder\n");
+    EXPECT_NE(failure_with(texts, {}, "typo").find("typo:2:7: no node called 'leeder'"),
+              std::string::npos);
+}
+
+TEST(Generators, HaveFailedChecksShrunkByWhitewater) {
+    const std::string output = failure_with(rc::gen::just<std::string>(forgetful), {}, "dedup");
+    EXPECT_NE(output.find("safety: exactly_once: "), std::string::npos) << output;
+    EXPECT_NE(output.find("whitewater view " + ::testing::TempDir() + "failure_of_dedup\n"),
+              std::string::npos);
+    EXPECT_EQ(saved_scenario("dedup").find("load"), std::string::npos);
+}
+
+TEST(Generators, ShrinkFailedPropertiesThemselvesAndKeepTheFailure) {
+    // Each value shrinks to 0 first, which fails in another way.
+    const auto seconds = rc::gen::shrink(rc::gen::just(9), [](int value) {
+        return rc::seq::filter(rc::seq::just(0, value - 1), [value](int to) { return to < value; });
+    });
+    const auto texts = rc::gen::map(seconds, [](int value) {
+        return "nodes 4\nliveness off\n" +
+               (value == 0 ? "restart n1\n" : "wait " + std::to_string(value) + "s\n");
+    });
+    const auto is_short = [](const scenarios::RunResult& run) {
+        return run.figures.ended.us < 3'000'000 ? "" : "it is too long";
+    };
+    EXPECT_NE(failure_with(texts, is_short, "long").find("property: it is too long"),
+              std::string::npos);
+    const scenarios::Scenario saved = scenario_of(saved_scenario("long"));
+    EXPECT_EQ(saved.setup.nodes, 4U);
+    EXPECT_EQ(saved.steps, scenario_of("wait 3s\n").steps);
+}
+
 }  // namespace
 }  // namespace whitewater::testing::scenario_test_test
