@@ -10,6 +10,7 @@ set(package lib/cmake/whitewater)
 add_custom_target(whitewater_installed)
 function(install_targets component export)
   add_dependencies(whitewater_installed ${ARGN})
+  set(exported ${exported} ${ARGN} PARENT_SCOPE)
   install(TARGETS ${ARGN} EXPORT ${export}
     ARCHIVE DESTINATION lib COMPONENT ${component} RUNTIME DESTINATION bin COMPONENT ${component})
   install(EXPORT ${export} NAMESPACE whitewater:: FILE whitewater-${export}.cmake
@@ -44,6 +45,13 @@ if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)
   install(TARGETS whitewater-server DESTINATION bin COMPONENT simulator OPTIONAL)
 endif()
+
+# A checkout needs no installation. find_package() also looks below each folder of the PATH, so it
+# finds this package beside the program. Its targets are those of the build.
+set(beside ${PROJECT_BINARY_DIR}/tools/cmake)
+export(TARGETS ${exported} whitewater_warnings NAMESPACE whitewater:: FILE ${beside}/targets.cmake)
+configure_file(checkout-config.cmake.in ${beside}/whitewater-config.cmake @ONLY)
+file(COPY ${CMAKE_CURRENT_BINARY_DIR}/whitewater-config-version.cmake DESTINATION ${beside})
 
 # What both packages have: the header for adapters, scenarios, example adapters, and the manual
 install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include COMPONENT data)
