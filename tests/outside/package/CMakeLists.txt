@@ -32,8 +32,9 @@ foreach(way checker everything subdirectory)
 endforeach()
 
 # FetchContent gets the last commit, without the changes since.
-whitewater_script(outside/fetched_targets outside TIER ci COMMAND ${here}/try_recipe configured)
-whitewater_script(outside/fetched outside TIER all COMMAND ${here}/try_recipe fetched
+whitewater_script(outside/fetched_targets outside TIER ci
+  COMMAND ${here}/try_recipe configured ${everything})
+whitewater_script(outside/fetched outside TIER all COMMAND ${here}/try_recipe fetched ${everything}
   PROPERTIES PROCESSORS 2)
 
 set_tests_properties(outside/program outside/recipe stored/headers stored/each_header

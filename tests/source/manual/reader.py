@@ -10,10 +10,12 @@ import subprocess
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 INSTALLED = "/usr/share/whitewater"
 
-# The program finds its data beside itself, so a copy of it sees only the clone's files.
+# The program finds its data beside itself, so a copy of it sees only the clone's files. Only the
+# package for CMake leads to the real build, which has the libraries.
 BUILD = """
     mkdir -p build/release/{tools,include,share/whitewater} && cp "$PROGRAM" build/release/tools &&
     cp raft/guest/whitewater.h build/release/include &&
+    ln -sfn "${PROGRAM%/*}/cmake" build/release/tools/cmake &&
     ln -sf "$PWD"/{tools/guests,tools/docs,scenarios/upstream} build/release/share/whitewater &&
     ln -sfn "$PWD/scenarios/library" build/release/share/whitewater/scenarios"""
 INSTALL = """
@@ -33,6 +35,7 @@ STAND_INS = {
     r"\./tools/package": ("true", "outside/packages runs it"),
     r"(sudo )?apt(-get)? install \S*/whitewater_\*_amd64\.deb[\w -]*":
         ("true", "outside/packages unpacks the package, and uses it"),
+    r"sudo apt install cmake libgtest-dev librapidcheck-dev": ("true", "tools/setup installs them"),
     r"git clone --branch (?P<tag>v[\d.]+) https://(?P<module>\S+) (?P<folder>\S+)":
         (FORK, "no test reaches that host; Go's registry has the files of the same tag"),
 }

@@ -49,7 +49,8 @@ void print_new_project(const init::NewProject& project) {
     for (const auto& file : project.files) print_out("wrote {}\n", file.first);
     print_out("\n{}\n\n", project.about);
     int number = 0;
-    for (const std::string& step : project.next_steps) print_out("{}. {}\n", ++number, step);
+    for (const std::string& step : project.next_steps)
+        print_wrapped(fmt::format("{}. {}\n", ++number, step));  // a step may have several lines
     print_out("\nThe guide is {}\n", (installed_folder("docs") / project.guide).string());
 }
 

@@ -43,7 +43,8 @@ Result<std::vector<Language>> read_languages() {
                                  .links = pairs_in(row, "links"),
                                  .opening = row.value("opening", ""),
                                  .changes = pairs_in(row, "changes"),
-                                 .built = row.value("built", ""),
+                                 .built = row.value("built", Words{}),
+                                 .tests = row.value("tests", ""),
                                  .advice = row.value("advice", ""),
                                  .guide = row.value("guide", "")});
         }

@@ -22,7 +22,8 @@ struct Language {
     TextPairs links;      // each link there, which git must ignore, and its folder in guests/
     std::string opening;  // goes before each file
     TextPairs changes;    // old and new text, in which {module} is the project's Go module
-    std::string built;    // the file in that folder that git must ignore
+    Words built;          // the files in that folder that git must ignore
+    std::string tests;    // how users run the skeleton's own tests, if that takes a step
     std::string advice;   // how users connect their Raft
     std::string guide;    // a page of the manual
 };

@@ -145,6 +145,8 @@ Result<NewProject> project_with_skeleton(const Language& language) {
         .next_steps = {"Run 'whitewater test', to see the example pass.", language.advice,
                        "Run 'whitewater test' again, and commit these files."},
         .guide = language.guide};
+    if (!language.tests.empty())
+        project.next_steps.insert(project.next_steps.begin() + 1, language.tests);
     TextPairs changes = language.changes;
     if (const std::string own = go_module(); !own.empty()) changes.emplace_back("{module}", own);
     const fs::path folder = language.folder;
@@ -157,12 +159,13 @@ Result<NewProject> project_with_skeleton(const Language& language) {
                          "'go mod init' first");
         project.files.emplace_back(folder / name, language.opening + text.value());
     }
-    std::string ignored = language.built.empty() ? "" : "/" + language.built + "\n";
+    std::string ignored;
+    for (const std::string& name : language.built) ignored += "/" + name + "\n";
     for (const auto& [name, source] : language.links) {
         project.links.emplace_back(folder / name, installed_folder("guests") / source);
         ignored += "/" + name + "\n";
     }
-    if (!ignored.empty()) project.files.emplace_back(folder / ".gitignore", ignored);
+    project.files.emplace_back(folder / ".gitignore", ignored);
     return with_settings(project, language.name, {{"{seeds}", "100"}});
 }
 
