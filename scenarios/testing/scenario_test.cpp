@@ -55,7 +55,7 @@ std::string seed_of(scenarios::RunId run) {
     return fmt::format("seed {}", run.seed);
 }
 
-// What to do with a failure.
+// The ways to handle a failure.
 enum class Handling : std::uint8_t {
     identify,  // only return its ID
     shrink,

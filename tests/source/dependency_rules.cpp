@@ -58,6 +58,7 @@ const std::vector<Layer>& layers() {
           "sim/base/", "sim/trace/", "scenarios/failure/", "scenarios/cause/",
           "scenarios/project/"},
          {""}},
+        {"tools/guests/skeletons/", {"scenarios/testing/"}, {""}},
         {"tests/", {}, {""}},
     };
     return all;
