@@ -36,7 +36,7 @@ class ScenarioTest : public ::testing::Test {
         std::string failure =
             first_real_failure(part_.scenario, part_.first, part_.last, part_.name);
         if (have_all_ended())
-            GTEST_SKIP() << "a known finding ended every run, or none was applicable";
+            GTEST_SKIP() << "a known failure ended every run, or none was applicable";
         if (failure.empty()) failure = vacuity();
         if (!failure.empty()) ADD_FAILURE() << failure;
     }

@@ -219,7 +219,7 @@ std::string first_failure(const Scenario& scenario, std::uint64_t first, std::ui
         recent_runs().ended + recent_runs().inapplicable - ended_before <= last - first)
         return failure;
     return fmt::format(
-        "{}: no run passed, because known findings ended them, or they were not applicable",
+        "{}: no run passed, because known failures ended them, or they were not applicable",
         scenario.source.file);
 }
 

@@ -37,7 +37,9 @@ bool is_measured(std::uint64_t seed) {
 
 // The settings that the file or the command line names stay as they are.
 Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& options) {
-    Result<Scenario> base = scenarios::parse(file.text.empty() ? "wait 1s" : file.text, file.name);
+    // Without a file, only a setting can be wrong.
+    const ScenarioText source = file.text.empty() ? ScenarioText{"--set", "wait 1s"} : file;
+    Result<Scenario> base = scenarios::parse(source.text, source.name);
     if (!base) return base.errors();
     Swarm swarm;
     swarm.base = std::move(base.value());
@@ -52,7 +54,7 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
 
     const scenarios::GuestRaft& raft = options.guest->raft();
     if (const std::string obstacle = raft.obstacle(swarm.base); !obstacle.empty())
-        return about(file.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
+        return about(source.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
     drop_mutation(swarm.base);
     fit_to_guest(swarm, raft);
     // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
