@@ -76,7 +76,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     if (options.has_coverage) add_coverage(*options.guest, folder, digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
     folder.write_times(summary.times());
-    return pipeline.finish(digest, options, options.junit_file);
+    return pipeline.finish(digest, options);
 }
 
 }  // namespace whitewater::tools

@@ -8,7 +8,6 @@
 namespace whitewater::tools {
 
 struct ExploreOptions : SimulationOptions {
-    std::string junit_file;
     bool shrinks = true;
     bool has_coverage = false;  // the guest was built for it
 };

@@ -228,11 +228,10 @@ void Pipeline::write_page(Summary::Stage stage) {
     if (how_.page) how_.page->write(summary_.page(stage));
 }
 
-int Pipeline::finish(const Digest& digest, const DigestOptions& options,
-                     const std::string& junit_file) {
+int Pipeline::finish(const Digest& digest, const DigestOptions& options) {
     write_page(Summary::Stage::ended);
     how_.page->announce();
-    const int code = summary_.finish(junit_file);
+    const int code = summary_.finish(options.junit_file);
     publish(digest, options);
     return code;
 }

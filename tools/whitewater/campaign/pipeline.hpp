@@ -75,7 +75,7 @@ class Pipeline {
 
     void write_page(Summary::Stage stage = Summary::Stage::running);
     // Writes the page and JUnit, prints the digest, and returns the exit code.
-    int finish(const Digest& digest, const DigestOptions& options, const std::string& junit_file);
+    int finish(const Digest& digest, const DigestOptions& options);
 
   private:
     // How to repeat the failure of a folder.

@@ -127,11 +127,22 @@ RunResult without_bookkeeping(RunResult result) {
     return result;
 }
 
-void RunFiles::print_failure(const Scenario& scenario, const RunResult& result,
-                             const std::string& command, const sim::Trace* trace) const {
-    const kv::Explanation explanation =
-        trace != nullptr ? explanation_of(*trace) : kv::Explanation();
-    std::string lines = failure_lines(scenario, result, explanation, wording());
+std::optional<sim::Trace> RunFiles::trace_to_explain(scenarios::RunId run) {
+    if (!options_.explain || binary(run).empty()) return std::nullopt;
+    return trace_in(binary(run));
+}
+
+void RunFiles::explain(scenarios::RunId run) {
+    if (const std::optional<sim::Trace> trace = trace_to_explain(run))
+        print_lines(to_text(explanation_of(*trace), *trace,
+                            title_of_explanation(!trace->findings.empty())));
+}
+
+void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
+                             const std::string& command) {
+    const std::optional<sim::Trace> trace = trace_to_explain({result.seed, scenario});
+    const kv::Explanation explanation = trace ? explanation_of(*trace) : kv::Explanation();
+    std::string lines = failure_lines(options_.scenarios[scenario], result, explanation, wording());
     // The runner, which also runs in the page, doesn't have the table of common names.
     const scenarios::Finding& first = result.findings.front();
     const std::string heading = fmt::format("\n  {}: {}", name_of(result.verdict), first.name);
@@ -141,7 +152,7 @@ void RunFiles::print_failure(const Scenario& scenario, const RunResult& result,
         first.verdict != scenarios::Verdict::expectation)
         lines.insert(at + heading.size(), " (" + name + ")");
     print_wrapped(lines);
-    if (trace != nullptr) print_lines(to_text(explanation, *trace, title_of_explanation(true)));
+    if (trace) print_lines(to_text(explanation, *trace, title_of_explanation(true)));
     print_wrapped("reproduce with\n  " + command + "\n");
 }
 

@@ -45,10 +45,14 @@ class RunFiles {
     scenarios::Wording wording() const {
         return options_.verbose ? scenarios::Wording::complete : scenarios::Wording::plain;
     }
-    // Prints the failure, how it happened, and the command that repeats it. Each finding appears
-    // once. If `trace` is null, there is no explanation.
-    void print_failure(const scenarios::Scenario& scenario, const scenarios::RunResult& result,
-                       const std::string& command, const sim::Trace* trace) const;
+    // Prints the failure of a run of options.scenarios[scenario], and the command that repeats it.
+    // With --explain, it also tells how that happened. Each finding appears once.
+    void print_failure(std::size_t scenario, const scenarios::RunResult& result,
+                       const std::string& command);
+    // With --explain, tells what happened in a run whose failure isn't printed.
+    void explain(scenarios::RunId run);
+    // Returns nullopt without --explain, or if the run cannot be recorded.
+    std::optional<sim::Trace> trace_to_explain(scenarios::RunId run);
 
   private:
     void write_trace(const Bytes& trace, const std::string& remark) const;

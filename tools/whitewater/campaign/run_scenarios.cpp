@@ -205,9 +205,7 @@ class Runner {
         if (next_.empty()) next_ = next_after(result);
         progress_.clear();
         if (!prints_runs()) return;
-        const std::optional<sim::Trace> trace = trace_to_explain(result.seed);
-        files_.print_failure(scenario(), to_print(result), reproduction(result),
-                             trace ? &*trace : nullptr);
+        files_.print_failure(current_, to_print(result), reproduction(result));
         flush_output();  // before the next messages on standard error
     }
 
@@ -226,18 +224,6 @@ class Runner {
         return next_step("find the shortest scenario that fails", "whitewater shrink " + words);
     }
 
-    std::optional<sim::Trace> trace_to_explain(std::uint64_t seed) {
-        if (!options_.explain) return std::nullopt;
-        const Bytes& binary = files_.binary({seed, current_});
-        return binary.empty() ? std::nullopt : std::optional(trace_in(binary));
-    }
-
-    void explain(std::uint64_t seed) {
-        if (const std::optional<sim::Trace> trace = trace_to_explain(seed))
-            print_lines(to_text(explanation_of(*trace), *trace,
-                                title_of_explanation(!trace->findings.empty())));
-    }
-
     // If there are many runs, explains only those that did not pass, as the text output does. Each
     // line must be a run, so the scenarios that were left out are a field of the first one.
     void print_json(const RunResult& result) {
@@ -245,7 +231,7 @@ class Runner {
                                     (result.verdict != Verdict::passed || !is_many());
         kv::Explanation explanation;
         if (should_explain)
-            if (const auto trace = trace_to_explain(result.seed))
+            if (const auto trace = files_.trace_to_explain({result.seed, current_}))
                 explanation = explanation_of(*trace);
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
@@ -289,7 +275,7 @@ class Runner {
             else if (!options_.quiet)
                 for (const std::string& each : last.warnings)
                     print_out("  warning: {}\n", printable(each));
-            explain(last.seed);
+            files_.explain({last.seed, current_});
         } else {
             for (const std::string& each : last.warnings)
                 if (each.starts_with(scenarios::adapter_says))
@@ -310,7 +296,7 @@ class Runner {
                   tally().exemptions.at(scenarios::expected_violation).runs, tally().runs);
         if (prints_details() && !options_.explain)
             print_out("  {}\n", first.findings.front().sentence);
-        explain(first.seed);
+        files_.explain({first.seed, current_});
         if (prints_details()) print_out("reproduce with\n  {}\n", reproduction(first));
     }
 

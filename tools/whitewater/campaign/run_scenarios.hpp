@@ -17,7 +17,6 @@ struct RunCommandOptions : SimulationOptions {
     std::optional<Seeds> seeds;  // nullopt: the seeds of the scenario
     std::string trace_file;
     std::string html_file;   // the replay page
-    std::string junit_file;  // the results for a CI server
     std::string out_folder;  // for the folders of failures; empty: there are none
     bool explain = false;    // explain failures step by step
     bool quiet = false;

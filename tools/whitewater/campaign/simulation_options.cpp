@@ -254,8 +254,12 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
     };
     const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
                              used.version.ends_with(named.version);
+    // A failure's folder starts the project's program from elsewhere.
+    const std::string from_here =
+        fmt::format("cd {} && {}", shell_word("./" + project.path_of(".")), named.command);
     return (is_same(named.file, used.file) || is_copy()) &&
-           is_same(started_by(named.command), started_by(used.command)) &&
+           (used.command == from_here ||
+            is_same(started_by(named.command), started_by(used.command))) &&
            is_same(named.checkout, used.checkout) && has_version;
 }
 

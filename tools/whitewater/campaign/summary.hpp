@@ -132,8 +132,10 @@ class Summary {
 
 // Returns ", 3 ended by a known finding", or an empty string if no run did.
 std::string ended_runs(const scenarios::Tally& tally);
+// Returns "hashicorp/raft 1.7.3, 6a3c580e: random scenarios, seeds 1..40".
+std::string title_of_plan(const Plan& plan);
 
 // Reports that the guest can run none of the scenarios, and returns the exit code.
-int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file);
+int report_nothing_applicable(const SimulationOptions& options);
 
 }  // namespace whitewater::tools

@@ -70,6 +70,8 @@ void add_lacking(const scenarios::Tally& tally, Words& notes) {
         notes.push_back(fmt::format("to check {}, {}", first_few(names, room), remedy));
 }
 
+}  // namespace
+
 std::string title_of_plan(const Plan& plan) {
     std::string subject = plan.scenarios.size() == 1 ? plan.scenarios.front().name
                                                      : counted(plan.scenarios.size(), "scenario");
@@ -79,8 +81,6 @@ std::string title_of_plan(const Plan& plan) {
     return fmt::format("{}: {}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft, subject,
                        plan.seeds ? ", " + to_text(*plan.seeds) : "");
 }
-
-}  // namespace
 
 ListedFailure Summary::listed(const Problem& problem) const {
     ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
@@ -213,10 +213,10 @@ Digest Summary::digest_after_runs() const {
     return rest;
 }
 
-int report_nothing_applicable(const SimulationOptions& options, const std::string& junit_file) {
+int report_nothing_applicable(const SimulationOptions& options) {
     const Plan plan = plan_of(options, {});
     publish(Summary(plan).digest(), options);
-    return Summary(plan).finish(junit_file);
+    return Summary(plan).finish(options.junit_file);
 }
 
 }  // namespace whitewater::tools

@@ -31,7 +31,6 @@ po::options_description explore_options() {
         "go on with the search in this folder; with FILE or --swarm, start it there if "
         "necessary");
     add("shard", text_value("I/N"), "run only every N-th seed, beginning with the I-th");
-    add("junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
     add("planned-failure", "add one run that fails, to prove that failures reach you");
     add("no-shrink", "save failures without shrinking them");
     add("coverage", "list the functions of the library that never ran; needs --raft @NAME");
@@ -44,9 +43,7 @@ po::options_description explore_options() {
 
 // Reads everything except the scenarios and the Raft. Returns the mistakes.
 std::vector<Diagnostic> read_options(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
-    std::vector<Diagnostic> errors = read_options_and_project(
-        parsed, options, parsed.files.empty() ? ScenarioOrigin::drawn : ScenarioOrigin::written);
-    options.junit_file = text_of(parsed, "junit");
+    std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
     options.shrinks = !parsed.has("no-shrink");
     options.has_coverage = parsed.has("coverage");
     plan.options = options;
@@ -93,7 +90,7 @@ std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options,
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
         if (const auto errors = report_file_errors(parsed, {}); !errors.empty())
             return report_errors(errors);
-        return report_nothing_applicable(options, options.junit_file);
+        return report_nothing_applicable(options);
     }
     if (plan.scenarios.empty() && plan.is_swarm) plan.scenarios.push_back({"the swarm", ""});
     return std::nullopt;

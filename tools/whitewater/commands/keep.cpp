@@ -36,15 +36,7 @@ std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
 
 // Each failure changes the project, so it is read again.
 std::vector<Diagnostic> keep_each(const Parsed& parsed) {
-    Words folders = parsed.files;
-    for (std::string& folder : folders) {
-        // `test` prints the path of the report.
-        const std::filesystem::path path = folder;
-        if (path.filename() == failure_files::report)
-            folder = path.has_parent_path() ? path.parent_path() : ".";
-        if (const auto example = scenarios::read_example(folder); !example) return example.errors();
-    }
-    for (const std::string& folder : folders) {
+    for (const std::string& folder : parsed.files) {
         const Result<scenarios::Project> project = project_here();
         if (!project) return project.errors();
         const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
@@ -70,6 +62,14 @@ int keep_command(const Words& words) {
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
+    for (std::string& folder : parsed.files) {
+        // `test` prints the path of the report.
+        const std::filesystem::path path = folder;
+        if (path.filename() == failure_files::report)
+            folder = path.has_parent_path() ? path.parent_path() : ".";
+        if (const auto example = scenarios::read_example(folder); !example)
+            return report_errors(example.errors());
+    }
     const Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
 

@@ -109,22 +109,21 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
         summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                         fmt::join(missing, ", "), count));
     summary.list_causes(listed_causes(pipeline.find_causes([] { return false; }), summary));
-    return pipeline.finish(summary.digest(), digest_options_in(parsed), text_of(parsed, "junit"));
+    return pipeline.finish(summary.digest(), digest_options_in(parsed));
 }
 
 }  // namespace
 
 int merge_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()("junit", po::value<std::string>()->value_name("FILE"),
-                          "write the results for a CI server, as JUnit XML")(
+    options.add_options()(
         "html", po::value<std::string>()->value_name("FILE"),
         "write the search's page to this file (default: whitewater-out/index.html)");
     add_digest_options(options);
     Parsed parsed;
     const Help help{"usage: whitewater merge [OPTION]... DIR...",
                     "Prints one report for the folders that 'whitewater explore --shard' wrote. "
-                    "DIR may also contain them. "
+                    "DIR may also contain them, up to four folders deep. "
                     "The search doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "html", "markdown"});

@@ -1,6 +1,10 @@
 // whitewater replay: repeats a failure or a seed with today's code, and says whether it still
 // fails.
 #include "tools/whitewater/campaign/failure/replay.hpp"
+
+#include <filesystem>
+
+#include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/campaign/failure/whose_failure.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -37,6 +41,7 @@ po::options_description replay_options() {
         "first say whether the failure is new against this version, as 'test --base' does");
     add_verbose_option(options);
     add_project_option(options);
+    add_no_project_option(options);
     add_simulation_options(options);
     return options;
 }
@@ -49,6 +54,10 @@ Result<FailureFile> draw(const Parsed& parsed, Seeds seed, SimulationOptions& op
         if (!guest) return guest.errors();
         options.guest = std::move(guest.value());
     }
+    for (const std::string& setting : options.setup)
+        if (options.guest != nullptr && setting.starts_with("mutation"))
+            return about("--set",
+                         "bugs can be planted only in Whitewater's own Raft; add --no-project");
     Plan plan;
     plan.is_swarm = true;
     plan.scenarios = {{name_of_drawn, ""}};
@@ -69,7 +78,9 @@ Result<FailureFile> named_run(const Parsed& parsed, std::optional<Seeds> seed,
 // Returns the mistakes in what the command line names, and in its output files.
 std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seeds> seed) {
     if (parsed.files.size() > 1) return {about("FAILURE", "replay one failure at a time")};
-    if (parsed.files.empty() && !seed)
+    const bool is_number = !parsed.files.empty() && scenarios::read_count(parsed.files[0]).value &&
+                           !std::filesystem::exists(parsed.files[0]);
+    if ((parsed.files.empty() || is_number) && !seed)
         return {about("whitewater replay", "name a failure's folder or a trace, or add --seed N")};
     if (seed && seed->first != seed->last)
         return {about("--seed", "name one seed; for many, use 'whitewater test --seeds A..B'")};
@@ -105,7 +116,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
     if (const auto error = adopt_options(parsed, found.value(), options))
         return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
-    if (options.scenarios.empty()) return report_nothing_applicable(options, "");
+    if (options.scenarios.empty()) return report_nothing_applicable(options);
     options.crew.reset();  // a replay confirms a failure, which takes a fresh program
     if (debugs) return debug_failure(options, event);
     catch_interrupts();
@@ -127,11 +138,12 @@ int replay_as_parsed(Parsed parsed) {
     if (errors.empty()) errors = errors_in_files(parsed, seed);
     if (!errors.empty()) return report_errors(errors);
     // A seed comes from the output of `test`, so it must get the same Raft.
-    if (seed && scenarios::find_project()) parsed.options.try_emplace("project");
+    if (seed) prefer_project(parsed);
     RunCommandOptions options;
-    errors = read_options_and_project(
-        parsed, options, parsed.files.empty() ? ScenarioOrigin::drawn : ScenarioOrigin::written);
+    errors = read_options_and_project(parsed, options);
     if (!errors.empty()) return report_errors(errors);
+    // A seed that passes with our own Raft must not reassure somebody who is in the wrong folder.
+    if (seed && !names_raft(parsed)) options.ending = "; tested Whitewater's own Raft";
     options.explain = parsed.has("explain");
     options.html_file = text_of(parsed, "html");
     options.trace_file = text_of(parsed, "trace");

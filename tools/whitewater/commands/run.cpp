@@ -27,7 +27,6 @@ po::options_description run_options() {
         "out", text_value("DIR"),
         "shrink the first failure of each kind, and leave its folder in DIR/failures")(
         "twice", "run each seed twice and compare the runs event by event")(
-        "junit", text_value("FILE"), "write the results for a CI server, as JUnit XML")(
         "explain",
         "explain step by step how a failure happened or, if the run passed, what happened to the "
         "unconfirmed writes; with --json, add this to the run's line")(
@@ -45,7 +44,6 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
     options.seeds = seeds_given(given, errors);
     options.trace_file = text_of(parsed, "trace");
     options.html_file = text_of(parsed, "html");
-    options.junit_file = text_of(parsed, "junit");
     options.out_folder = text_of(parsed, "out");
     if (given.count("out") != 0 && options.out_folder.empty())
         errors.push_back(about("--out", "the name of the folder is empty"));

@@ -154,7 +154,7 @@ int shrink_command(const Words& words) {
     if (const auto error = adopt_options(parsed, file.value(), options))
         return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;
-    if (runnable.empty()) return report_nothing_applicable(options, "");
+    if (runnable.empty()) return report_nothing_applicable(options);
     file.value().scenario = std::move(runnable.front());
     catch_interrupts();
     return Shrink(options, output).run(file.value());

@@ -28,7 +28,6 @@ po::options_description test_options() {
     add("save-baseline", "save how often each advice came, to report later what gets worse");
     add("out", text_value("DIR"), "write the results to this folder (default: whitewater-out/N)");
     add("resume", text_value("DIR"), "go on with the test in this folder, or start it there");
-    add("junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
     add("no-shrink", "save new failures without shrinking them");
     add_digest_options(options);
     add_simulation_options(options);

@@ -5,8 +5,8 @@
 
 #include "scenarios/failure/files.hpp"
 #include "sim/trace/binary.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
@@ -64,32 +64,37 @@ bool names_run(const Parsed& parsed) {
            });
 }
 
-// The page is the result, so a run that fails is no failure of this command.
+// The page is the result, so a run that fails is no failure of this command, unless it leaves no
+// page.
 int view_run(Parsed parsed) {
     if (parsed.files.size() > 1)
         return report_errors({about("FILE", "view one scenario at a time")});
     const std::string name =
         parsed.files.empty() ? "seed-" + text_of(parsed, "seed") : parsed.files.front();
     const std::string page = parsed.has("output") ? text_of(parsed, "output") : page_name(name);
+    if (const auto errors = output_errors(parsed.files, {{"--output", page}}); !errors.empty())
+        return report_errors(errors);
     parsed.options.try_emplace("html", page, false);
-    if (scenarios::find_project()) parsed.options.try_emplace("project");
+    prefer_project(parsed);
+    std::error_code none;
+    const auto before = std::filesystem::last_write_time(page, none);
     const int code = replay_as_parsed(parsed);
-    using enum scenarios::Verdict;
-    for (const scenarios::Verdict problem : {usage, internal_error, interrupted})
-        if (code == exit_code(problem)) return code;
-    return 0;
+    return std::filesystem::last_write_time(page, none) == before ? code : 0;
 }
 
 }  // namespace
 
 int view_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
-                          "write the page to this file, or to standard output if it is - "
-                          "(default: the name of FILE with the ending .html, or whitewater.html)")(
+    options.add_options()(
+        "output,o", po::value<std::string>()->value_name("FILE"),
+        "write the page to this file, or that of a trace to standard output if it is - "
+        "(default: the name of FILE with the ending .html, or whitewater.html)")(
         "seed", text_value("N"),
         "run the scenario with this seed; without a scenario, run the random one of this seed");
     po::options_description of_runs("options for a scenario");
+    add_verbose_option(of_runs);
+    add_no_project_option(of_runs);
     add_simulation_options(of_runs);
     options.add(of_runs);
     Parsed parsed;

@@ -135,7 +135,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         print_out("it is known by line {} of {}, which stays as it is\n",
                   earlier->entry->failure.place.line, project.file);
     else if (!adds_entry)
-        print_out("'whitewater test' fails until it is mended; --known REASON accepts it\n");
+        print_out("'whitewater test' fails whenever it happens; --known REASON accepts it\n");
     else if (write_file(project.file, text.value()))
         print_out("added it to {} as known\n", project.file);
     return {};

@@ -3,8 +3,10 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/project/kept_failure.hpp"
 #include "tools/whitewater/libraries/builder.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
@@ -69,20 +71,33 @@ void add_project_option(boost::program_options::options_description& options) {
                           "build and test the Raft of whitewater.toml, with its options");
 }
 
-std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options,
-                                                 ScenarioOrigin origin) {
+void add_no_project_option(boost::program_options::options_description& options) {
+    options.add_options()("no-project", "ignore whitewater.toml, to run Whitewater's own Raft");
+}
+
+void prefer_project(Parsed& parsed) {
+    if (!parsed.has("no-project") && scenarios::find_project())
+        parsed.options.try_emplace("project");
+}
+
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options) {
     if (!parsed.has("project")) return read_simulation_options(parsed, options);
     const Result<Project> project = project_here();
     if (!project) return project.errors();
+    const Words inputs{project.value().file, raft_of(project.value()).file};
+    for (const OutputFile& each :
+         outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
+        if (auto errors = output_errors(inputs, {each}, Dash::is_standard_output); !errors.empty())
+            return errors;
     for (const ProjectValue& each : project.value().settings)
-        if (origin == ScenarioOrigin::drawn) options.add_settings({each.text});
+        if (parsed.files.empty()) options.add_settings({each.text});
     if (auto errors = read_options_over(project.value(), parsed, options); !errors.empty())
         return errors;
     Result<std::shared_ptr<Guest>> guest = open_raft_of(project.value(), parsed, options.terms);
     if (!guest) return guest.errors();
     options.guest = std::move(guest.value());
     options.is_raft_of_project = leaves_raft_to_file(parsed);
-    return {};
+    return mistakes_in(project.value(), {}, run_options(options).guest);
 }
 
 }  // namespace whitewater::tools

@@ -1,7 +1,6 @@
 // Gives a command the Raft and the options that the project's file names.
 #pragma once
 
-#include <cstdint>
 #include <memory>
 #include <vector>
 
@@ -22,11 +21,13 @@ Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, P
 
 void add_project_option(boost::program_options::options_description& options);
 
-// The file's `set` applies only to scenarios that are drawn at random.
-enum class ScenarioOrigin : std::uint8_t { written, drawn };
+// For the commands that use the project unless they are told not to.
+void add_no_project_option(boost::program_options::options_description& options);
+// Adds --project if there is a project, and the command line lacks --no-project.
+void prefer_project(Parsed& parsed);
 
-// Works like read_simulation_options(). With --project, it also does the two things above.
-std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options,
-                                                 ScenarioOrigin origin = ScenarioOrigin::written);
+// Works like read_simulation_options(). With --project, it also does the two things above. If the
+// command line names no file, all scenarios are random ones, so the project's `set` applies, too.
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options);
 
 }  // namespace whitewater::tools

@@ -59,7 +59,6 @@ class TestPlanner {
 
     void read_options() {
         errors_ = read_options_over(project_, parsed_, plan_.options);
-        plan_.options.junit_file = text_of(parsed_, "junit");
         plan_.options.shrinks = !parsed_.has("no-shrink");
         plan_.saves_baseline = parsed_.has("save-baseline");
         plan_.searches = parsed_.files.empty();

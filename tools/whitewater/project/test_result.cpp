@@ -121,6 +121,8 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     digest.totals =
         fmt::format("{} new, {}{} known, {} gone; {}", counts[Status::is_new], compared,
                     counts[Status::known], counts[Status::gone], counted(digest.runs, "run"));
+    if (plan.options.is_interrupted() && digest.verdict != scenarios::Verdict::interrupted)
+        digest.totals += "; interrupted";
     if (const std::size_t left_out = plan.options.left_out.size(); left_out > 0)
         digest.totals += "; " + counted(left_out, "scenario") + " not applicable";
 }
@@ -159,7 +161,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     compare_advice(plan, runs.advice(), digest);
     conclude_test(plan, digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
-    const int code = runs.pipeline().finish(digest, plan.options, plan.options.junit_file);
+    const int code = runs.pipeline().finish(digest, plan.options);
     // Nothing shows if the sources of a command have changed, so a job that always passes --resume
     // must not get this verdict again.
     if (!plan.options.is_interrupted()) folder.forget_results();

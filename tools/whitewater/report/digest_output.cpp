@@ -47,13 +47,15 @@ void add_digest_options(po::options_description& options, const char* json) {
     add_verbose_option(options);
     options.add_options()("json", json)(
         "markdown", po::value<std::string>()->value_name("FILE"),
-        "write the summary for a pull request, or add it to $GITHUB_STEP_SUMMARY");
+        "write the summary for a pull request, or add it to $GITHUB_STEP_SUMMARY")(
+        "junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
 }
 
 DigestOptions digest_options_in(const Parsed& parsed) {
     return {.verbose = parsed.options.count("verbose") != 0,
             .json = parsed.options.count("json") != 0,
-            .markdown_file = text_of(parsed, "markdown")};
+            .markdown_file = text_of(parsed, "markdown"),
+            .junit_file = text_of(parsed, "junit")};
 }
 
 void write_markdown(const Digest& digest, const DigestOptions& options) {

@@ -13,11 +13,12 @@ struct DigestOptions {
     bool verbose = false;
     bool json = false;
     std::string markdown_file;
+    std::string junit_file{};
     std::string ending{};  // of the last line on a terminal
 };
 
 void add_verbose_option(boost::program_options::options_description& options);
-// Adds all three. `json` is the help for --json.
+// Adds all four. `json` is the help for --json.
 void add_digest_options(boost::program_options::options_description& options,
                         const char* json = "print the summary as JSON on standard output");
 // Reads those that the command has.

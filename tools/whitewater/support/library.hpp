@@ -14,7 +14,8 @@ namespace whitewater::tools {
 // A paragraph for the help of each command that takes scenarios.
 inline constexpr std::string_view about_names =
     "FILE is a path or names a scenario that is installed with Whitewater, such as "
-    "@election/a_leader_emerges. @election is that whole folder, and @all is everything. @standard "
+    "@election/a_leader_emerges. @election is that whole folder, and @all is everything but the "
+    "bugs of libraries in @upstream. @standard "
     "leaves out the scenarios of the bugs that are planted in Whitewater's own Raft.\n";
 
 // @upstream/ADAPTER has a scenario for each known bug of that adapter's library.

@@ -59,7 +59,9 @@ std::optional<int> parse_words(const Words& words, const po::options_description
     }
     if (parsed.options.count("file") != 0) parsed.files = parsed.options["file"].as<Words>();
     if (parsed.files.empty() && help.needs_file) {
-        print_err_lines("whitewater: name at least one file\n" + help.usage + "\n");
+        print_err("whitewater: name at least one file{}\n",
+                  parsed.has("seed") ? hint_for_option("--swarm", all) : "");
+        print_err_lines(help.usage + "\n");
         return scenarios::exit_code(scenarios::Verdict::usage);
     }
     return std::nullopt;

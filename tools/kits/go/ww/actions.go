@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Save is one write to disk, all or nothing. Term and vote are always written.
+// Save is one write to disk, all or nothing. Harness.Save always writes term and vote.
 type Save struct {
 	Term, VotedFor uint64
 	ID             uint64 // for the event Saved; with 0, the whole server waits for the disk

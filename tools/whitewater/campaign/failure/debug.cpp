@@ -109,8 +109,11 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     const scenarios::RunResult result = run_here(scenario, here);
     const std::string command =
         command_to_run(options, scenario.source.file, {result.seed, result.seed});
-    print_wrapped(result.findings.empty() ? headline(scenario, result) + "\n"
-                                          : failure(scenario, result, command));
+    if (result.findings.empty())
+        print_wrapped(headline(scenario, result) + "\n");
+    else
+        RunFiles(options).print_failure(0, options.verbose ? result : without_bookkeeping(result),
+                                        command);
     return exit_code(result.verdict);
 }
 

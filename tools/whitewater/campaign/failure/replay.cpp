@@ -19,7 +19,6 @@
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 
@@ -164,24 +163,20 @@ class Replay {
         RunCommandOptions alone = options_;
         alone.scenarios = {scenario};
         RunFiles files(alone);
-        const Bytes binary = options_.explain ? files.binary({result.seed, 0}) : Bytes();
-        const bool explains = !binary.empty();
-        const sim::Trace trace = explains ? trace_in(binary) : sim::Trace();
         RunResult printed = options_.verbose ? result : without_bookkeeping(result);
         // A folder of version 1 has no ID, so scripts for it look for the signature.
         if (has_failed && result.findings.front().signature == failure_.saved.id)
             printed.findings.front().signature = failure_.saved.id;
         if (has_failed)
-            files.print_failure(scenario, printed, command, explains ? &trace : nullptr);
+            files.print_failure(0, printed, command);
         else
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         if (has_failed && !is_the_same(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && !options_.explain) next_ = next_step_to_explain(command);
-        if (options_.explain && !explains)
+        if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
-        if (explains && !has_failed)
-            print_lines(tools::to_text(explanation_of(trace), trace, title_of_explanation(false)));
+        if (!has_failed) files.explain({result.seed, 0});
         flush_output();  // before the next messages on standard error
         if (files.are_wanted()) files.write(0, result, command, RunFiles::Rank::the_only_one);
     }

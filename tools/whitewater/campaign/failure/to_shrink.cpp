@@ -174,6 +174,9 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
         if (!guest) return guest.errors().front();
         options.guest = std::move(guest.value());
     }
+    // The project may know this very failure. Then it would pass, and seem to be gone.
+    if (parsed.has("project") && (file.is_trace || !file.folder.empty()) && !parsed.has("known"))
+        options.known.clear();
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;

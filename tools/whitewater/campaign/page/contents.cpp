@@ -21,15 +21,7 @@ CampaignPage::Kind kind_on_page(const scenarios::Finding& finding) {
 }
 
 Words facts_of(const Plan& plan) {
-    Words names;
-    for (const ScenarioText& scenario : plan.scenarios) names.push_back(scenario.name);
-    const bool has_files = !plan.scenarios.empty() && !plan.scenarios.front().text.empty();
-    Words facts = {fmt::format("{}; {}{}{}; Whitewater {}",
-                               plan.raft.empty() ? "Whitewater's own Raft" : plan.raft,
-                               names.size() <= 3 ? fmt::format("{}", fmt::join(names, ", "))
-                                                 : counted(names.size(), "scenario"),
-                               plan.is_swarm && has_files ? " and the swarm" : "",
-                               plan.seeds ? ", " + to_text(*plan.seeds) : "", plan.version)};
+    Words facts = {fmt::format("{}; Whitewater {}", title_of_plan(plan), plan.version)};
     if (!plan.options.settings.empty())
         facts.push_back(fmt::format("Settings: {}", fmt::join(plan.options.settings, ", ")));
     return facts;

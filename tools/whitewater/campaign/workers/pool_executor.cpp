@@ -28,10 +28,6 @@ RunResult result_alone(const Scenario& scenario, const SimulationOptions& option
     return result;
 }
 
-Bytes trace_alone(const Scenario& scenario, const SimulationOptions& options) {
-    return trace_of({scenario}, run_options(options), {0, scenario.setup.seed, nullptr});
-}
-
 // A pool counts seeds. Here, each scenario has its own, so the pool counts the scenarios.
 Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};

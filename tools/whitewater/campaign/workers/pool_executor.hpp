@@ -18,7 +18,6 @@ namespace whitewater::tools {
 // ends the process.
 scenarios::RunResult result_alone(const scenarios::Scenario& scenario,
                                   const SimulationOptions& options);
-Bytes trace_alone(const scenarios::Scenario& scenario, const SimulationOptions& options);
 
 // Also records the calls to the Raft. Fills in the trace and the calls, which include the last one
 // if the run ends its process.
