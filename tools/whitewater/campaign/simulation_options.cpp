@@ -100,6 +100,20 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
     }
 }
 
+// Returns null if the command line names no Raft.
+Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
+                                        const std::string& directory) {
+    const po::variables_map& given = parsed.options;
+    if (const std::string name = text_of(parsed, "raft"); names_library(name))
+        return Guest::build(name, build_request_of(parsed), terms);
+    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
+    if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
+    if (given.count("raft-command") != 0)
+        return Guest::start(given["raft-command"].as<std::string>(), terms, directory);
+    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
+    return std::shared_ptr<Guest>();
+}
+
 }  // namespace
 
 std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
@@ -197,26 +211,19 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
     return std::nullopt;
 }
 
-Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
+std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
                                         const std::string& directory) {
-    const po::variables_map& given = parsed.options;
-    if (const std::string name = text_of(parsed, "raft"); names_library(name))
-        return Guest::build(name, build_request_of(parsed), terms);
-    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
-    if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
-    if (given.count("raft-command") != 0)
-        return Guest::start(given["raft-command"].as<std::string>(), terms, directory);
-    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
-    return std::shared_ptr<Guest>();
+    if (options.guest != nullptr) return {};
+    Result<std::shared_ptr<Guest>> guest = guest_of(parsed, options.terms, directory);
+    if (!guest) return guest.errors();
+    options.guest = std::move(guest.value());
+    return {};
 }
 
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
-    if (options.guest == nullptr) {
-        Result<std::shared_ptr<Guest>> guest = guest_of(parsed, options.terms);
-        if (!guest) return report_errors(guest.errors());
-        options.guest = std::move(guest.value());
-    }
+    if (const auto errors = open_named_raft(parsed, options); !errors.empty())
+        return report_errors(errors);
     say_which_raft(parsed, options);
     return fit_to_raft(options, scenarios);
 }

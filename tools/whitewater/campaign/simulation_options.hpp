@@ -67,9 +67,8 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
-// These are its two halves. The guest is null if the command line names none. A program starts in
-// `directory`.
-Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
+// These are its two halves. A program starts in `directory`.
+std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
                                         const std::string& directory = ".");
 std::optional<int> fit_to_raft(SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);

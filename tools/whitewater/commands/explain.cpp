@@ -5,12 +5,10 @@
 #include <map>
 #include <set>
 
-#include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
@@ -76,23 +74,6 @@ std::string paragraphs_of(const GlossaryEntry& entry) {
     return text;
 }
 
-// Reports quote scenarios, so this returns the rows of the manual's tables that define such a word.
-Words rows_of_language(const std::string& word) {
-    const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
-    Words texts;
-    for (const std::string_view row : scenarios::lines_of(page ? as_text(page.value()) : "")) {
-        const std::size_t bar = row.find("`|");
-        if (!row.starts_with("|`") || bar == std::string_view::npos) continue;
-        std::string syntax(row.substr(1, bar));
-        std::replace_if(
-            syntax.begin(), syntax.end(), [](char c) { return c == '`' || c == '['; }, ' ');
-        if (syntax.find(" " + word + " ") != std::string::npos)
-            texts.push_back(fmt::format("in a scenario: {}\n  {}\n", row.substr(1, bar),
-                                        row.substr(bar + 2, row.size() - bar - 3)));
-    }
-    return texts;
-}
-
 }  // namespace
 
 int explain_command(const Words& words) {
@@ -114,7 +95,6 @@ int explain_command(const Words& words) {
     const std::string word = fmt::format("{}", fmt::join(parsed.files, " "));
     Words texts;
     for (const GlossaryEntry& each : entries_for(word)) texts.push_back(paragraphs_of(each));
-    if (texts.empty()) texts = rows_of_language(word);
     if (texts.empty()) {
         const Words similar = similar_words(word);
         std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));

@@ -24,20 +24,17 @@ namespace {
 
 po::options_description replay_options() {
     po::options_description options("options");
-    options.add_options()(
-        "seed", text_value("N"),
-        "run the scenario with this seed; without a scenario, run the random one of this seed")(
-        "explain", "explain step by step how the failure happened")("trace", text_value("FILE"),
-                                                                    "write the trace of the run")(
-        "html", po::value<std::string>()->value_name("FILE"),
-        "write a web page that replays the run")(
-        "original", "repeat the run of a folder as it was found, and not the shrunk one")(
-        "debug",
+    auto add = options.add_options();
+    add("seed", text_value("N"), "run SCENARIO with this seed, or else the seed's random scenario");
+    add("explain", "explain step by step how the failure happened");
+    add("trace", text_value("FILE"), "write the trace of the run");
+    add("html", text_value("FILE"), "write a web page that replays the run");
+    add("original", "repeat the run of a folder as it was found, and not the shrunk one");
+    add("debug",
         "run in this process, and stop for a debugger before the call to the Raft with the first "
-        "wrong decision: gdb --args whitewater replay FOLDER --debug")(
-        "stop-at", po::value<std::string>()->value_name("EVENT"),
-        "do the same before the call in which this event happens")(
-        "base", po::value<std::string>()->value_name("BASE"),
+        "wrong decision: gdb --args whitewater replay FOLDER --debug");
+    add("stop-at", text_value("EVENT"), "do the same before the call in which this event happens");
+    add("base", text_value("BASE"),
         "first say whether the failure is new against this version, as 'test --base' does");
     add_verbose_option(options);
     add_project_option(options);
@@ -49,11 +46,7 @@ po::options_description replay_options() {
 // Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
 // this opens the Raft first.
 Result<FailureFile> draw(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
-    if (options.guest == nullptr) {
-        Result<std::shared_ptr<Guest>> guest = guest_of(parsed, options.terms);
-        if (!guest) return guest.errors();
-        options.guest = std::move(guest.value());
-    }
+    if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
     for (const std::string& setting : options.setup)
         if (options.guest != nullptr && setting.starts_with("mutation"))
             return about("--set",

@@ -226,6 +226,19 @@ Glossary entries_of_terms(const Glossary& others) {
     return terms;
 }
 
+// Reports quote scenarios, so this returns the rows of the language's page that define the word.
+Glossary entries_of_language(const std::string& word) {
+    const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
+    Glossary rows;
+    for (const std::string& row : pieces_of(page ? as_text(page.value()) : "", '\n'))
+        for (const std::string& code : pieces_of(row.substr(0, row.find("`|")), '`'))
+            if (row.starts_with("|`") &&
+                (" " + code + " ").find(" " + word + " ") != std::string::npos)
+                rows.push_back(
+                    {.word = word, .kind = "", .page = "In a scenario:\n" + without_tables(row)});
+    return rows;
+}
+
 std::string plain_form(std::string word) {
     for (char& c : word)
         c = c == ' ' || c == '-' || c == ':'
@@ -262,7 +275,7 @@ Glossary entries_for(const std::string& word) {
         if (form == wanted || is_plural || form == "budget." + wanted) exact.push_back(each);
         if (form.ends_with('*') && wanted.starts_with(stem)) by_pattern.push_back(each);
     }
-    return exact.empty() ? by_pattern : exact;
+    return !exact.empty() ? exact : !by_pattern.empty() ? by_pattern : entries_of_language(word);
 }
 
 Words similar_words(const std::string& word) {

@@ -44,14 +44,14 @@ bool leaves_raft_to_file(const Parsed& parsed) {
     return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
 }
 
-Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Parsed parsed,
-                                            Guest::Terms terms) {
-    if (names_raft(parsed)) return guest_of(parsed, terms);
+std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
+                                     SimulationOptions& options) {
+    if (names_raft(parsed)) return open_named_raft(parsed, options);
     const std::string folder = project.path_of(".");
     if (project.build) {
         print_err_lines(project.build.text + "\n");
         if (!run_build(project.build.text, folder))
-            return project.build.mistake("this command has failed");
+            return {project.build.mistake("this command has failed")};
     }
     const bool is_all_of_file = leaves_raft_to_file(parsed);
     const scenarios::RaftSource source = raft_of(project);
@@ -61,9 +61,8 @@ Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Parsed parse
         supply(parsed, "raft-source", source.checkout);
         supply(parsed, "raft-version", source.version);
     }
-    Result<std::shared_ptr<Guest>> guest = guest_of(parsed, terms, folder);
-    if (guest || !is_all_of_file) return guest;
-    return in_file(project, guest.errors().front());
+    const std::vector<Diagnostic> errors = open_named_raft(parsed, options, folder);
+    return errors.empty() || !is_all_of_file ? errors : std::vector{in_file(project, errors[0])};
 }
 
 void add_project_option(boost::program_options::options_description& options) {
@@ -93,9 +92,8 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
         if (parsed.files.empty()) options.add_settings({each.text});
     if (auto errors = read_options_over(project.value(), parsed, options); !errors.empty())
         return errors;
-    Result<std::shared_ptr<Guest>> guest = open_raft_of(project.value(), parsed, options.terms);
-    if (!guest) return guest.errors();
-    options.guest = std::move(guest.value());
+    if (auto errors = open_raft_of(project.value(), parsed, options); !errors.empty())
+        return errors;
     options.is_raft_of_project = leaves_raft_to_file(parsed);
     return mistakes_in(project.value(), {}, run_options(options).guest);
 }

@@ -1,7 +1,6 @@
 // Gives a command the Raft and the options that the project's file names.
 #pragma once
 
-#include <memory>
 #include <vector>
 
 #include "tools/whitewater/campaign/simulation_options.hpp"
@@ -16,8 +15,8 @@ std::vector<Diagnostic> read_options_over(const scenarios::Project& project, Par
 bool leaves_raft_to_file(const Parsed& parsed);
 
 // Builds and opens the file's Raft, or opens the one that the command line names.
-Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Parsed parsed,
-                                            Guest::Terms terms);
+std::vector<Diagnostic> open_raft_of(const scenarios::Project& project, Parsed parsed,
+                                     SimulationOptions& options);
 
 void add_project_option(boost::program_options::options_description& options);
 

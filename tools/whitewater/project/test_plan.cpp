@@ -141,9 +141,7 @@ class TestPlanner {
                 baseline_file, "somebody has edited this file; to replace it, remove it first"));
     }
 
-    void open_raft() {
-        take(open_raft_of(project_, parsed_, plan_.options.terms), plan_.options.guest);
-    }
+    void open_raft() { errors_ = open_raft_of(project_, parsed_, plan_.options); }
 
     void check_with_raft() {
         errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
