@@ -26,7 +26,9 @@ const ConfigurationEntry* Checkers::unapplied_change(const ObservedServer& s) co
 
 // §4.2.2: a removed server must stand until its removal is committed, because it may have the only
 // log that can win. After that, it has no reason to, and a learner never had one (§4.2.1). A leader
-// that loses its vote may go on, because it begins no election.
+// that loses its vote may go on, because it begins no election. So may a candidate: n2 enters term
+// 3 as a voter, and its disk is slow. It switches to the entry that demotes it when that is saved,
+// and its requests leave only later, once its vote is saved, too.
 //
 // §4.1 lets only neighboring configurations be in use together. A server that switches when it
 // applies is already one behind its log. If it also stands while a committed change waits, it can
@@ -36,7 +38,7 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     count_comparison(Check::committed_configuration);
     const ConfigurationEntry& latest = configuration_at(s.log, s.log.last().index);
     const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
-    if (!voters.contains(s.self) && latest.id.index <= s.commit) {
+    if (!voters.contains(s.self) && !s.began_term_as_voter && latest.id.index <= s.commit) {
         const Facts facts{{Fact::refused_a_candidate, s.refused_in >= s.followed_in}};
         return report_with(Check::committed_configuration, facts, [&] {
             return details({"no_vote", {s.self}},

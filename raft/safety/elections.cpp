@@ -19,6 +19,7 @@ bool has_kept_its_term(const ObservedServer& s) {
 void Checkers::term_changed(ObservedServer& s, Term term) {
     monotonic_term(s, term);
     if (term != s.term) s.counted = {};
+    if (term != s.term) s.began_term_as_voter = s.configuration.voters().contains(s.self);
     s.term = term;
 }
 

@@ -106,6 +106,7 @@ struct ObservedServer {
     std::pair<Term, EntryId> early_fetch{};
     Index configured{};                // the entry that `configuration` is from
     std::optional<Term> refused_in{};  // the latest term in which it refused a vote or a pre-vote
+    bool began_term_as_voter = false;  // by the members that it used then
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

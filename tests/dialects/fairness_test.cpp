@@ -145,6 +145,14 @@ TEST(ALateSwitch, MayShowItsMembersBeforeItsAppliedIndex) {
     exemptions_of("nodes 3\nelect n3\nmembers n1 learners n2 n3\nwait 1s\n");
 }
 
+// n2 stands as a voter, and its requests wait for its disk until it has become a learner.
+TEST(ALateSwitch, MayTakeTheVoteOfACandidate) {
+    speak({switches_when_saved, repeats_members, never_pre_vote, first_entries, batches});
+    exemptions_of(
+        "nodes 3\ncrash n2\nadd n2 as learner\nwait 1s\nrestart n2\ndisk n2 slow by 500ms\n"
+        "wait 100ms\ncrash leader\nwait 1s\n");
+}
+
 TEST(FirstEntries, MayAddTheInitialMembersOneByOne) {
     speak({first_entries, switches_when_applied});
     exemptions_of("nodes 3\nc1 put x 1 -> ok\ncrash all\n");

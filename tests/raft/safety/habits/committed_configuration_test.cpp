@@ -57,6 +57,21 @@ TEST(CommittedConfiguration, ALearnerMayStandOnlyUntilItKnowsThatItsDemotionIsCo
     }
 }
 
+TEST(CommittedConfiguration, ACandidateThatLosesItsVoteMayFinishOnlyThatElection) {
+    CheckerHarness h = after_change(n3_learns);
+    h.commit(n3, 2);
+    h.term(n3, 2);
+    h.role(n3, Role::candidate);
+    h.use(n3, n3_learns, 2);
+    h.sync(n3);
+    h.request(n3, MessageKind::request_vote, 2);
+    EXPECT_EQ(h.failures().find("committed_configuration"), std::string::npos) << h.failures();
+    h.term(n3, 3);
+    h.sync(n3);
+    h.request(n3, MessageKind::request_vote, 3);
+    EXPECT_NE(h.failures().find("committed_configuration.no_vote"), std::string::npos);
+}
+
 TEST(CommittedConfiguration, AnElectionCountsIfItsRequestPrecedesTheStatus) {
     CheckerHarness h = after_change(n3_learns);
     h.use(n3, n3_learns, 2);
