@@ -96,27 +96,22 @@ scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
 }
 
 // Returns a finding or advice for each budget that is exceeded, or an exemption if that is known.
-RunResult Summary::judge_budgets() const {
+RunResult Summary::judge_budgets(IsExceeded is_exceeded) const {
     RunResult all;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
-        if (is_judged(i) && budgets_[i].is_over(all_budgets()[i]))
+        if (is_judged(i) && (budgets_[i].*is_exceeded)(all_budgets()[i]))
             judge().admit(finding_of_budget(i), all);
     judge().conclude(all);
     return all;
 }
 
 bool Summary::is_far_over_a_budget() const {
-    RunResult all;
-    for (std::size_t i = 0; i < budgets_.size(); ++i)
-        if (is_judged(i) && budgets_[i].is_far_over(all_budgets()[i]))
-            judge().admit(finding_of_budget(i), all);
-    judge().conclude(all);
-    return !all.findings.empty();
+    return !judge_budgets(&OfBudget::is_far_over).findings.empty();
 }
 
 // Until all runs are there, nobody knows what they lack.
 RunResult Summary::judge_together() const {
-    RunResult all = judge_budgets();
+    RunResult all = judge_budgets(&OfBudget::is_over);
     if (gap_) return all;
     if (has_ended_early_ && all.findings.empty())
         all.findings.push_back(make_finding(Verdict::undecided, "campaign.unfinished",

@@ -80,13 +80,14 @@ class Summary {
     struct OfBudget : scenarios::BudgetSum {
         RunId worst_run;
     };
+    using IsExceeded = bool (OfBudget::*)(const scenarios::Budget&) const;
 
     void add_failure(const scenarios::FailedRun& failed);
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;
     scenarios::Judge judge() const;
-    scenarios::RunResult judge_budgets() const;
+    scenarios::RunResult judge_budgets(IsExceeded is_exceeded) const;
     // Returns the findings, the advice, and the exemptions that only all runs together have.
     scenarios::RunResult judge_together() const;
     void judge_scenarios(std::vector<Problem>& problems) const;
