@@ -103,13 +103,12 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
 // Returns null if the command line names no Raft.
 Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
                                         const std::string& directory) {
-    const po::variables_map& given = parsed.options;
     if (const std::string name = text_of(parsed, "raft"); names_library(name))
         return Guest::build(name, build_request_of(parsed), terms);
     if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
-    if (given.count("raft") != 0) return Guest::open(given["raft"].as<std::string>(), terms);
-    if (given.count("raft-command") != 0)
-        return Guest::start(given["raft-command"].as<std::string>(), terms, directory);
+    if (parsed.has("raft")) return Guest::open(text_of(parsed, "raft"), terms);
+    if (parsed.has("raft-command"))
+        return Guest::start(text_of(parsed, "raft-command"), terms, directory);
     if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
     return std::shared_ptr<Guest>();
 }
@@ -166,27 +165,26 @@ void add_simulation_options(po::options_description& options) {
 }
 
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
-    const po::variables_map& given = parsed.options;
     std::vector<Diagnostic> errors;
-    if (given.count("set") != 0)
-        if (const auto error = options.add_settings(given["set"].as<Words>()))
+    if (parsed.has("set"))
+        if (const auto error = options.add_settings(parsed.options["set"].as<Words>()))
             errors.push_back(*error);
-    if (given.count("raft-option") != 0)
-        read_raft_options(given["raft-option"].as<Words>(), options, errors);
+    if (parsed.has("raft-option"))
+        read_raft_options(parsed.options["raft-option"].as<Words>(), options, errors);
     read_counts(parsed, options, errors);
     static_cast<DigestOptions&>(options) = digest_options_in(parsed);
-    if (given.count("known") != 0) {
-        const Words known = given["known"].as<Words>();
+    if (parsed.has("known")) {
+        const Words known = parsed.options["known"].as<Words>();
         options.known = {known.begin(), known.end()};
     }
-    if (given.count("raft") != 0 && given.count("raft-command") != 0)
+    if (parsed.has("raft") && parsed.has("raft-command"))
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     for (const std::string name : {"raft-version", "raft-source"})
-        if (given.count(name) != 0 && given[name].as<std::string>().empty())
+        if (parsed.has(name.c_str()) && text_of(parsed, name.c_str()).empty())
             errors.push_back(about("--" + name, "its value is empty"));
-    options.terms = {.is_beyond_needs = given.count("beyond-needs") != 0,
-                     .saves_first = given.count("saves-first") != 0};
-    options.strict = given.count("strict") != 0;
+    options.terms = {.is_beyond_needs = parsed.has("beyond-needs"),
+                     .saves_first = parsed.has("saves-first")};
+    options.strict = parsed.has("strict");
     options.fail_on = fail_on_given(parsed, errors);
     options.is_interrupted = is_interrupted;
     return errors;

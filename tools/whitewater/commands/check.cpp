@@ -58,15 +58,14 @@ po::options_description check_options() {
 
 // Reads the options. Returns an error, or nullopt.
 std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
-    const po::variables_map& given = parsed.options;
     options.model = text_of(parsed, "model");
     options.is_exact = parsed.has("exact");
-    options.json = given.count("json") != 0;
-    if (given.count("init") != 0) options.initial = text_of(parsed, "init");
-    if (given.count("ignore") != 0) options.ignore = given["ignore"].as<Words>();
+    options.json = parsed.has("json");
+    if (parsed.has("init")) options.initial = text_of(parsed, "init");
+    if (parsed.has("ignore")) options.ignore = parsed.options["ignore"].as<Words>();
     options.html_file = text_of(parsed, "html");
     options.order_file = text_of(parsed, "order");
-    if (given.count("format") != 0) {
+    if (parsed.has("format")) {
         options.format = linearizability::format_named(text_of(parsed, "format"));
         if (!options.format)
             return about(
@@ -75,7 +74,7 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
                             "etcd-report",
                             text_of(parsed, "format")));
     }
-    if (given.count("budget") != 0) {
+    if (parsed.has("budget")) {
         const auto budget = scenarios::read_duration(text_of(parsed, "budget"));
         if (!budget.value || budget.value->us < 0)
             return about("--budget", "give a time, such as 10s or 500ms");

@@ -40,16 +40,15 @@ po::options_description run_options() {
 // Reads the options that only this command has. Returns the mistakes.
 std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& options) {
     std::vector<Diagnostic> errors = read_options_and_project(parsed, options);
-    const po::variables_map& given = parsed.options;
-    options.seeds = seeds_given(given, errors);
+    options.seeds = seeds_given(parsed.options, errors);
     options.trace_file = text_of(parsed, "trace");
     options.html_file = text_of(parsed, "html");
     options.out_folder = text_of(parsed, "out");
-    if (given.count("out") != 0 && options.out_folder.empty())
+    if (parsed.has("out") && options.out_folder.empty())
         errors.push_back(about("--out", "the name of the folder is empty"));
-    options.explain = given.count("explain") != 0;
-    options.twice = given.count("twice") != 0;
-    options.quiet = given.count("quiet") != 0;
+    options.explain = parsed.has("explain");
+    options.twice = parsed.has("twice");
+    options.quiet = parsed.has("quiet");
     return errors;
 }
 

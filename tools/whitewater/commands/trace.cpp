@@ -67,8 +67,7 @@ po::options_description trace_options() {
 
 // Reads the options and returns the errors.
 std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& options) {
-    const po::variables_map& given = parsed.options;
-    std::vector<Diagnostic> errors = read_filter_options(given, options.filter);
+    std::vector<Diagnostic> errors = read_filter_options(parsed.options, options.filter);
     std::vector<std::string_view> names;
     names.reserve(formats.size());
     for (const FormatRow& row : formats) names.push_back(row.name);
@@ -76,29 +75,29 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
     if (parsed.files.size() > 1) errors.push_back(about("trace", "convert one trace at a time"));
     options.file = parsed.files.front();
     options.size.most_lines = limit_of(parsed, errors);
-    if (given.count("output") != 0) {
-        options.output = given["output"].as<std::string>();
+    if (parsed.has("output")) {
+        options.output = text_of(parsed, "output");
         const auto clashes =
             output_errors({options.file}, {{"--output", options.output}}, Dash::is_standard_output);
         errors.insert(errors.end(), clashes.begin(), clashes.end());
         if (options.output == "-") options.output.clear();
     }
-    if (given.count("to") == 0) {
+    if (!parsed.has("to")) {
         errors.push_back(about("--to", "choose a format: " + list));
         return errors;
     }
-    const auto name = given["to"].as<std::string>();
+    const auto name = text_of(parsed, "to");
     const auto known = std::find(names.begin(), names.end(), name);
-    const bool is_known = known != names.end();
-    if (is_known) options.format = formats[static_cast<std::size_t>(known - names.begin())];
-    if (!is_known) {
+    if (known == names.end()) {
         const bool is_time = scenarios::read_duration(name).value.has_value();
         std::string hint = scenarios::did_you_mean(name, names);
         if (hint.empty()) hint = "; choose one of " + list;
         if (is_time) hint += "; to give a time, use --until";
         errors.push_back(about("--to", fmt::format("there is no format '{}'{}", name, hint)));
+        return errors;
     }
-    if (is_known && !options.format.takes_filter && !options.filter.selects_everything())
+    options.format = formats[static_cast<std::size_t>(known - names.begin())];
+    if (!options.format.takes_filter && !options.filter.selects_everything())
         errors.push_back(
             about("--to", fmt::format("{} always contains the whole run; leave out the options "
                                       "that select events",
