@@ -111,14 +111,10 @@ void carry_out(const Campaign& campaign, const SimulationOptions& options, Summa
         pass_on_output(*outcome, options.guest.get());
         if (outcome->has_slept && !outcome->death)
             remark(campaign, run, "slept for seconds, but not when it was repeated");
-        ScenarioAnswer answer;
-        if (outcome->death) {
-            scenarios::Scenario scenario = campaign.scenario_of(run);
-            scenario.setup.seed = run.seed;
-            answer = answer_up_to_death(scenario, *outcome, options, campaign.reach);
-        } else {
-            answer = answer_of(*outcome);
-        }
+        ScenarioAnswer answer =
+            outcome->death
+                ? answer_up_to_death(campaign.scenario_of(run), *outcome, options, campaign.reach)
+                : answer_of(*outcome);
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;
         result.raft = options.raft();

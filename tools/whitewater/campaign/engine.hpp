@@ -15,8 +15,8 @@ enum class Next : std::uint8_t { run, scenario, nothing };
 
 struct Campaign {
     std::vector<SeedRange> work;
-    Task task;  // answers like task_of()
-    std::function<scenarios::Scenario(const RunId&)> scenario_of;
+    Task task;                                                     // answers like task_of()
+    std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
     std::function<Next(const RunId&, ScenarioAnswer)> take;  // also a run that was interrupted
     std::function<void(const Activity&)> show_progress;
     // Returns the run for a seed and a scenario of `work`, in case that counts something else.

@@ -58,17 +58,12 @@ class Runner {
                 options_.out_folder.empty() || finding.verdict == Verdict::vacuous;
             return has_none ? "" : scenarios::failure_in(options_.out_folder, finding.id).path();
         };
-        const auto scenario_of = [this](const RunId& run) {
-            Scenario seeded = options_.scenarios[run.scenario];
-            seeded.setup.seed = run.seed;
-            return seeded;
-        };
         const auto command_for = [this](const scenarios::FailedRun& failed) {
             return reproduction(failed.run.seed, failed.finding, failed.behind);
         };
         return {.command_for = command_for,
                 .folder_for = folder_for,
-                .scenario_of = scenario_of,
+                .scenario_of = [this](const RunId& run) { return scenario_of(run); },
                 .options_of = [this](const RunId&) -> SimulationOptions { return options_; },
                 .has_causes = false};
     }
@@ -105,7 +100,8 @@ class Runner {
         task.is_recorded = !is_many() && (files_.are_wanted() || options_.explain);
         task.reach = scenarios::Reach::as_run;
         Campaign all{
-            work, task_of(options_.scenarios, task), [this](const RunId&) { return scenario(); },
+            work, task_of(options_.scenarios, task),
+            [this](const RunId& run) { return scenario_of(run); },
             [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
             [this](const Activity& activity) {
                 show_progress(fmt::format("seed {}, {} simulated, {} events, {}", activity.seed,
@@ -116,6 +112,11 @@ class Runner {
         return all;
     }
 
+    Scenario scenario_of(const RunId& run) const {
+        Scenario seeded = options_.scenarios[run.scenario];
+        seeded.setup.seed = run.seed;
+        return seeded;
+    }
     Seeds seeds_of(std::size_t index) const {
         return options_.seeds.value_or(own_seeds(options_.scenarios[index]));
     }
