@@ -28,6 +28,7 @@ struct Slot {
 };
 std::array<Slot, 2> slots;
 std::size_t latest_slot = 1;
+std::uint64_t servers_started = 0;
 std::string counters_folder;  // empty: nobody wants the coverage
 
 bool starts_apart(const Program& program) {
@@ -95,12 +96,13 @@ ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     return entry;
 }
 
-void* start_in(const std::shared_ptr<Program>& running, ww_harness* harness, const ww_start* from) {
-    static std::uint64_t servers = 0;
+template <std::size_t slot>
+void* start(ww_harness* harness, const ww_start* from) {
+    const std::shared_ptr<Program>& running = slots[slot].program;
     auto server = std::make_unique<PipeServer>();
     server->program = starts_apart(*running) ? running->sibling(from->seed) : running;
     server->program->ensure_started();
-    server->number = ++servers;
+    server->number = ++servers_started;
     server->harness = harness;
     server->initial_members = from->member_count;
     FrameWriter& out = server->program->out();
@@ -110,11 +112,6 @@ void* start_in(const std::shared_ptr<Program>& running, ww_harness* harness, con
     out.end();
     execute_answer(*server->program, *server);
     return server.release();
-}
-
-template <std::size_t slot>
-void* start(ww_harness* harness, const ww_start* from) {
-    return start_in(slots[slot].program, harness, from);
 }
 
 void step(void* to, const ww_event* event) {
