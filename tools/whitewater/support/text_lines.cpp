@@ -14,13 +14,6 @@ namespace whitewater::tools {
 
 namespace {
 
-// Removes the first line and its line break from the text, and returns the line.
-std::string_view take_line(std::string_view& text) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    return line;
-}
-
 // Returns the size of the first word of a command, as a shell reads it.
 std::size_t size_of_shell_word(std::string_view command) {
     char quote = 0;  // the character that began it: ', ", or $ for $'
@@ -83,6 +76,12 @@ bool starts_with_carets(std::string_view text) {
 }
 
 }  // namespace
+
+std::string_view take_line(std::string_view& text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    return line;
+}
 
 std::string counted(std::uint64_t count, const char* what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");

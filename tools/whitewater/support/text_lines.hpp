@@ -10,6 +10,9 @@
 
 namespace whitewater::tools {
 
+// Removes the first line and its line break from the text, and returns the line.
+std::string_view take_line(std::string_view& text);
+
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
 

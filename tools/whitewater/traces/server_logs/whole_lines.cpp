@@ -5,6 +5,8 @@
 #include <charconv>
 #include <optional>
 
+#include "tools/whitewater/support/text_lines.hpp"
+
 namespace whitewater::tools {
 
 namespace {
@@ -61,19 +63,12 @@ std::optional<std::string> message_of_bytes(std::string_view line) {
 }  // namespace
 
 std::string_view WholeLines::take() {
-    const std::string_view line = take_from_file();
-    number_ = taken_;
+    const std::string_view line = take_line(text_);
+    number_ = ++taken_;
     is_partial_ = false;
     if (std::optional<std::string> message = message_of_bytes(line))
         return restored_ = std::move(*message);
     return joined_with_rest(line);
-}
-
-std::string_view WholeLines::take_from_file() {
-    const std::string_view line = text_.substr(0, text_.find('\n'));
-    text_.remove_prefix(std::min(line.size() + 1, text_.size()));
-    ++taken_;
-    return line;
 }
 
 // The result has the beginning of the first part's wrapper, and the end of the last one's.
@@ -86,7 +81,8 @@ std::string_view WholeLines::joined_with_rest(std::string_view line) {
         is_partial_ = !next || next->stream != part->stream;
         if (is_partial_) break;
         part = next;
-        line = take_from_file();
+        line = take_line(text_);
+        ++taken_;
         restored_ += line.substr(part->begin, part->end - part->begin);
     }
     return restored_ += line.substr(part->end);

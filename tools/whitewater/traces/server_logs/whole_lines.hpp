@@ -22,7 +22,6 @@ class WholeLines {
     bool is_partial() const { return is_partial_; }
 
   private:
-    std::string_view take_from_file();
     std::string_view joined_with_rest(std::string_view line);
 
     std::string_view text_;  // that is left
