@@ -8,11 +8,19 @@
 #include "scenarios/failure/diagram.hpp"
 #include "sim/trace.hpp"
 #include "sim/trace/json.hpp"
+#include "sim/trace/json_text.hpp"
 #include "tools/whitewater/traces/event_filter.hpp"
 
 namespace whitewater::tools {
 
 using TextOut = sim::TextOut;
+
+// Returns the text as a JSON string, with its quotes.
+inline std::string json_string(std::string_view text) {
+    std::string json;
+    sim::append_string(json, text);
+    return json;
+}
 
 // Writes a log for ShiViz, with a line for each selected event: number, time, kind, host, vector
 // clock, and description. The log starts with the regular expression that ShiViz needs. Steps and

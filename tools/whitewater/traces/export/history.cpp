@@ -24,12 +24,6 @@ void begin_history_line(const Record& event, const char* what, std::string& out)
     sim::append_hex(out, event.op.value);
 }
 
-std::string json_string(std::string_view text) {
-    std::string json;
-    sim::append_string(json, text);
-    return json;
-}
-
 // These append the line of an event. They return what is wrong with it, or an empty string.
 std::string append_call(const Record& event, std::string_view text, std::string& out) {
     constexpr std::array functions = {"get", "put", "remove", "append", "cas"};

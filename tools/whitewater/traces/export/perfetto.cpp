@@ -144,9 +144,9 @@ class PerfettoStates {
                                 is_shown(id, "file_call", "file_synced")
                           : is_shown(id, "invoke", "result")))
             return;
-        std::string args = fmt::format(R"({{"event":{},"ending":)", open.event);
-        sim::append_string(args, printable(ending));
-        write(open.spot, now, {open.name, is_node(id) ? "disk" : "operation", args + "}"});
+        const std::string args = fmt::format(R"({{"event":{},"ending":{}}})", open.event,
+                                             json_string(printable(ending)));
+        write(open.spot, now, {open.name, is_node(id) ? "disk" : "operation", args});
     }
 
     void update_role(NodeId id, Time now) {
@@ -209,9 +209,7 @@ std::string args_of(const Record& record, const std::string& words) {
         args += R"(,"operation":)";
         sim::append_hex(args, record.op.value);
     }
-    args += R"(,"words":)";
-    sim::append_string(args, words);
-    return args + "}";
+    return args + fmt::format(R"(,"words":{}}})", json_string(words));
 }
 
 // A message is a slice of one microsecond, because arrows connect slices. Slices of the same
@@ -279,15 +277,11 @@ void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffe
 
 void write_perfetto(const Trace& trace, const EventFilter& filter, const TextOut& out) {
     TextBuffer buffer(out);
-    std::string& head = buffer.text();
-    head += R"({"displayTimeUnit":"ms","otherData":{"scenario":)";
-    sim::append_string(head, trace.scenario_file);
-    head += fmt::format(R"(,"seed":"{}","fingerprint":"{:016x}","whitewater":)", trace.seed,
-                        trace.fingerprint);
-    sim::append_string(head, trace.version);
-    head += R"(,"verdict":)";
-    sim::append_string(head, trace.verdict);
-    head += R"(},"traceEvents":[)";
+    buffer.text() +=
+        fmt::format(R"({{"displayTimeUnit":"ms","otherData":{{"scenario":{},"seed":"{}",)"
+                    R"("fingerprint":"{:016x}","whitewater":{},"verdict":{}}},"traceEvents":[)",
+                    json_string(trace.scenario_file), trace.seed, trace.fingerprint,
+                    json_string(trace.version), json_string(trace.verdict));
     write_trace_events(trace, filter, buffer);
     buffer.text() += "\n]}\n";
 }
