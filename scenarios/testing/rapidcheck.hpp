@@ -57,6 +57,7 @@ inline bool holds_for_random_scenarios(const Property& property = {},
                                        const std::string& name = "random_scenario") {
     return detail::holds_for_seeds(name, property, [&](std::uint32_t seed) {
         scenarios::Scenario scenario = scenarios::random_scenario(seed, swarm());
+        scenario.source.file = name;
         if (!obstacle(scenario).empty()) RC_DISCARD("not applicable to this Raft");
         const std::string failure = first_real_failure(scenario, seed, seed, name, property);
         if (!failure.empty()) RC_FAIL(failure);

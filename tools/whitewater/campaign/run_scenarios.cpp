@@ -71,6 +71,8 @@ class Runner {
     // Adds the next step for the failure that people read first.
     Digest completed(Digest digest) const {
         if (prints_runs()) digest.next = next_;
+        if (options_.twice && digest.verdict == Verdict::passed)
+            digest.totals += "; each repeated exactly";
         if (is_crowded() && !options_.json && digest.failed > 0 &&
             !digest.failures.front().command.empty())
             digest.next = next_step_to_explain(digest.failures.front().command);

@@ -176,8 +176,8 @@ std::string Blame::alteration() const {
     if (altered > 0 || has_kept_causes_ || repeated == 0)
         return fmt::format("the change altered {} of {}", altered, runs);
     return fmt::format(
-        "the change altered none of {}: it keeps all behavior, no run reaches it, or the base "
-        "has it by mistake",
+        "the change altered none of {}: either it changes no behavior, no run reaches it, or the "
+        "base already has it",
         runs);
 }
 

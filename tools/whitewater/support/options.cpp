@@ -22,8 +22,8 @@ namespace {
 std::string hint_for_option(std::string name, const po::options_description& options) {
     name.resize(std::min(name.find('='), name.size()));
     if (name == "--swarm" || name == "--for")
-        return "; 'whitewater explore --swarm' searches random scenarios, and 'whitewater replay "
-               "--seed N' repeats one";
+        return "; 'whitewater explore --swarm' searches and shrinks random scenarios, and "
+               "'whitewater replay --seed N' repeats one";
     Words names;
     for (const auto& each : options.options()) names.push_back("--" + each->long_name());
     return scenarios::did_you_mean(name, {names.begin(), names.end()});

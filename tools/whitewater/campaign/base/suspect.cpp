@@ -200,8 +200,8 @@ std::string evidence_for(const Suspect& suspect, const char* change, const char*
         return fmt::format(
             "With most seeds that repeat it, {} has ended earlier in another failure.", base);
     if (pairs.count == 0) return "The comparison ended before it got to other seeds.";
-    return fmt::format("Of {} other seeds, {} had it with {}, and {} with {}.", pairs.count, change,
-                       pairs.with_change, base, pairs.with_base);
+    return fmt::format("With {} more seeds, {} failed like this in {} runs, and {} in {}.",
+                       pairs.count, change, pairs.with_change, base, pairs.with_base);
 }
 
 }  // namespace whitewater::tools
