@@ -153,6 +153,13 @@ TEST(ALateSwitch, MayTakeTheVoteOfACandidate) {
         "wait 100ms\ncrash leader\nwait 1s\n");
 }
 
+TEST(ALateSwitch, PrecedesAnElectionThatTheSameSaveDecides) {
+    speak({switches_when_saved, two_terms, more_syncs});
+    exemptions_of(
+        "nodes 3\nlearners 1\nseed 11\nraft pre-vote off check-quorum off\nremove n2\nremove n3\n"
+        "wait 1s\ndisk n1 slow by 400ms for 100ms\npromote n4\nwait 1s\n");
+}
+
 TEST(FirstEntries, MayAddTheInitialMembersOneByOne) {
     speak({first_entries, switches_when_applied});
     exemptions_of("nodes 3\nc1 put x 1 -> ok\ncrash all\n");
