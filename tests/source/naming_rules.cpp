@@ -22,10 +22,11 @@ bool is_vague_type(std::string_view name) {
     return false;
 }
 
-// Returns whether the name belongs to the standard or JSON library, so we didn't choose it.
+// Returns whether the name belongs to the standard library, JSON, or Boost, so we didn't choose it.
 bool is_foreign(const Word& word) {
-    constexpr std::array<std::string_view, 3> json = {"get_ptr", "get_ref", "get_to"};
-    return word.qualified.starts_with("std::") || is_one_of(json, word.name);
+    constexpr std::array<std::string_view, 4> others = {"get_option_name", "get_ptr", "get_ref",
+                                                        "get_to"};
+    return word.qualified.starts_with("std::") || is_one_of(others, word.name);
 }
 
 bool is_vague(const Word& word) {
