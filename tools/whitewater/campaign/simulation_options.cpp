@@ -164,6 +164,11 @@ void add_simulation_options(po::options_description& options) {
     add_fail_on_option(options);
 }
 
+std::set<std::string> known_given(const Parsed& parsed) {
+    const Words known = parsed.has("known") ? parsed.options["known"].as<Words>() : Words();
+    return {known.begin(), known.end()};
+}
+
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
     std::vector<Diagnostic> errors;
     if (parsed.has("set"))
@@ -173,10 +178,7 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
         read_raft_options(parsed.options["raft-option"].as<Words>(), options, errors);
     read_counts(parsed, options, errors);
     static_cast<DigestOptions&>(options) = digest_options_in(parsed);
-    if (parsed.has("known")) {
-        const Words known = parsed.options["known"].as<Words>();
-        options.known = {known.begin(), known.end()};
-    }
+    options.known = known_given(parsed);
     if (parsed.has("raft") && parsed.has("raft-command"))
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     for (const std::string name : {"raft-version", "raft-source"})

@@ -51,6 +51,8 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
 
 void add_simulation_options(boost::program_options::options_description& options);
 
+// Returns the values of --known.
+std::set<std::string> known_given(const Parsed& parsed);
 // Reads the values of these options, except for the Raft to test. Returns the mistakes.
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
 

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 
+#include "raft/safety/findings.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/judge/substance.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -171,11 +173,17 @@ Verdict Summary::verdict() const {
 
 int Summary::finish(const std::string& junit_file) const {
     const std::set<std::string> excused = judge_together().known;
+    const std::vector<std::string_view> checks(raft::check_names().begin(),
+                                               raft::check_names().end());
     std::string unused;
-    for (const std::string& word : plan_.options.known)
-        if (!total_.exemptions.contains("known." + word) && !excused.contains(word))
-            unused += (unused.empty() ? "'" : " or '") + word + "'";
-    if (!unused.empty()) print_err("no run had the known failure {}\n", unused);
+    std::string hint;
+    for (const std::string& word : plan_.options.known) {
+        if (total_.exemptions.contains("known." + word) || excused.contains(word)) continue;
+        unused += (unused.empty() ? "'" : " or '") + word + "'";
+        if (hint.empty() && !raft::check_named(raft::check_in(word)))
+            hint = scenarios::did_you_mean(raft::check_in(word), checks);
+    }
+    if (!unused.empty()) print_err("no run had the known failure {}{}\n", unused, hint);
     if (!junit_file.empty()) write_file(junit_file, junit());
     return exit_code(verdict());
 }

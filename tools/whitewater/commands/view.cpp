@@ -30,9 +30,8 @@ std::string page_name(std::string name) {
         return folder.file(scenarios::failure_files::page);
     for (const std::string_view ending : {".jsonl", ".trace", ".scenario"})
         if (name.ends_with(ending)) name.erase(name.size() - ending.size());
-    return (name.starts_with('@') ? name.substr(std::max<std::size_t>(name.rfind('/') + 1, 1))
-                                  : name) +
-           ".html";
+    if (name.starts_with('@')) name.erase(0, name.find_last_of("@/") + 1);
+    return name + ".html";
 }
 
 void write_page(const std::string& text, const std::string& page) {
@@ -101,9 +100,9 @@ int view_command(const Words& words) {
     const Help help{
         "usage: whitewater view [OPTION]... [FILE]...",
         "Writes a web page that replays a run: one HTML file, which works offline. FILE is a "
-        "trace, "
-        "a failure's folder, or a scenario. Inside a project, a scenario runs with the project's "
-        "Raft. Without FILE, the page begins with a tour of Raft, and with runs to choose from.\n",
+        "trace, a failure's folder, or a scenario. Inside a project, a scenario runs with the "
+        "project's Raft. Without FILE, the page begins with a tour of Raft, and with runs to "
+        "choose from.\n",
         false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (names_run(parsed)) return view_run(parsed);

@@ -175,8 +175,7 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
         options.guest = std::move(guest.value());
     }
     // The project may know this very failure. Then it would pass, and seem to be gone.
-    if (parsed.has("project") && (file.is_trace || !file.folder.empty()) && !parsed.has("known"))
-        options.known.clear();
+    if (file.is_trace || !file.folder.empty()) options.known = known_given(parsed);
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;
