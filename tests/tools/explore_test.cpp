@@ -130,7 +130,8 @@ TEST(Explore, FailsIfNoRunOfAScenarioTestsAnything) {
         write_bytes(folder + "/a.scenario", as_bytes("nodes 3\n" + text));
         return explore({folder, "--verbose", "--seeds", "1..30", "--out", new_folder()}, more);
     };
-    expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7, "every run was vacuous");
+    expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7,
+                  "no run tested all that it asks for");
     expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0,
                   " of 30 runs: vacuous.run, ");
     expect_result(result("expect leaders = 9\n", {"--swarm"}), 5, "in 6 runs, first with seed 1");

@@ -44,7 +44,7 @@ std::vector<Example> examples() {
 }
 
 TEST(Reference, EveryExampleIsACanonicalScenario) {
-    EXPECT_GE(examples().size(), 5u);
+    EXPECT_GE(examples().size(), 5U);
     for (const Example& example : examples()) {
         const auto result = parse(example.text, "example");
         ASSERT_TRUE(result.is_ok())

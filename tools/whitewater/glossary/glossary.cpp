@@ -232,7 +232,7 @@ Glossary entries_of_language(const std::string& word) {
     Glossary rows;
     for (const std::string& row : pieces_of(page ? as_text(page.value()) : "", '\n'))
         for (const std::string& code : pieces_of(row.substr(0, row.find("`|")), '`'))
-            if (row.starts_with("|`") &&
+            if (row.starts_with("|`") && !word.empty() &&
                 (" " + code + " ").find(" " + word + " ") != std::string::npos)
                 rows.push_back(
                     {.word = word, .kind = "", .page = "In a scenario:\n" + without_tables(row)});
