@@ -513,9 +513,8 @@ enum { /* ww_raft.needs: what the Raft relies on, so the harness doesn't violate
                                    * hides bugs, so use it only if you can't report the true order */
     WW_NEEDS_RETIREMENT = 64,     /* a leader doesn't step down when it has lost its vote, so it
                                    * then gets WW_TRANSFER_LEADERSHIP */
-    WW_NEEDS_NEW_PROCESS = 128,   /* each start of a server gets a process of its own, so none shares
+    WW_NEEDS_NEW_PROCESS = 128    /* each start of a server gets a process of its own, so none shares
                                    * global variables. Only for an adapter that is a program */
-    WW_NEEDS_THREE_VOTERS = 256   /* version 8: no configuration has only one or two voters */
 };
 enum { /* ww_raft.obeys: the settings in ww_start that it uses. The output names the others */
     WW_OBEYS_BATCH = 1,
