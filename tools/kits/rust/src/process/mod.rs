@@ -15,6 +15,7 @@
 #[cfg(whitewater_coverage)]
 mod coverage;
 mod object;
+mod stack;
 mod statics;
 mod system;
 mod thread_locals;
@@ -63,7 +64,7 @@ impl Process {
         // `Node::run` doesn't unwind, so the second exchange always happens.
         unsafe {
             self.0.exchange();
-            behind_barrier(|| node.run(work));
+            behind_barrier(|| stack::as_outermost_frame(|| node.run(work)));
             self.0.exchange();
         }
     }
