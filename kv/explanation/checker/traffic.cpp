@@ -1,5 +1,6 @@
 // Checks claims about many messages: those that a fault met, and those that a server keeps sending.
 #include <algorithm>
+#include <map>
 
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/claims/links.hpp"
@@ -81,17 +82,16 @@ bool ClaimChecker::holds(const TrafficClaim& claim) const {
 
 bool ClaimChecker::holds(const WaitClaim& claim) const {
     if (event(claim.seq) == nullptr || event(claim.since) == nullptr) return false;
-    NodeSet receivers;
+    std::map<std::uint8_t, NodeSet> receivers;  // of each kind
     for (const Record& each : trace_.records)
-        if (each.kind == Kind::send && each.node == claim.node) receivers.insert(each.peer);
+        if (each.seq > claim.since && each.kind == Kind::send && each.node == claim.node)
+            receivers[each.label].insert(each.peer);
     std::vector<WaitClaim::Requests> all;
     for (int number = 0; number < raft::message_kind_count; ++number) {
         WaitClaim::Requests requests{static_cast<MessageKind>(number), {}};
         if (!is_request(requests.kind)) continue;
-        for (const NodeId peer : receivers)
-            if (const Answer answer = answer_of(trace_, claim, requests.kind, peer);
-                answer.sent > 0)
-                requests.answers.push_back(answer);
+        for (const NodeId peer : receivers[static_cast<std::uint8_t>(number)])
+            requests.answers.push_back(answer_of(trace_, claim, requests.kind, peer));
         if (!requests.answers.empty()) all.push_back(requests);
     }
     return event(claim.seq)->node == claim.node && all == claim.requests &&
