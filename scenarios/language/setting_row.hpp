@@ -74,10 +74,11 @@ struct SettingRow {
     enum class Form {
         plain,
         positive,         // a count or a duration above zero
-        positive_or_off,  // a count; "off" is 0
+        positive_or_off,  // a count, or durations; "off" is 0
         size,             // a count of bytes, such as 64KiB
         with_sign,        // durations that may be negative
         sector,           // 512B or 4KiB
+        server,           // the number of one, such as n3
     };
     // The values that a line may write.
     struct Values {

@@ -35,6 +35,9 @@ struct RaftSettings {
     Ratio stalls{};      // the chance that it sleeps
     Duration longest_stall = milliseconds(20);
     bool follower_reads = false;
+    // Unless it is zero ("off"), the server with this number has `own_election` for `election`.
+    std::uint32_t own_election_of = 1;
+    Range<Duration> own_election{};
 
     friend bool operator==(const RaftSettings&, const RaftSettings&) = default;
 };
@@ -145,6 +148,7 @@ enum class Setting {
     disk_sector,
     lenient,
     disk_posix,
+    raft_own_election,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -205,6 +209,8 @@ inline SettingRows of_cluster(Setup& s) {
 inline SettingRows of_raft(RaftSettings& r) {
     return {
         {raft_election, "raft election", &r.election, {positive, "an election timeout"}},
+        {raft_own_election, "raft own-election", &r.own_election_of, {server, "a server"}},
+        {raft_own_election, "raft", &r.own_election, {positive_or_off, "an election timeout"}},
         {raft_heartbeat, "raft heartbeat", &r.heartbeat, {positive, "the heartbeat"}},
         {raft_pre_vote, "raft pre-vote", &r.pre_vote, {},
          {.swarm = {2}, .guests = {Feature::pre_vote, Feature::no_pre_vote}}},

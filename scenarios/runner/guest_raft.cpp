@@ -186,9 +186,12 @@ std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     leave_out_steps(scenario);
     allow_idle_rot(scenario);
     std::set<std::string> changes = lengthen_timeouts(scenario);
+    const Duration shortest = raft.own_election.max == Duration{}
+                                  ? raft.election.min
+                                  : std::min(raft.election.min, raft.own_election.min);
     if (const std::uint32_t least = min_heartbeats_per_election();
-        raft.heartbeat * least > raft.election.min) {
-        raft.heartbeat = std::max(raft.election.min / least, microseconds(1));
+        raft.heartbeat * least > shortest) {
+        raft.heartbeat = std::max(shortest / least, microseconds(1));
         changes.insert(fmt::format("heartbeats are {} apart: {} needs {} in an election timeout",
                                    to_text(raft.heartbeat), title(), least));
     }
@@ -222,6 +225,11 @@ std::set<std::string> GuestRaft::lengthen_timeouts(Scenario& scenario) const {
                                    to_text(raft.heartbeat), title()));
     }
     const Duration least = min_election_timeout();
+    if (Range<Duration>& own = raft.own_election; own.max != Duration{} && own.min < least) {
+        own = {least, own.max + (least - own.min)};
+        changes.insert(fmt::format("n{}'s election timeout is {}: {} needs at least {}",
+                                   raft.own_election_of, to_text(own), title(), to_text(least)));
+    }
     if (raft.election.min >= least) return changes;
     const Duration longer = least - raft.election.min;
     const Duration usual = raft.election.max;

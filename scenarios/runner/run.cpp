@@ -71,8 +71,8 @@ class Run {
   private:
     kv::ClusterSettings settings() {
         kv::ClusterSettings settings = cluster_settings(scenario_.setup, options_.seed);
-        settings.consensus =
-            is_ours() ? options_.consensus : features_.watching(options_.consensus);
+        settings.consensus = fitted_.with_timeouts(
+            is_ours() ? options_.consensus : features_.watching(options_.consensus));
         settings.can_replace = is_ours();
         if (options_.guest != nullptr) settings.quorums = options_.guest->quorums();
         judge_.instruct(settings);

@@ -66,6 +66,8 @@ std::uint32_t& count_with(NodeId machine, Setup& setup) {
 Draft without_machine(const Draft& draft, NodeId removed) {
     Draft smaller = draft;
     --count_with(removed, smaller.setup);
+    std::uint32_t& with_own_election = smaller.setup.raft.own_election_of;
+    if (removed < node(with_own_election)) --with_own_election;
     for (std::size_t i = smaller.steps.size(); i-- > 0;)
         if (!renumber(smaller.steps[i].action, removed)) smaller = without_steps(smaller, i, i + 1);
     return smaller;

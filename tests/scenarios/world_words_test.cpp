@@ -25,6 +25,28 @@ TEST(NetworkRates, FireOnlyIfTheyHadAnEffect) {
     }
 }
 
+TEST(OwnElection, ChangesTheTimeoutOfOnlyThatServer) {
+    const std::string start = "nodes 3\nraft election 1s..2s own-election n3 ";
+    EXPECT_EQ(complaint(play(start + "150ms..300ms\nawait n3 is leader within 400ms\n"
+                                     "crash n3\nnever leader for 900ms\nawait leader within 5s\n")),
+              "");
+    EXPECT_EQ(complaint(play(start + "20s..21s\ncrash n1\ndrop request_vote from n2 to n3\n"
+                                     "never leader for 19s\nawait n3 is leader within 3s\n")),
+              "");
+}
+
+TEST(OwnElection, NamesAServerThatExists) {
+    for (const auto& [line, error] :
+         {std::pair{"raft own-election n4 1s..2s\nnodes 3", "there is no n4"},
+          {"raft own-election c1 1s..2s", "expected a server"},
+          {"raft own-election 1s..2s", "expected a server"},
+          {"raft own-election n1 0s..2s", "longer than 0s"}}) {
+        const Result<Scenario> scenario = parse(line + std::string("\nwait 1s\n"), "test");
+        ASSERT_FALSE(scenario) << line;
+        EXPECT_NE(scenario.errors().front().message.find(error), std::string::npos) << line;
+    }
+}
+
 TEST(TimeLimit, IncludesItsLastMicrosecond) {
     const std::string start = "nodes 1\nnetwork latency 5ms\nwait 1s\nc1 get x -> none within ";
     EXPECT_EQ(complaint(play(start + "10ms\n")), "");

@@ -74,6 +74,9 @@ class SettingsCheck {
 
     // The bound is a share of the faster clock's rate.
     void check_leases() {
+        if (setup_.raft.own_election.max != Duration{})
+            warn({Setting::raft_own_election},
+                 "a lease is safe only if all servers have the same election timeout");
         const Range<Ratio>& drift = setup_.clock.drift;
         const Ratio bound = setup_.raft.drift_bound;
         if ((drift.max.ppm - drift.min.ppm) * Ratio::one > bound.ppm * (Ratio::one + drift.max.ppm))

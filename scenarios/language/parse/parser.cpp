@@ -280,7 +280,7 @@ class Parser {
 
     // Checks settings that depend on each other.
     void check_setup() {
-        check_logs();
+        check_servers();
         const RaftSettings& raft = scenario_.setup.raft;
         if (raft.reads != ReadMode::lease || raft.check_quorum) return;
         Spot at;  // stays at line 0 if only `change_` sets this
@@ -291,11 +291,14 @@ class Parser {
                "never learns that its lease has expired");
     }
 
-    // The line "nodes" may follow the logs.
-    void check_logs() {
+    // The line "nodes" may follow the lines that name servers.
+    void check_servers() {
         const std::uint32_t machines = scenario_.setup.machines();
         for (const SetupLine& line : scenario_.source.setup) {
-            const NodeSet missing = line.logs_of - NodeSet::first(machines);
+            NodeSet named = line.logs_of;
+            if (line.settings.contains(Setting::raft_own_election))
+                named.insert(node(scenario_.setup.raft.own_election_of));
+            const NodeSet missing = named - NodeSet::first(machines);
             if (missing.is_empty() || !machines_known_) continue;
             report(line.at, fmt::format("there is no {}: the nodes are n1..n{}",
                                         name_of(missing.lowest()), machines));

@@ -26,7 +26,9 @@ struct ValueReader {
             line.fail_here(fmt::format("expected 'on' or 'off', but found {}", line.here()));
     }
     void operator()(std::uint32_t* value) const {
-        *value = static_cast<std::uint32_t>(count(std::numeric_limits<std::uint32_t>::max()));
+        *value = static_cast<std::uint32_t>(values.form == Form::server
+                                                ? server()
+                                                : count(std::numeric_limits<std::uint32_t>::max()));
     }
     void operator()(std::uint64_t* value) const { *value = count(values.most); }
     void operator()(Duration* value) const {
@@ -34,6 +36,8 @@ struct ValueReader {
         check_positive(*value);
     }
     void operator()(Range<Duration>* value) const {
+        *value = {};
+        if (values.form == Form::positive_or_off && line.accept("off")) return;
         *value = line.durations(sign());
         check_positive(value->min);
     }
@@ -83,11 +87,22 @@ struct ValueReader {
         if (size == 0) line.fail(at, fmt::format("{} must be at least 1B", values.noun));
         return size;
     }
+    // The line "nodes" may follow, so the parser checks later whether it exists.
+    std::uint64_t server() const {
+        const Address address = read_address(line.peek().text);
+        if (address.letter != 'n' || address.number == 0 || address.number > max_nodes)
+            line.fail_here(
+                fmt::format("expected a server, such as 'n3', but found {}", line.here()));
+        else
+            line.take();
+        return address.number;
+    }
     Cursor::Sign sign() const {
         return values.form == Form::with_sign ? Cursor::Sign::either : Cursor::Sign::positive;
     }
     void check_positive(Duration value) const {
-        if (values.form == Form::positive && value.us <= 0)
+        if ((values.form == Form::positive || values.form == Form::positive_or_off) &&
+            value.us <= 0)
             line.fail(at, fmt::format("{} must be longer than 0s", values.noun));
     }
 };

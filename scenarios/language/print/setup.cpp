@@ -18,6 +18,10 @@ struct ValuePrinter {
     std::string operator()(const bool* is_on) const { return *is_on ? "on" : "off"; }
     std::string operator()(const std::uint32_t* value) const { return count(*value); }
     std::string operator()(const std::uint64_t* value) const { return count(*value); }
+    std::string operator()(const Range<Duration>* value) const {
+        const bool is_off = form == SettingRow::Form::positive_or_off && value->max == Duration{};
+        return is_off ? "off" : to_text(*value);
+    }
     std::string operator()(const LatencyShape* shape) const {
         return std::string(*shape == LatencyShape::uniform ? "" : word_for(*shape));
     }
@@ -52,6 +56,7 @@ struct ValuePrinter {
     std::string count(std::uint64_t value) const {
         if (form == SettingRow::Form::size || form == SettingRow::Form::sector)
             return size_to_text(value);
+        if (form == SettingRow::Form::server) return fmt::format("n{}", value);
         const bool is_off = form == SettingRow::Form::positive_or_off && value == 0;
         return is_off ? "off" : std::to_string(value);
     }

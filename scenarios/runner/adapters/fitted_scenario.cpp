@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -60,12 +61,14 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         if (written.setup.raft.yields != Ratio{} || written.setup.raft.stalls != Ratio{})
             exemptions_.push_back(
                 for_lack_of(Feature::threads, "setting.stalls", "'raft yields' and 'raft stalls'"));
+        cover_own_election();
         return;
     }
     guest->fit(fitted_.emplace(written));
     note_settings();
     note_timeouts();
     note_steps();
+    cover_own_election();
     if (guest->adapter().needs(WW_NEEDS_SAVES_FIRST))
         exemptions_.push_back({"needs.saves-first", "the order of actions",
                                "the saves of each call are moved before its other actions"});
@@ -77,6 +80,27 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
 
 std::set<Feature> FittedScenario::lacking() const {
     return guest_ == nullptr ? std::set<Feature>() : guest_->unsupported_features();
+}
+
+void FittedScenario::cover_own_election() {
+    if (written_.setup.raft.own_election.max == Duration{}) return;
+    if (!fitted_) fitted_ = written_;
+    RaftSettings& raft = fitted_->setup.raft;
+    usual_election_ = raft.election;
+    raft.election = {std::min(raft.election.min, raft.own_election.min),
+                     std::max(raft.election.max, raft.own_election.max)};
+}
+
+kv::ConsensusFactory FittedScenario::with_timeouts(kv::ConsensusFactory factory) const {
+    if (!usual_election_) return factory;
+    return [this, create = std::move(factory)](raft::Settings settings) {
+        const RaftSettings& raft = fitted_->setup.raft;
+        const Range<Duration>& timeout =
+            settings.self == node(raft.own_election_of) ? raft.own_election : *usual_election_;
+        settings.election_min = timeout.min;
+        settings.election_max = timeout.max;
+        return create(settings);
+    };
 }
 
 void FittedScenario::note_settings() {
@@ -96,7 +120,7 @@ void FittedScenario::note_timeouts() {
     const RaftSettings& asked = written_.setup.raft;
     const RaftSettings& got = fitted_->setup.raft;
     const char* reason = "this Raft needs longer timeouts";
-    if (got.election != asked.election)
+    if (got.election != asked.election || got.own_election != asked.own_election)
         exemptions_.push_back({"setting.election", "'raft election'", reason});
     if (got.heartbeat != asked.heartbeat)
         exemptions_.push_back({"setting.heartbeat", "'raft heartbeat'",

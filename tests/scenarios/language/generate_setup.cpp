@@ -17,6 +17,7 @@ struct ValueDraw {
 
     void operator()(bool* value) const { *value = maybe(); }
     void operator()(std::uint32_t* value) const {
+        if (values.form == Form::server) return;         // n1 always exists
         *value = static_cast<std::uint32_t>(count(20));  // so that all machines fit
     }
     void operator()(std::uint64_t* value) const {
@@ -29,7 +30,8 @@ struct ValueDraw {
     }
     void operator()(Duration* value) const {
         *value = values.form == Form::with_sign ? signed_duration() : duration();
-        if (values.form == Form::positive) *value = *value + microseconds(1);
+        if (values.form == Form::positive || values.form == Form::positive_or_off)
+            *value = *value + microseconds(1);
     }
     void operator()(Range<Duration>* value) const {
         (*this)(&value->min);
