@@ -7,6 +7,7 @@ namespace whitewater::scenarios {
 
 SettingRows setting_rows(Setup& setup) {
     SettingRows rows;
+    rows.reserve(64);
     for (const SettingRows& part :
          {setting_table::of_cluster(setup), setting_table::of_raft(setup.raft),
           setting_table::of_world(setup), setting_table::of_test(setup)})

@@ -45,6 +45,7 @@ class LineLexer {
     LineLexer(std::string_view text, int number) : text_(text), number_(number) {}
 
     LexedLine lex() {
+        line_.tokens.reserve(8);
         skip_space();
         line_.indent = column_ - 1;
         while (at_ < text_.size() && line_.mistake.empty() && !comment_starts()) {
@@ -116,6 +117,12 @@ class LineLexer {
         int column = column_ + static_cast<int>(known);
         while (at_ + size < text_.size()) {
             const std::string_view left = text_.substr(at_ + size);
+            // Nearly all characters are of this kind, and a search reads a scenario for each run.
+            if (is_digit(left[0]) || (left[0] >= 'a' && left[0] <= 'z')) {
+                ++size;
+                ++column;
+                continue;
+            }
             if (is_space(left[0]) || left[0] == '"' || left[0] == '#') break;
             if (!symbol_at(left).empty()) break;
             const std::string_view character = left.substr(0, character_size(left));
