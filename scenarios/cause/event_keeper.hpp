@@ -9,7 +9,7 @@ namespace whitewater::scenarios {
 class EventKeeper final : public sim::Sink {
   public:
     // Passes all events on to `next`, unless that is null.
-    explicit EventKeeper(sim::Sink* next) : next_(next) {}
+    explicit EventKeeper(sim::Sink* next) : next_(next) { trace_.records.reserve(usual_events); }
 
     void on_record(const sim::Record& event, std::string_view text) override {
         if (!is_full()) trace_.records.push_back(event);
@@ -31,6 +31,7 @@ class EventKeeper final : public sim::Sink {
     const sim::Trace& trace() const { return trace_; }
 
   private:
+    static constexpr std::size_t usual_events = 1U << 15U;
     static constexpr std::size_t most_events = 1U << 19U;  // about 40 MB
 
     bool is_full() const { return trace_.records.size() == most_events; }

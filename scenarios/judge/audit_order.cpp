@@ -7,16 +7,16 @@ namespace whitewater::scenarios {
 
 namespace {
 
-bool is_led_by_audit(const RunResult& result) {
-    return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
-}
-
 // Another verdict would change the exit code of the run, on which users' scripts rely.
 bool is_led_by_real_check(const RunResult& result) {
     return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
 }
 
 }  // namespace
+
+bool is_led_by_audit(const RunResult& result) {
+    return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
+}
 
 // Only the run that counts may be recorded or watched.
 RunResult run(const Scenario& scenario, const RunOptions& options) {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "scenarios/cause/event_keeper.hpp"
+#include "scenarios/judge/audit_order.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "sim/base/check.hpp"
@@ -33,11 +34,12 @@ struct EndOfRecording {
     scenarios::Finding finding;
 };
 
-RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
-                       const ScenarioTask& task) {
+using RunFunction = RunResult (*)(const Scenario&, const RunOptions&);
+
+RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunFunction runner) {
     scenarios::Finding finding;
     try {
-        return task.is_twice ? run_twice(scenario, options) : run(scenario, options);
+        return runner(scenario, options);
     } catch (const std::exception& failure) {
         finding = scenarios::finding_of(failure);
         finding.at = activity().now;
@@ -52,10 +54,8 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options,
     return result;
 }
 
-}  // namespace
-
-ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
-                        const Assignment& assignment) {
+ScenarioAnswer answer_by(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
+                         const Assignment& assignment) {
     sim::Trace trace;
     std::optional<sim::BinaryRecording> recording;
     RunOptions options = task.options;
@@ -68,7 +68,7 @@ ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
     if (task.on_call) tap.emplace(options, task.on_call);
     scenarios::EventKeeper keeper(options.recording);
     if (task.has_ingredients) options.recording = &keeper;
-    ScenarioAnswer answer{run_scenario(scenario, options, task)};
+    ScenarioAnswer answer{run_scenario(scenario, options, runner)};
     if (task.has_ingredients && !answer.result.findings.empty())
         answer.ingredients =
             ingredients_of(answer.result, keeper.trace(), scenario.setup, options.guest);
@@ -76,6 +76,21 @@ ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
     trace.version = WHITEWATER_VERSION;
     answer.trace = recording.has_value() ? recording->file(trace) : to_binary(trace);
     return answer;
+}
+
+}  // namespace
+
+// run() can't take events back, so it makes an audited run once more for those who watch it. A
+// search watches every run, but can simply start over in the few in which the audit finds
+// something.
+ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
+                        const Assignment& assignment) {
+    if (task.is_twice) return answer_by(scenarios::run_twice, scenario, task, assignment);
+    if (task.has_ingredients && !task.is_recorded) {
+        ScenarioAnswer answer = answer_by(scenarios::run_to_first_stop, scenario, task, assignment);
+        if (!scenarios::is_led_by_audit(answer.result)) return answer;
+    }
+    return answer_by(scenarios::run, scenario, task, assignment);
 }
 
 ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
