@@ -126,28 +126,37 @@ bool FolderWriter::save_briefly(const FailureFolder& folder, const Scenario& sce
                                 const RunResult& result, const std::string& symptom) {
     Json verdict = verdict_json(scenario, result, finder_, folder.path());
     if (!symptom.empty()) verdict["symptom"] = symptom;
-    return begin(folder, with_found_with(print(scenario), finder_.raft), json_line(verdict));
+    if (!begin(folder, with_found_with(print(scenario), finder_.raft), json_line(verdict)))
+        return false;
+    if (!result.standard_error.empty())
+        write(folder.file(failure_files::standard_error), result.standard_error);
+    return true;
 }
 
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
                         const RunResult& result, const std::string& symptom) {
     if (!save_briefly(folder, scenario, result, symptom)) return false;
+    const std::optional<RecordedRun> run = add_report(folder, scenario, result);
+    if (run) add_plain_form(folder, *run);
+    return run.has_value();
+}
+
+std::optional<RecordedRun> FolderWriter::add_report(const FailureFolder& folder,
+                                                    const Scenario& scenario,
+                                                    const RunResult& result) {
     const std::string text = with_found_with(print(scenario), finder_.raft);
     // Line numbers must refer to the file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
-    if (!result.standard_error.empty())
-        write(folder.file(failure_files::standard_error), result.standard_error);
     ReportContext context{failure_files::scenario, text};
     context.is_shrunk = false;
     if (!tell(folder, run, failure_files::trace) ||
         !write(folder.file(failure_files::report), report_of(run, context)))
-        return false;
-    if (!run.trace.records.empty()) save_plain_form(folder, run);
-    return true;
+        return std::nullopt;
+    return run;
 }
 
-// Writes the run as plain steps, if they fail in the same way.
-void FolderWriter::save_plain_form(const FailureFolder& folder, const RecordedRun& run) {
+void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun& run) {
+    if (run.trace.records.empty()) return;
     const Finding& failure = run.result.findings.front();
     const auto plain = plain_steps(run.scenario, run.trace, failure, Loads::kept);
     const std::optional<RunResult> result = plain ? result_of(*plain) : std::nullopt;

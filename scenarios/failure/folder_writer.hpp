@@ -42,6 +42,12 @@ class FolderWriter {
     // Does the same, but writes only what other commands need to repeat the run. That takes no run.
     bool save_briefly(const FailureFolder& folder, const Scenario& scenario,
                       const RunResult& result, const std::string& symptom);
+    // Adds the trace, the calls, the page, and the report to such a folder. That takes as long as
+    // several runs. Returns nullopt if something could not be written.
+    std::optional<RecordedRun> add_report(const FailureFolder& folder, const Scenario& scenario,
+                                          const RunResult& result);
+    // Adds that run as plain steps, if they fail in the same way.
+    void add_plain_form(const FailureFolder& folder, const RecordedRun& run);
     // Adds the shrunk run, of which the report, the page, and the command then speak. Returns false
     // if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const FailureFolder& folder, const Shrunk& shrunk);
@@ -75,7 +81,6 @@ class FolderWriter {
     bool begin(const FailureFolder& folder, const std::string& scenario,
                const std::string& verdict);
     bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk);
-    void save_plain_form(const FailureFolder& folder, const RecordedRun& run);
     // `context` says what a search for harm has found. `report` replaces the run's own, unless it
     // is empty. Returns the run, or nullopt where add() returns false.
     std::optional<RecordedRun> save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,

@@ -13,6 +13,16 @@ namespace whitewater::tools {
 using scenarios::FailedRun;
 using scenarios::RunResult;
 
+namespace {
+
+// Ctrl-C must not lose what was found.
+SimulationOptions despite_interrupts(SimulationOptions options) {
+    options.is_interrupted = [] { return false; };
+    return options;
+}
+
+}  // namespace
+
 Handling handling_of_campaign(const Plan& plan, const std::string& folder) {
     return {.command_for =
                 [&plan](const FailedRun& failed) {
@@ -90,7 +100,7 @@ bool Pipeline::holds(const FailureFolder& folder, const FailedRun& failed) const
            folder.text_of(failure_files::scenario).ends_with(print(how_.scenario_of(failed.run)));
 }
 
-const Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
+Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
     if (const auto known = examples_.find(failed.folder); known != examples_.end())
         return known->second;
     Example example{how_.scenario_of(failed.run),
@@ -133,7 +143,7 @@ void Pipeline::save_and_announce(const RunResult* found) {
 
 std::string Pipeline::save_apart(FailedRun failed, const std::string& stem) {
     failed.folder = free_folder(failed, stem);
-    save(failed, nullptr, Files::few);
+    save(failed, nullptr);
     return failed.folder;
 }
 
@@ -147,15 +157,16 @@ void Pipeline::announce(const FailedRun& failed) {
     last_named_ = failed.finding.id;
 }
 
-void Pipeline::save(const FailedRun& failed, const RunResult* found, Files files) {
+void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     if (examples_.contains(failed.folder)) return;
-    auto [scenario, options] = example_of(failed);
+    Example& example = example_of(failed);
+    const scenarios::Scenario& scenario = example.scenario;
     // Saving would remove a shrunk scenario, which somebody may have edited.
     const FailureFolder folder(failed.folder);
     if (folder.has(failure_files::shrunk) ||
         (how_.is_resumed && folder.has(failure_files::report) && holds(folder, failed)))
         return;
-    options.is_interrupted = [] { return false; };  // Ctrl-C must not lose what was found
+    const SimulationOptions options = despite_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_alone(scenario, options);
     result.raft = options.raft();
@@ -164,12 +175,26 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found, Files files
         result.findings = {failed.finding};
     }
     line_.clear();
-    WorkerFolderWriter writer(options, line_);
     const std::string symptom = scenarios::id_in(failed.signs.symptom);
-    if (files == Files::all)
-        writer.save(folder, scenario, result, symptom);
-    else
-        writer.save_briefly(folder, scenario, result, symptom);
+    if (WorkerFolderWriter(options, line_).save_briefly(folder, scenario, result, symptom))
+        example.unreported = std::move(result);
+}
+
+void Pipeline::add_report(const std::string& folder) {
+    const auto saved = examples_.find(folder);
+    if (saved == examples_.end() || !saved->second.unreported) return;
+    Example& example = saved->second;
+    const RunResult result = *std::exchange(example.unreported, std::nullopt);
+    const SimulationOptions options = despite_interrupts(example.options);
+    line_.clear();
+    WorkerFolderWriter writer(options, line_);
+    const auto run = writer.add_report(FailureFolder(folder), example.scenario, result);
+    if (run && how_.shrinks) writer.add_plain_form(FailureFolder(folder), *run);
+    if (how_.page) how_.page->forget(folder);
+}
+
+void Pipeline::add_reports() {
+    for (const auto& each : examples_) add_report(each.first);
 }
 
 void Pipeline::shrink_gravest() {
@@ -185,8 +210,10 @@ void Pipeline::shrink_gravest() {
 void Pipeline::shrink(const FailedRun& failed) {
     const FailureFolder folder(failed.folder);
     if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
+    add_report(failed.folder);
     if (how_.page) how_.page->forget(failed.folder);
-    const auto& [scenario, options] = example_of(failed);
+    const scenarios::Scenario& scenario = example_of(failed).scenario;
+    const SimulationOptions& options = example_of(failed).options;
     WorkerFolderWriter writer(options, line_);
     const auto shrunk = writer.shrink(folder, scenario);
     line_.clear();
@@ -218,8 +245,11 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
     std::vector<FoundCause> causes =
         causes_in(summary_, folder_of,
                   how_.has_fixed_names || !has_time() ? Prefer::saved : Prefer::short_runs);
-    if (how_.scenario_of)
-        for (const FoundCause& each : causes) save_cause(each);
+    if (!how_.scenario_of) return causes;
+    for (const FoundCause& each : causes) {
+        add_report(each.folder.path());
+        save_cause(each);
+    }
     return causes;
 }
 

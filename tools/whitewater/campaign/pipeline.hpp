@@ -3,8 +3,9 @@
 //     plan -> runs -> judge -> record -> group -> examples -> digest -> printers
 //             `- engine.hpp -'  `------------- this file -------------'
 //
-// A new failure is on disk before anybody hears of it. Grouping labels and orders the failures, and
-// changes no verdict.
+// A new failure is on disk before anybody hears of it, with the few files that repeat it. Only the
+// examples that people will read get a report. Grouping labels and orders the failures, and changes
+// no verdict.
 #pragma once
 
 #include <functional>
@@ -61,8 +62,9 @@ class Pipeline {
     std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
     // Does the same, and names them.
     void save_and_announce(const scenarios::RunResult* found);
-    // Saves a failure that fails nothing, and returns its folder, whose name begins with `stem`. It
-    // gets no report, because that of a long run takes as much time as a hundred other runs.
+    // Gives each saved failure its report, its page, and its calls, without waiting for the end.
+    void add_reports();
+    // Saves a failure that fails nothing, and returns its folder, whose name begins with `stem`.
     std::string save_apart(scenarios::FailedRun failed, const std::string& stem);
     void announce(const scenarios::FailedRun& failed);
 
@@ -82,6 +84,7 @@ class Pipeline {
     struct Example {
         scenarios::Scenario scenario;
         SimulationOptions options;
+        std::optional<scenarios::RunResult> unreported{};  // until the folder has its report
     };
 
     std::string fixed_folder(const scenarios::FailedRun& failed);
@@ -89,12 +92,11 @@ class Pipeline {
     std::string free_folder(const scenarios::FailedRun& failed, const std::string& stem);
     std::string folder_of_example(const scenarios::FailedRun& failed);
     bool holds(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
-    const Example& example_of(const scenarios::FailedRun& failed);
+    Example& example_of(const scenarios::FailedRun& failed);
     bool searches_harm(const scenarios::FailedRun& failed) const;
     bool is_finished(const scenarios::FailedRun& failed) const;
-    enum class Files : std::uint8_t { all, few };
-    void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found,
-              Files files = Files::all);
+    void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found);
+    void add_report(const std::string& folder);
     void shrink(const scenarios::FailedRun& failed);
 
     Summary summary_;

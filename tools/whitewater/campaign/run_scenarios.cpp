@@ -192,7 +192,9 @@ class Runner {
         const bool is_new =
             record.has_failed() && !tally().failures.contains(result.findings[0].id);
         pipeline_.count(record);
-        for (const scenarios::FailedRun& each : pipeline_.save_new(&result)) {
+        const std::vector<scenarios::FailedRun> saved = pipeline_.save_new(&result);
+        pipeline_.add_reports();
+        for (const scenarios::FailedRun& each : saved) {
             // A run that is printed names all its findings.
             if (is_crowded() || (!is_new && !options_.json)) pipeline_.announce(each);
             if (const FailureFolder folder(each.folder); folder.is_complete())

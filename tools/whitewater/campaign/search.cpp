@@ -12,6 +12,9 @@ namespace {
 constexpr Duration log_interval = seconds(30);
 constexpr Duration page_interval = seconds(5);
 
+// A short search writes only the reports that its summary names. In a long one, people read along.
+constexpr Duration wait_for_reports = seconds(60);
+
 // A failure of a program takes many seconds to shrink. hashicorp/raft fails in several lesser ways
 // before it first loses a write, and shrinking those would use up the default minute. So a campaign
 // with a limit of time first searches for this long, and then shrinks the gravest failure first.
@@ -69,6 +72,7 @@ bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
     if (!folder_.append(record)) return false;
     progress_.add(record, plan_);
     pipeline_.save_and_announce(&answer.result);
+    if (watch_.elapsed() >= wait_for_reports) pipeline_.add_reports();
     if (!searches_first() || watch_.elapsed() >= head_start_of_search)
         shrink_while([this] { return has_time_to_shrink(); });
     show_progress();
