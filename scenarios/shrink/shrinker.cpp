@@ -16,8 +16,9 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// How many other seeds are tried for a simpler scenario. Big steps are worth more tries, and so is
-// everything once the scenario is short.
+// The most other seeds that are tried for a simpler scenario. Big steps are worth more tries, and
+// so is everything once the scenario is short.
+constexpr std::uint64_t seeds_for_details = 1;
 constexpr std::uint64_t few_seeds = 8;
 constexpr std::uint64_t many_seeds = 40;
 
@@ -29,14 +30,13 @@ constexpr std::uint64_t most_seeds_without_phase = 1'000;
 // A run may grow by this much to show a wrong answer.
 constexpr std::uint64_t events_of_final_read = 10'000;
 
-// The number of candidates that are prepared at a time.
-constexpr std::size_t batch = 64;
+// The number of candidates that are prepared at a time. Those after the first success are wasted.
+constexpr std::size_t batch = 16;
 
-// Returns the scenario as its own text describes it, or nullopt if it isn't valid. A check of a
-// value would fail for another reason without the write, so at most `unwritten` checks may lack
-// one.
-std::optional<Scenario> checked(const Draft& draft, std::size_t unwritten) {
-    Result<Scenario> parsed = parse(print(scenario_of(draft)), "the shrunk scenario");
+// Returns the scenario of a draft's text, or nullopt if it isn't valid. A check of a value would
+// fail for another reason without the write, so at most `unwritten` checks may lack one.
+std::optional<Scenario> checked(const std::string& text, std::size_t unwritten) {
+    Result<Scenario> parsed = parse(text, "the shrunk scenario");
     if (!parsed || !missing_features(parsed.value()).empty()) return std::nullopt;
     if (unwritten_values(parsed.value()).size() > unwritten) return std::nullopt;
     return std::move(parsed.value());
@@ -159,19 +159,24 @@ void Shrinker::find_earlier_failure() {
     const std::uint64_t seeds =
         std::min(most_earlier_seeds,
                  executor_.events_for_other_seeds() / std::max<std::uint64_t>(best_.events, 1));
-    for (std::uint64_t first = 1; first <= seeds && !executor_.is_interrupted(); first += batch) {
+    std::uint64_t last = std::min(seeds, few_seeds);  // each success earns as many more
+    for (std::uint64_t seed = 1; seed <= last && !executor_.is_interrupted();) {
         std::vector<Scenario> candidates;
-        for (std::uint64_t seed = first; seed <= seeds && seed < first + batch; ++seed)
-            candidates.push_back(with_seed(start, seed));
-        std::size_t i = 0;
+        for (std::uint64_t each = seed; each <= last; ++each)
+            candidates.push_back(with_seed(start, each));
+        const std::uint64_t before = seed;
         executor_.run(candidates, {.time = earliest}, [&](const RunResult& result) {
             ++best_.runs;
-            if (is_same_failure(result) && gravest_of_failure(result).at < earliest) {
+            const bool is_earlier =
+                is_same_failure(result) && gravest_of_failure(result).at < earliest;
+            if (is_earlier) {
                 earliest = gravest_of_failure(result).at;
-                earlier.insert(earlier.begin(), candidates[i]);
+                earlier.insert(earlier.begin(), with_seed(start, seed));
+                last = std::min(seeds, seed + few_seeds);
             }
-            return ++i < candidates.size();
+            return ++seed <= last && !is_earlier;
         });
+        if (seed == before) break;
     }
     // Those runs ended early and had no liveness phase, so the whole ones may fail differently.
     most_events_ = default_max_events;
@@ -241,31 +246,62 @@ void Shrinker::drop_cautions() {
         adopt_first(without_caution(draft(), i), 0);
 }
 
-// Tries all simplifications, again and again until none of them succeeds.
+// Nearly all progress comes with the current seed, so that goes first, until it gives no more.
+// Other seeds then get another round only if the last one has removed a step or a machine.
 void Shrinker::simplify(std::uint64_t other_seeds) {
+    const auto size = [this] {
+        return best_.scenario.steps.size() + best_.scenario.setup.machines();
+    };
+    for (std::size_t before = SIZE_MAX;;) {
+        do {
+            has_improved_ = false;
+            simplify_once(0);
+        } while (has_improved_);
+        if (other_seeds == 0 || size() >= before) return;
+        before = size();
+        simplify_once(seeds_worth_trying(other_seeds));
+    }
+}
+
+void Shrinker::simplify_once(std::uint64_t other_seeds) {
     const auto exhaust = [this](std::uint64_t seeds, auto variants_of, auto... step) {
         while (adopt_first(variants_of(draft(), step...), seeds)) {
         }
     };
-    do {
-        has_improved_ = false;
-        remove_steps(0);
-        remove_steps(other_seeds);
-        exhaust(many_seeds, with_fewer_machines);
-        if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_ends);
-        exhaust(other_seeds, with_default_settings);
-        for (std::size_t i = 0; i < draft().steps.size(); ++i)
-            exhaust(other_seeds, with_simpler_step, i);
-        for (std::size_t i = 0; i <= draft().steps.size(); ++i)
-            exhaust(other_seeds, with_rounder_times, i);
-        exhaust(other_seeds, with_plain_values);
-        exhaust(other_seeds, with_plain_keys);
-    } while (has_improved_);
+    remove_steps(other_seeds);
+    exhaust(other_seeds, with_fewer_machines);
+    if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_ends);
+    exhaust(std::min(other_seeds, few_seeds), with_default_settings);
+    // These are most of the drafts, and only make the scenario easier to read.
+    const std::uint64_t seeds = std::min(other_seeds, seeds_for_details);
+    for (std::size_t i = 0; i < draft().steps.size(); ++i) exhaust(seeds, with_simpler_step, i);
+    for (std::size_t i = 0; i <= draft().steps.size(); ++i) exhaust(seeds, with_rounder_times, i);
+    exhaust(seeds, with_plain_values);
+    exhaust(seeds, with_plain_keys);
+}
+
+// Returns how many other seeds the present scenario needs to fail a few times. A simpler one that
+// can fail at all will hardly need more. If none fails, the run depends on its timing, and the
+// other seeds are mostly wasted.
+std::uint64_t Shrinker::seeds_worth_trying(std::uint64_t most) {
+    constexpr std::uint64_t enough_failures = 3;
+    if (executor_.is_interrupted()) return 0;
+    std::vector<Scenario> others;
+    for (std::uint64_t seed = 1; seed <= most; ++seed)
+        others.push_back(with_seed(best_.scenario, best_.scenario.setup.seed + seed));
+    std::uint64_t runs = 0;
+    std::uint64_t failures = 0;
+    executor_.run(others, {.events = most_events_, .time = {}}, [&](const RunResult& result) {
+        ++best_.runs;
+        if (is_same_failure(result)) ++failures;
+        return ++runs < most && failures < enough_failures;
+    });
+    return failures == 0 ? std::min(most, few_seeds / 2) : runs;
 }
 
 // Removes halves, quarters, and so on, down to single steps, from the end to the beginning.
 void Shrinker::remove_steps(std::uint64_t other_seeds) {
-    for (std::size_t size = std::max<std::size_t>(best_.scenario.steps.size() / 2, 1); size > 0;
+    for (std::size_t size = std::max<std::size_t>(draft().steps.size() / 2, 1); size > 0;
          size /= 2) {
         std::size_t end = draft().steps.size();  // all steps from here on have been tried
         while (end > 0 && !executor_.is_interrupted()) {
@@ -315,22 +351,22 @@ void Shrinker::prefer_small_seed() {
 
 std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& drafts,
                                                  std::uint64_t other_seeds) {
+    if (other_seeds > 0)
+        if (const auto found = adopt_first(drafts, 0)) return found;
     std::vector<Scenario> candidates;
     std::vector<std::size_t> origins;  // the index of each candidate's draft
-    const auto add = [&](const Scenario& scenario, std::uint64_t hash, std::size_t origin) {
-        if (!tried_.insert(combine(hash, scenario.setup.seed)).second) return;
-        candidates.push_back(scenario);
-        origins.push_back(origin);
-    };
     const std::size_t unwritten = unwritten_values(best_.scenario).size();
     for (std::size_t i = 0; i < drafts.size(); ++i) {
-        const std::optional<Scenario> scenario = checked(drafts[i], unwritten);
-        if (scenario && executor_.is_applicable(*scenario)) {
-            const std::uint64_t hash = hash_text(print(with_seed(*scenario, 1)));
-            add(*scenario, hash, i);
-            for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
-                add(with_seed(*scenario, seed), hash, i);
+        const std::string text = print(with_seed(scenario_of(drafts[i]), Setup().seed));
+        std::vector<std::uint64_t> seeds;
+        for (std::uint64_t other = 0; other <= other_seeds; ++other) {
+            const std::uint64_t seed = other == 0 ? drafts[i].setup.seed : other;
+            if (tried_.insert(combine(hash_text(text), seed)).second) seeds.push_back(seed);
         }
+        const auto scenario = seeds.empty() ? std::nullopt : checked(text, unwritten);
+        if (scenario && executor_.is_applicable(*scenario))
+            for (const std::uint64_t seed : seeds) candidates.push_back(with_seed(*scenario, seed));
+        origins.resize(candidates.size(), i);
         if (candidates.size() < batch && i + 1 < drafts.size()) continue;
         if (const auto found = adopt_first(candidates)) return origins[*found];
         candidates.clear();

@@ -5,8 +5,8 @@
 //
 // It works on the text of the scenario, not on random draws: it writes the random run out as plain
 // steps, removes what the failure doesn't need, and rounds the rest. A simpler scenario may need
-// another seed, so it also tries a few others. What the liveness phase did becomes steps, too. The
-// result has `liveness off`, unless its finding needs that phase.
+// another seed, so it tries a few others once the present one gives no more. What the liveness
+// phase did becomes steps, too. The result has `liveness off`, unless its finding needs that phase.
 //
 // A convincing run beats a short one. So the finding never gets lighter or another cause, a `put`
 // replaces a `get`, a crash replaces a wiped disk, and a lost write ends with a client that misses
@@ -87,6 +87,8 @@ class Shrinker {
     void write_repairs();
     void drop_cautions();
     void simplify(std::uint64_t other_seeds);
+    void simplify_once(std::uint64_t other_seeds);
+    std::uint64_t seeds_worth_trying(std::uint64_t most);
     void remove_steps(std::uint64_t other_seeds);
     void make_readable();
     void prefer_small_seed();

@@ -54,6 +54,16 @@ INSTANTIATE_TEST_SUITE_P(Shrinker, ShrinksABug,
                                            "count_stale_votes", "session_outside_state"),
                          [](const auto& bug) { return std::string(bug.param); });
 
+TEST(Shrinker, StopsSoonIfTheFailureNeedsNoSpecialSeed) {
+    LocalExecutor executor;
+    const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(
+        scenario_in("nodes 3\nliveness off\nmutation ack_before_fsync\nelect n1\n"
+                    "c1 put x 1 -> ok\nisolate n3 for 1s\nc1 put x 2 -> ok\nwait 2s\n"));
+    ASSERT_TRUE(shrunk);
+    EXPECT_LE(shrunk->scenario.steps.size(), 2U) << to_text(*shrunk);
+    EXPECT_LE(shrunk->runs, 100U);
+}
+
 // To commit an old entry that all servers have is only advice, but has the same ID.
 TEST(Shrinker, NeverMakesFigure8Harmless) {
     const Scenario original = scenario_in(
