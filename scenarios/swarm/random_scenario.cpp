@@ -7,6 +7,7 @@
 
 #include "scenarios/swarm/openings.hpp"
 #include "scenarios/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/shares.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
@@ -64,18 +65,12 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
     play_game(script);
 }
 
-bool is_for_guest(const Swarm& swarm) {
-    return swarm.missing.contains(Feature::own_raft);
-}
-
-// Libraries have shortcuts for one voter, and two voters need each other for everything. A short
-// game may use all features, because it has too few steps for one to hide another.
-Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+// Returns the start of a game that may use all features, because it has too few steps for one to
+// hide another.
+Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
     const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
-    if (draws["few voters"].one_in(4) && has(Feature::two_voters) && is_free(Setting::nodes))
-        base.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
     if (base.machines() + 7 <= max_nodes) {
         if (has(Feature::learners) && is_free(Setting::learners))
             base.learners = draws["learners"].between(0, 1);
@@ -88,8 +83,33 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     setup.seed = seed;
     if (swarm.fixed.contains(Setting::raft_snapshot_every))
         swarm.missing.insert(Feature::snapshots);
-    Script script(draws["game"], setup, swarm.missing);
+    return {draws["game"], setup, swarm.missing};
+}
+
+// Libraries have shortcuts for one voter, and two voters need each other for everything.
+Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    if (draws["few voters"].one_in(4) && !swarm.missing.contains(Feature::two_voters) &&
+        swarm.fixed.insert(Setting::nodes).second)
+        swarm.base.setup.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
+    Script script = script_with_all_features(draws, swarm, seed);
     play_short_game(script);
+    return script;
+}
+
+// A check of a lasting fault would take longer than the game.
+Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    if (swarm.fixed.insert(Setting::nodes).second) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
+    // Two of them and the leader are a majority of all members.
+    if (draws["two learners"].one_in(6) && !swarm.missing.contains(Feature::learners) &&
+        base.nodes == 3 && swarm.fixed.insert(Setting::learners).second)
+        base.learners = 2;
+    if (!swarm.missing.contains(Feature::follower_reads) &&
+        swarm.fixed.insert(Setting::raft_follower_reads).second)
+        base.raft.follower_reads = draws["follower reads"].one_in(2);
+    swarm.fixed.insert(Setting::liveness);
+    Script script = script_with_all_features(draws, swarm, seed);
+    play_single_fault(script);
     return script;
 }
 
@@ -144,23 +164,35 @@ Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     return game_of(script);
 }
 
-// These would change what the steps of a base mean, so a swarm with such steps draws only chaos.
-// Only guests get short games, because a seed of our own Raft must keep its faults.
-std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
-    if (!swarm.base.steps.empty()) return std::nullopt;
-    if (swarm.fixed.contains(Setting::lenient) && !swarm.base.setup.is_lenient) return std::nullopt;
-    const bool has_own_state = swarm.missing.contains(Feature::sessions);
+// Games would change what the steps of a base mean, so a swarm with such steps draws only chaos.
+bool allows_games(const Swarm& swarm) {
+    return swarm.base.steps.empty() &&
+           (!swarm.fixed.contains(Setting::lenient) || swarm.base.setup.is_lenient);
+}
+
+bool has_own_state(const Swarm& swarm) {
+    return swarm.missing.contains(Feature::sessions);
+}
+
+// Returns a game against the storage or the state machine of a guest, or nullopt for another kind.
+std::optional<Scenario> game_against_own_code(const Draws& draws, const Swarm& swarm,
+                                              std::uint64_t seed) {
     const bool hides_log = swarm.missing.contains(Feature::visible_log);
-    if (has_own_state && !draws["not the application"].one_in(hides_log ? 5 : 2))
+    if (has_own_state(swarm) && !draws["not the application"].one_in(hides_log ? 5 : 2))
         return game_of(game_against_application(draws, swarm, seed));
-    if (hides_log) return std::nullopt;  // the other games need elections and kinds of messages
-    if (swarm.has_files && draws["against stores"].one_in(2))
+    if (!hides_log && swarm.has_files && draws["against stores"].one_in(2))
         return game_of(game_against_stores(draws, swarm, seed));
+    return std::nullopt;
+}
+
+// Returns nullopt for chaos. Libraries have more of the bugs for which the short games were made.
+std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm,
+                                          std::uint64_t seed) {
     const bool is_chaos = draws["only chaos"].one_in(2);
-    if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))  // chaos costs most
+    if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))
         return with_ending(short_game(draws, swarm, seed), draws, swarm);
     if (is_chaos) return std::nullopt;
-    if (!has_own_state && draws["has opening"].one_in(4))
+    if (!has_own_state(swarm) && draws["has opening"].one_in(4))
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -172,10 +204,7 @@ std::optional<Scenario> aimed_scenario(const Draws& draws, const Swarm& swarm, s
     return with_ending(std::move(script), draws, swarm);
 }
 
-Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
-    const Draws draws(Key(seed).with("swarm"));
-    if (std::optional<Scenario> aimed = aimed_scenario(draws, swarm, seed))
-        return std::move(*aimed);
+Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     const std::string name = fmt::format("swarm {}", seed);
     Scenario head;
     head.setup = random_setup(draws, swarm);
@@ -186,6 +215,20 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     head.steps = interleaved(swarm.base.steps, std::move(drawn.value().steps), draws["position"]);
     label(head);
     return parse(print(head), name);
+}
+
+Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
+    const Draws draws(Key(seed).with("swarm"));
+    if (!allows_games(swarm)) return chaos(draws, swarm, seed);
+    if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
+        return std::move(*game);
+    // The other games need elections and kinds of messages.
+    if (swarm.missing.contains(Feature::visible_log)) return chaos(draws, swarm, seed);
+    std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
+    Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
+    const bool is_alone = swarm.fixed.contains(Setting::nodes) && swarm.base.setup.nodes == 1;
+    if (!drawn || is_alone || is_kept(drawn.value(), draws, swarm)) return drawn;
+    return game_of(game_with_single_fault(draws["single fault"], swarm, seed));
 }
 
 }  // namespace

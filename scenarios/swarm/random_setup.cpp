@@ -64,6 +64,7 @@ class SetupDraw {
         else
             fit_timeouts_together();
         avoid_overload();
+        if (draws_["own election"].one_in(8)) draw_own_election(draws_["own election"]);
         if (swarm_.has_threads) draw_interruptions();
         // The limit was chosen without the random steps.
         const Duration random_steps = setup_.raft.election.max * 150 + seconds(150);
@@ -226,6 +227,21 @@ class SetupDraw {
         if (raft.heartbeat * 3 <= raft.election.min) return;
         set(Setting::raft_election, raft.election, {raft.heartbeat * 3, raft.heartbeat * 6});
         set(Setting::raft_heartbeat, raft.heartbeat, two_digits(raft.election.min / 3));
+    }
+
+    // The ranges overlap, and there are few rivals. etcd's raft restarts its timer in each new
+    // term, and asks for equal timeouts, so a much slower server with the best log would never
+    // stand.
+    void draw_own_election(const Draws& draws) {
+        RaftSettings& raft = setup_.raft;
+        if (setup_.machines() > 3 || raft.reads == ReadMode::lease) return;
+        if (lacks(Feature::visible_log)) return;  // a whole server, whose manual may forbid this
+        if (!swarm_.base.steps.empty() || is_fixed(Setting::raft_election) ||
+            is_fixed(Setting::raft_own_election))
+            return;
+        raft.own_election_of = draws.between(1, setup_.nodes);
+        raft.own_election = {two_digits(raft.election.min * 3 / 2),
+                             two_digits(raft.election.max * 3 / 2)};
     }
 
     // Each retry is another entry. If clients retry faster than a small window lets the leader

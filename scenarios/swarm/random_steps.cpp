@@ -245,7 +245,9 @@ std::string reads_at_followers(const Setup& setup) {
 }  // namespace
 
 std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& swarm) {
-    if (draws["idle"].one_in(100) && setup.clients > 0 && setup.raft.heartbeat >= milliseconds(20))
+    // Two idle minutes are all heartbeats, so they are only for small clusters that send few.
+    if (draws["idle"].one_in(25) && setup.clients > 0 && setup.machines() <= 3 &&
+        setup.raft.heartbeat >= milliseconds(50))
         return "load c1 put 50% get 50% on 1 keys every 60s for 130s just in case\nwait 130s\n";
     enum class Phase { quiet, faulty };
     std::string text;

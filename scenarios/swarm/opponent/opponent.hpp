@@ -21,6 +21,9 @@ void play_game(Script& script);
 // Plays a game with only one subject, from the start of a run.
 void play_short_game(Script& script);
 
+// Lets one fault hit an ordinary task, from the start of a run. REQUIRES: at least two voters.
+void play_single_fault(Script& script);
+
 // Plays against the storage code of a guest with its own files, from the start of a run.
 void play_against_stores(Script& script);
 
