@@ -18,11 +18,13 @@ namespace {
 
 // The most other seeds that are tried for a simpler scenario. Big steps are worth more tries, and
 // so is everything once the scenario is short.
-constexpr std::uint64_t seeds_for_details = 1;
 constexpr std::uint64_t few_seeds = 8;
 constexpr std::uint64_t many_seeds = 40;
 
 constexpr std::uint64_t most_earlier_seeds = 200;
+
+// A scenario with more steps is hard to read, so it is worth more runs.
+constexpr std::size_t readable_steps = 10;
 
 // The last attempt to do without the liveness phase tries this many seeds for each draft.
 constexpr std::uint64_t most_seeds_without_phase = 1'000;
@@ -149,34 +151,25 @@ void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     if (report_) report_(best_);
 }
 
-// Other seeds may fail much earlier, and then there is less to remove.
+// With random faults, other seeds may fail much earlier, and then there is less to remove.
 void Shrinker::find_earlier_failure() {
-    if (best_.finding.verdict == Verdict::liveness || best_.finding.verdict == Verdict::vacuous)
+    if (best_.finding.verdict == Verdict::liveness || best_.finding.verdict == Verdict::vacuous ||
+        !is_random(best_.scenario))
         return;
-    const Scenario start = best_.scenario;
     Time earliest = best_.finding.at;
     std::vector<Scenario> earlier;  // the earliest one is first
-    const std::uint64_t seeds =
-        std::min(most_earlier_seeds,
-                 executor_.events_for_other_seeds() / std::max<std::uint64_t>(best_.events, 1));
-    std::uint64_t last = std::min(seeds, few_seeds);  // each success earns as many more
-    for (std::uint64_t seed = 1; seed <= last && !executor_.is_interrupted();) {
-        std::vector<Scenario> candidates;
-        for (std::uint64_t each = seed; each <= last; ++each)
-            candidates.push_back(with_seed(start, each));
-        const std::uint64_t before = seed;
-        executor_.run(candidates, {.time = earliest}, [&](const RunResult& result) {
+    std::uint64_t events = 0;
+    for (std::uint64_t seed = 1; seed <= most_earlier_seeds; ++seed) {
+        if (events > executor_.events_for_other_seeds() / 2 || executor_.is_interrupted()) break;
+        const Scenario other = with_seed(best_.scenario, seed);
+        executor_.run({other}, {.time = earliest}, [&](const RunResult& result) {
             ++best_.runs;
-            const bool is_earlier =
-                is_same_failure(result) && gravest_of_failure(result).at < earliest;
-            if (is_earlier) {
-                earliest = gravest_of_failure(result).at;
-                earlier.insert(earlier.begin(), with_seed(start, seed));
-                last = std::min(seeds, seed + few_seeds);
-            }
-            return ++seed <= last && !is_earlier;
+            events += result.figures.records;
+            if (!is_same_failure(result) || gravest_of_failure(result).at >= earliest) return false;
+            earliest = gravest_of_failure(result).at;
+            earlier.insert(earlier.begin(), other);
+            return false;
         });
-        if (seed == before) break;
     }
     // Those runs ended early and had no liveness phase, so the whole ones may fail differently.
     most_events_ = default_max_events;
@@ -252,14 +245,15 @@ void Shrinker::simplify(std::uint64_t other_seeds) {
     const auto size = [this] {
         return best_.scenario.steps.size() + best_.scenario.setup.machines();
     };
-    for (std::size_t before = SIZE_MAX;;) {
+    for (bool goes_on = other_seeds > 0;;) {
         do {
             has_improved_ = false;
             simplify_once(0);
         } while (has_improved_);
-        if (other_seeds == 0 || size() >= before) return;
-        before = size();
+        if (!goes_on) return;
+        const std::size_t before = size();
         simplify_once(seeds_worth_trying(other_seeds));
+        goes_on = size() < before;
     }
 }
 
@@ -268,21 +262,22 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
         while (adopt_first(variants_of(draft(), step...), seeds)) {
         }
     };
+    const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);  // they are many
     remove_steps(other_seeds);
     exhaust(other_seeds, with_fewer_machines);
     if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_ends);
     exhaust(std::min(other_seeds, few_seeds), with_default_settings);
-    // These are most of the drafts, and only make the scenario easier to read.
-    const std::uint64_t seeds = std::min(other_seeds, seeds_for_details);
-    for (std::size_t i = 0; i < draft().steps.size(); ++i) exhaust(seeds, with_simpler_step, i);
-    for (std::size_t i = 0; i <= draft().steps.size(); ++i) exhaust(seeds, with_rounder_times, i);
-    exhaust(seeds, with_plain_values);
-    exhaust(seeds, with_plain_keys);
+    for (std::size_t i = 0; i < draft().steps.size(); ++i)
+        exhaust(for_details, with_simpler_step, i);
+    for (std::size_t i = 0; i <= draft().steps.size(); ++i)
+        exhaust(for_details, with_rounder_times, i);
+    exhaust(for_details, with_plain_values);
+    exhaust(for_details, with_plain_keys);
 }
 
 // Returns how many other seeds the present scenario needs to fail a few times. A simpler one that
-// can fail at all will hardly need more. If none fails, the run depends on its timing, and the
-// other seeds are mostly wasted.
+// can fail at all will hardly need more. A rarer failure wastes nearly all runs, so it gets many
+// only if its scenario is still too long to read.
 std::uint64_t Shrinker::seeds_worth_trying(std::uint64_t most) {
     constexpr std::uint64_t enough_failures = 3;
     if (executor_.is_interrupted()) return 0;
@@ -296,7 +291,10 @@ std::uint64_t Shrinker::seeds_worth_trying(std::uint64_t most) {
         if (is_same_failure(result)) ++failures;
         return ++runs < most && failures < enough_failures;
     });
-    return failures == 0 ? std::min(most, few_seeds / 2) : runs;
+    if (failures == enough_failures) return runs;
+    if (best_.scenario.steps.size() <= readable_steps) return few_seeds;
+    const std::uint64_t events_of_seed = (best_.events + 1) * best_.scenario.steps.size();
+    return std::clamp<std::uint64_t>(executor_.events_for_other_seeds() / events_of_seed, 2, most);
 }
 
 // Removes halves, quarters, and so on, down to single steps, from the end to the beginning.
