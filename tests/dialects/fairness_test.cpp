@@ -273,7 +273,7 @@ TEST(Mixtures, PassTheSwarm) {
     Dialect all;
     for (const Habit habit : all_habits()) all.add(habit);
     // adds_learners_early needs two changes at once, which can take more seeds.
-    for (std::uint64_t seed = 1; seed <= (shown.has_all(all) ? 600 : 3'000); ++seed) {
+    for (std::uint64_t seed = 1; seed <= (shown.has_all(all) ? 600 : 6'000); ++seed) {
         speak(random_mixture(seed));
         const Scenario scenario = swarm_scenario(seed);
         EXPECT_EQ(alarm_of(scenario, duties.run(scenario)), "");

@@ -54,8 +54,8 @@ std::string found_failure() {
 
 TEST(Explore, PassesACorrectRaftAndJudgesEveryBudget) {
     const CommandResult result =
-        explore({"--swarm", "--seeds", "1..3000", "--verbose", "--out", new_folder()});
-    expect_result(result, 0, "passed: 3000 runs");
+        explore({"--swarm", "--seeds", "1..6000", "--verbose", "--out", new_folder()});
+    expect_result(result, 0, "passed: 6000 runs");
     EXPECT_EQ(result.out.find("too few"), std::string::npos) << result.out;
 }
 

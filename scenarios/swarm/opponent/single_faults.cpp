@@ -50,6 +50,7 @@ class SingleFault {
         const NodeId victim = draws_["leader"].one_in(3) ? leader_ : script_.one_of({});
         script_.add("let before = now");
         change_members();
+        if (draws_["overlapping"].one_in(4)) change_members();
         const std::string limit = to_text(round() * 4);
         if (draws_["committed"].one_in(2))
             script_.add("await members = {} within {}", names_of(voters()), limit);

@@ -33,7 +33,7 @@ TEST(Swarm, DrawsOnlyWhatTheRaftCanDo) {
     swarm.min_heartbeat = milliseconds(100);
     swarm.min_election = milliseconds(300);
     int with_changes = 0;
-    for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 400; ++seed) {
         const Scenario scenario = random_scenario(seed, swarm);
         for (const Feature feature : swarm.missing)
             EXPECT_FALSE(features_of(scenario).contains(feature)) << print(scenario);

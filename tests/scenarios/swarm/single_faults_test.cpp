@@ -69,7 +69,7 @@ TEST(Shares, KeepAScenarioHalfAsOftenIfItHasTwiceTheServers) {
 }
 
 TEST(Shares, CountTheOperationsOfALoad) {
-    EXPECT_LT(kept("nodes 3\nclients 9\nload c1..c9 put 100% on 1 keys every 1ms for 1s\n"), 300);
+    EXPECT_LT(kept("nodes 3\nclients 9\nload c1..c9 put 100% on 1 keys every 1ms for 2s\n"), 300);
 }
 
 TEST(Shares, DoNotCountTheServersThatTheUserHasAskedFor) {

@@ -33,7 +33,7 @@ TEST(WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
     SimulationOptions of_crew = with_jobs(3);
     of_crew.crew = std::make_shared<Crew>();
     for (const WorkLimits limits :
-         {WorkLimits{.runs = whole.runs / 2}, WorkLimits{.events = 20'000}}) {
+         {WorkLimits{.runs = whole.runs / 2}, WorkLimits{.events = 5'000}}) {
         const Shrunk part = shrunk_within(limits);
         EXPECT_EQ(part.cutoff, Cutoff::runs);
         EXPECT_LE(part.runs, whole.runs / 2);
