@@ -7,7 +7,7 @@ namespace whitewater::scenarios {
 
 // Does what run() does, except that a finding of the audit may hide a later one.
 RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options);
-// Returns whether it may have. Otherwise, run() has the same result.
+// Returns whether the first finding is one of the audit. If not, run() has the same result.
 bool is_led_by_audit(const RunResult& result);
 
 }  // namespace whitewater::scenarios

@@ -100,7 +100,7 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
 Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     if (swarm.fixed.insert(Setting::nodes).second) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
-    // Two of them and the leader are a majority of all members.
+    // A leader with two learners has three of five members, which a Raft may take for a quorum.
     if (draws["two learners"].one_in(6) && !swarm.missing.contains(Feature::learners) &&
         base.nodes == 3 && swarm.fixed.insert(Setting::learners).second)
         base.learners = 2;
@@ -217,6 +217,15 @@ Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t see
     return parse(print(head), name);
 }
 
+// A server's own timeout was chosen for this cluster and its other timeouts. It breaks every lease.
+Swarm around_own_election(Swarm swarm) {
+    using enum Setting;
+    if (swarm.base.setup.raft.own_election.max == Duration{}) return swarm;
+    swarm.fixed.insert({nodes, learners, spares, raft_election, raft_own_election});
+    swarm.missing.insert(Feature::leases);
+    return swarm;
+}
+
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     const Draws draws(Key(seed).with("swarm"));
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
@@ -259,9 +268,9 @@ Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Featur
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
-    Result<Scenario> scenario = draw(seed, swarm);
+    Result<Scenario> scenario = draw(seed, around_own_election(swarm));
     if (!scenario) {  // the base names a machine that the random cluster lacks
-        Swarm same_size = swarm;
+        Swarm same_size = around_own_election(swarm);
         same_size.fixed.insert(
             {Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
         scenario = draw(seed, same_size);

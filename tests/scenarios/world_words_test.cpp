@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "kv/observe/offline.hpp"
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
 #include "tests/scenarios/explained_run.hpp"
@@ -33,6 +34,14 @@ TEST(OwnElection, ChangesTheTimeoutOfOnlyThatServer) {
     EXPECT_EQ(complaint(play(start + "20s..21s\ncrash n1\ndrop request_vote from n2 to n3\n"
                                      "never leader for 19s\nawait n3 is leader within 3s\n")),
               "");
+}
+
+TEST(OwnElection, GetsAWarningIfItIsShorterThanAHeartbeat) {
+    const auto warnings = [](const std::string& timeout) {
+        return warnings_about(parse("raft own-election n3 " + timeout + "\nwait 1s\n", "").value());
+    };
+    EXPECT_EQ(warnings("20ms..40ms").size(), 1U);
+    EXPECT_EQ(warnings("1s..2s").size(), 0U);
 }
 
 TEST(OwnElection, NamesAServerThatExists) {

@@ -18,6 +18,8 @@ class SettingsCheck {
 
     std::vector<Warning> find() {
         if (setup_.nodes > 1) check_elections();
+        if (const Duration own = setup_.raft.own_election.min; own != Duration{})
+            check_heartbeats(own, Setting::raft_own_election);
         check_clients();
         if (setup_.nodes > 1 && setup_.raft.reads == ReadMode::lease) check_leases();
         if (setup_.network.loss == Ratio::percent(100))
@@ -28,18 +30,13 @@ class SettingsCheck {
   private:
     void check_elections() {
         const Range<Duration>& election = setup_.raft.election;
-        const Duration heartbeat = setup_.raft.heartbeat;
         if (election.min == election.max)
             warn({Setting::raft_election},
                  fmt::format("all election timeouts are {}, so servers tend to become candidates "
                              "together and split the vote; write a range, such as {}..{}",
                              to_text(election.min), to_text(election.min),
                              to_text(election.min * 2)));
-        if (heartbeat >= election.min)
-            warn({Setting::raft_heartbeat, Setting::raft_election},
-                 fmt::format("a follower can wait only {} for a heartbeat, but they are {} apart, "
-                             "so leaders lose their followers",
-                             to_text(election.min), to_text(heartbeat)));
+        check_heartbeats(election.min, Setting::raft_election);
         // The candidate and the voter sync, and two messages travel.
         const Duration vote = (middle(setup_.network.latency) + middle(setup_.disk.sync)) * 2;
         if (vote >= election.max)
@@ -47,6 +44,14 @@ class SettingsCheck {
                  fmt::format("a vote takes about {}, but candidates wait at most {} for it, so "
                              "there will hardly ever be a leader",
                              to_text(vote), to_text(election.max)));
+    }
+
+    void check_heartbeats(Duration timeout, Setting of_timeout) {
+        if (setup_.raft.heartbeat < timeout) return;
+        warn({Setting::raft_heartbeat, of_timeout},
+             fmt::format("a follower can wait only {} for a heartbeat, but they are {} apart, so "
+                         "leaders lose their followers",
+                         to_text(timeout), to_text(setup_.raft.heartbeat)));
     }
 
     void check_clients() {

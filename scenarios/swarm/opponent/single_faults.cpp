@@ -45,7 +45,7 @@ class SingleFault {
         ask(leader_);
     }
 
-    // The server is then the only one that knows of the change or its commit, or that doesn't.
+    // The server and the rest of the cluster then disagree about who the members are.
     void cut_off_during_a_change() {
         const NodeId victim = draws_["leader"].one_in(3) ? leader_ : script_.one_of({});
         script_.add("let before = now");

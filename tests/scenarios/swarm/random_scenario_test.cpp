@@ -87,6 +87,17 @@ TEST(Swarm, KeepsTheStepsAndFixedSettingsOfItsBase) {
     EXPECT_EQ(sizes, (std::set<std::uint32_t>{5, 6, 7}));
 }
 
+TEST(Swarm, KeepsTheClusterAndTheTimesAroundAServerWithItsOwnTimeout) {
+    Swarm swarm;
+    swarm.base.setup = parse("raft own-election n4 1s..2s\nwait 1s\n", "base").value().setup;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const RaftSettings raft = random_scenario(seed, swarm).setup.raft;
+        EXPECT_EQ(raft.own_election, swarm.base.setup.raft.own_election) << seed;
+        EXPECT_EQ(raft.election, swarm.base.setup.raft.election) << seed;
+        EXPECT_NE(raft.reads, ReadMode::lease) << seed;
+    }
+}
+
 TEST(Swarm, VariesManyScenariosOfTheLibraryButNoneForAPlantedBug) {
     std::set<std::string> first_lines;
     for (std::uint64_t seed = 1; seed <= 500; ++seed)

@@ -25,8 +25,9 @@ std::vector<Diagnostic> use_traces_of_folders(Words& files) {
                 file);
             file = folder.file(trace);
         } else {
-            errors.push_back(
-                about(file, "this failure has no trace; 'whitewater replay' repeats it"));
+            errors.push_back(about(file,
+                                   "this failure has no trace; 'whitewater replay --trace FILE' "
+                                   "records one, and 'whitewater shrink' adds one"));
         }
     }
     return errors;
