@@ -356,10 +356,11 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& draft
     const std::size_t unwritten = unwritten_values(best_.scenario).size();
     for (std::size_t i = 0; i < drafts.size(); ++i) {
         const std::string text = print(with_seed(scenario_of(drafts[i]), Setup().seed));
+        const std::uint64_t hash = hash_text(text);
         std::vector<std::uint64_t> seeds;
         for (std::uint64_t other = 0; other <= other_seeds; ++other) {
             const std::uint64_t seed = other == 0 ? drafts[i].setup.seed : other;
-            if (tried_.insert(combine(hash_text(text), seed)).second) seeds.push_back(seed);
+            if (tried_.insert(combine(hash, seed)).second) seeds.push_back(seed);
         }
         const auto scenario = seeds.empty() ? std::nullopt : checked(text, unwritten);
         if (scenario && executor_.is_applicable(*scenario))

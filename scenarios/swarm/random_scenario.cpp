@@ -268,12 +268,11 @@ Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Featur
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
-    Result<Scenario> scenario = draw(seed, around_own_election(swarm));
+    Swarm fitted = around_own_election(swarm);
+    Result<Scenario> scenario = draw(seed, fitted);
     if (!scenario) {  // the base names a machine that the random cluster lacks
-        Swarm same_size = around_own_election(swarm);
-        same_size.fixed.insert(
-            {Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
-        scenario = draw(seed, same_size);
+        fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
+        scenario = draw(seed, fitted);
     }
     CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",
           to_text(scenario.errors().front()));
