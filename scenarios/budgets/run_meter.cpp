@@ -146,7 +146,7 @@ Counts RunMeter::counts() const {
     // Each budget counts entries or messages of some kind, and a whole server shows neither.
     if (!duties_->model.is_told(raft::Evidence::log)) all.assign(all.size(), {});
     // The budgets expect the same timeouts everywhere. Other runs of a search judge them.
-    if (duties_->model.raft.own_election.max != Duration{}) all.assign(all.size(), {});
+    if (duties_->model.raft.has_own_election()) all.assign(all.size(), {});
     for (const Design& design : designs)
         for (std::size_t i = 0; i < all.size() && design.is_used(duties_->model); ++i)
             if (design.withheld.contains(all_budgets()[i].name)) all[i] = {};

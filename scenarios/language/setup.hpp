@@ -39,6 +39,7 @@ struct RaftSettings {
     std::uint32_t own_election_of = 1;
     Range<Duration> own_election{};
 
+    bool has_own_election() const { return own_election.max != Duration{}; }
     friend bool operator==(const RaftSettings&, const RaftSettings&) = default;
 };
 

@@ -186,9 +186,9 @@ std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     leave_out_steps(scenario);
     allow_idle_rot(scenario);
     std::set<std::string> changes = lengthen_timeouts(scenario);
-    const Duration shortest = raft.own_election.max == Duration{}
-                                  ? raft.election.min
-                                  : std::min(raft.election.min, raft.own_election.min);
+    const Duration shortest = raft.has_own_election()
+                                  ? std::min(raft.election.min, raft.own_election.min)
+                                  : raft.election.min;
     if (const std::uint32_t least = min_heartbeats_per_election();
         raft.heartbeat * least > shortest) {
         raft.heartbeat = std::max(shortest / least, microseconds(1));
@@ -225,7 +225,7 @@ std::set<std::string> GuestRaft::lengthen_timeouts(Scenario& scenario) const {
                                    to_text(raft.heartbeat), title()));
     }
     const Duration least = min_election_timeout();
-    if (Range<Duration>& own = raft.own_election; own.max != Duration{} && own.min < least) {
+    if (Range<Duration>& own = raft.own_election; raft.has_own_election() && own.min < least) {
         own = {least, own.max + (least - own.min)};
         changes.insert(fmt::format("n{}'s election timeout is {}: {} needs at least {}",
                                    raft.own_election_of, to_text(own), title(), to_text(least)));

@@ -220,7 +220,7 @@ Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t see
 // A server's own timeout was chosen for this cluster and its other timeouts. It breaks every lease.
 Swarm around_own_election(Swarm swarm) {
     using enum Setting;
-    if (swarm.base.setup.raft.own_election.max == Duration{}) return swarm;
+    if (!swarm.base.setup.raft.has_own_election()) return swarm;
     swarm.fixed.insert({nodes, learners, spares, raft_election, raft_own_election});
     swarm.missing.insert(Feature::leases);
     return swarm;

@@ -18,8 +18,8 @@ class SettingsCheck {
 
     std::vector<Warning> find() {
         if (setup_.nodes > 1) check_elections();
-        if (const Duration own = setup_.raft.own_election.min; own != Duration{})
-            check_heartbeats(own, Setting::raft_own_election);
+        if (setup_.raft.has_own_election())
+            check_heartbeats(setup_.raft.own_election.min, Setting::raft_own_election);
         check_clients();
         if (setup_.nodes > 1 && setup_.raft.reads == ReadMode::lease) check_leases();
         if (setup_.network.loss == Ratio::percent(100))
@@ -79,7 +79,7 @@ class SettingsCheck {
 
     // The bound is a share of the faster clock's rate.
     void check_leases() {
-        if (setup_.raft.own_election.max != Duration{})
+        if (setup_.raft.has_own_election())
             warn({Setting::raft_own_election},
                  "a lease is safe only if all servers have the same election timeout");
         const Range<Ratio>& drift = setup_.clock.drift;

@@ -83,7 +83,7 @@ std::set<Feature> FittedScenario::lacking() const {
 }
 
 void FittedScenario::cover_own_election() {
-    if (written_.setup.raft.own_election.max == Duration{}) return;
+    if (!written_.setup.raft.has_own_election()) return;
     if (!fitted_) fitted_ = written_;
     RaftSettings& raft = fitted_->setup.raft;
     usual_election_ = raft.election;
