@@ -109,19 +109,21 @@ void StepRunner::run_due_steps() {
         check_watches();
     }
     checked_changes_ = cluster_.changes();
-    asleep_until_ = earliest_change();
+    fall_asleep();
 }
 
-// Returns a time before which no event concerns the steps.
-Time StepRunner::earliest_change() const {
-    if (!watches_.empty()) return {};
-    if (const auto* until = std::get_if<Until>(&cursor_)) return until->time;
+// Most events of a run fall into a `wait` or an `await load done`, and concern no step.
+void StepRunner::fall_asleep() {
+    asleep_until_ = {};
+    awaited_load_ = nullptr;
+    if (!watches_.empty()) return;
+    if (const auto* until = std::get_if<Until>(&cursor_)) asleep_until_ = until->time;
     const auto* awaiting = std::get_if<Awaiting>(&cursor_);
     if (awaiting == nullptr || !std::holds_alternative<LoadDone>(awaiting->await->condition.test))
-        return {};
-    Time done;
-    for (const auto& load : loads_) done = std::max(done, load->earliest_end());
-    return std::min(done, awaiting->deadline);
+        return;
+    for (const auto& load : loads_)
+        if (!load->is_over()) awaited_load_ = load.get();
+    if (awaited_load_ != nullptr) asleep_until_ = awaiting->deadline;
 }
 
 void StepRunner::announce(const std::string& text, int line, const Action* action, sim::Seq cause) {

@@ -44,7 +44,9 @@ class StepRunner {
 
     // Checks the active `always` and `never` conditions, and executes every step that can run now.
     void advance() {
-        if (cluster_.world().now() >= asleep_until_) wake_up();
+        if (cluster_.world().now() >= asleep_until_ ||
+            (awaited_load_ != nullptr && awaited_load_->is_over()))
+            wake_up();
     }
 
     // Returns the time at which advance() must be called even if no event happens before.
@@ -131,7 +133,7 @@ class StepRunner {
     void announce(const std::string& text, int line, const Action* action, sim::Seq cause);
     void wake_up();
     void run_due_steps();
-    Time earliest_change() const;
+    void fall_asleep();
     bool can_continue();
     bool is_met(const Awaiting& awaiting);
     // Returns the result of the operation that `await` is about, or null if there is none yet.
@@ -193,8 +195,9 @@ class StepRunner {
     StepInputs inputs_;
     Cursor cursor_;
     Time asleep_until_;
-    const Step* last_step_ = nullptr;  // the latest one that has started
-    sim::Seq last_step_event_ = 0;     // the trace event of the previous step
+    const kv::Workload* awaited_load_ = nullptr;  // whose end also wakes the steps
+    const Step* last_step_ = nullptr;             // the latest one that has started
+    sim::Seq last_step_event_ = 0;                // the trace event of the previous step
     // The value of cluster.changes() when the watches were last checked.
     std::uint64_t checked_changes_ = ~std::uint64_t{0};
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet
