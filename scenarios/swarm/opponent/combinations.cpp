@@ -6,7 +6,7 @@ namespace whitewater::scenarios {
 void write_to(NodeSet group, std::uint32_t count, Script& script) {
     script.confine(group);
     for (; count > 0; --count) script.write(script.position.leader, Script::Answer::ignored);
-    script.wait(script.setup().raft.heartbeat + script.trip() * 2);
+    script.wait(script.round() + script.trip());
     script.position.replicate(group);
 }
 
@@ -119,7 +119,7 @@ void depose_unnoticed(Script& script) {
 
 void restart_under_lease(Script& script) {
     const NodeId old = script.position.leader;
-    const NodeSet followers = script.position[old].voters - NodeSet::of(old);
+    const NodeSet followers = script.position.followers_of(old);
     const NodeId rival = script.one_of(followers);
     const std::string all = names_of(script.servers());
     script.add("hold request_vote from {} to {}", name_of(rival), all);
@@ -169,7 +169,7 @@ void stand_with_old_members(Script& script) {
     const NodeSet added = script.filled({}, script.servers() - before, changes);
     const NodeSet removed = script.filled({}, rivals - NodeSet::of(slow), changes - added.size());
     if ((before - removed).size() < script.fewest_voters()) return;
-    const Duration change = two_digits((script.setup().raft.heartbeat + script.trip()) * 8);
+    const Duration change = two_digits(script.round() * 8);
     script.add("apply {} slow by {}", names_of(rivals),
                to_text(change * changes + script.timeout() * 8));
     for (const NodeId id : added | removed) {

@@ -6,8 +6,7 @@ namespace whitewater::scenarios {
 namespace {
 
 NodeSet voting_followers(const Script& script) {
-    const NodeId leader = script.position.leader;
-    return script.position[leader].voters - NodeSet::of(leader);
+    return script.position.followers_of(script.position.leader);
 }
 
 // Breaks off whatever the leader is doing with this server.
@@ -64,7 +63,7 @@ void read_during_demotions(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeSet voters = script.position[leader].voters;
     const NodeSet few = script.filled(NodeSet::of(leader), voters, script.fewest_voters());
-    const Duration change = (script.setup().raft.heartbeat + script.trip()) * 2;
+    const Duration change = script.round() * 2;
     for (int round = 0; round < 3 && few != voters; ++round) {
         script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));
         script.wait_up_to(script.trip() * 2);
@@ -213,7 +212,7 @@ void interrupt_writes(Script& script) {
 
 void interrupt_time(Script& script) {
     script.confine(script.servers());
-    script.wait(script.setup().raft.heartbeat + script.trip());
+    script.wait(script.round());
     script.add("clock {} -{}", names_of(script.servers()), to_text(script.timeout() * 10));
     if (script.draw().one_in(3)) return script.wait(script.timeout());
     script.add("isolate {} for {}", name_of(script.position.leader), to_text(script.timeout() * 4));
@@ -226,7 +225,7 @@ void interrupt_life(Script& script) {
     script.add("await converged within {}\nlet replaced = follower", timeout);
     script.add("hold append_entries_reply from replaced to leader");
     script.write(script.position.leader, Script::Answer::awaited);
-    script.wait(script.setup().raft.heartbeat + script.trip());
+    script.wait(script.round());
     script.add("wipe replaced\nremove replaced for {}", to_text(script.timeout()));
     script.wait(script.timeout() + script.trip());
     script.add("add replaced for {}", timeout);

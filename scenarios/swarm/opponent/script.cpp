@@ -115,6 +115,11 @@ void Script::elect(NodeId candidate) {
     position.replicate({});
 }
 
+// No lease would survive that.
+void Script::freeze(NodeId leader) {
+    if (!has_leases()) add("clock {} freezes", name_of(leader));
+}
+
 void Script::hurry(NodeId id) {
     if (!has_leases()) add("clock {} +{}", name_of(id), to_text(timeout() * 2));
 }

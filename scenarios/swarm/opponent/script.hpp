@@ -27,6 +27,7 @@ struct Position {
 
     Server& operator[](NodeId id) { return servers[id.value]; }
     const Server& operator[](NodeId id) const { return servers[id.value]; }
+    NodeSet followers_of(NodeId id) const { return (*this)[id].voters - NodeSet::of(id); }
     // Returns the voters whose logs let them vote for the candidate (§3.6.1).
     NodeSet supporters_of(NodeId candidate) const;
     std::uint32_t majority_for(NodeId id) const { return (*this)[id].voters.size() / 2 + 1; }
@@ -55,6 +56,7 @@ class Script {
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
     Duration trip() const;  // of a request and its answer
+    Duration round() const { return setup_.raft.heartbeat + trip(); }  // so all have heard of it
     Duration timeout() const { return setup_.raft.election.max; }
 
     // -- Random choices. Each call makes a new one, so never make two in one expression ----------
@@ -83,6 +85,8 @@ class Script {
     // Delays the syncs that the server begins within the next round trip.
     void delay_syncs(NodeId id, Duration by);
     void elect(NodeId candidate);
+    // Stops the leader's clock, so it doesn't step down for lack of a quorum.
+    void freeze(NodeId leader);
     // Makes the election timeout of a server expire soon.
     void hurry(NodeId id);
 

@@ -24,12 +24,12 @@ class ShortGame {
         const NodeId reader = script_.one_of(followers());
         const NodeSet prompt =
             script_.filled(NodeSet::of(reader), followers(), voters().size() / 2);
-        freeze_leader();
+        script_.freeze(leader_);
         script_.add("hold append_entries_reply {}", to_leader(others_));
         script_.read(script_.may_use(Feature::follower_reads) ? reader : leader_, ignored);
         script_.wait(script_.trip() / 2);
         script_.add("hold any {}", to_leader(others_));
-        script_.wait(round());
+        script_.wait(script_.round());
         if (!draws_["unconfirmed"].one_in(4))
             script_.add("release append_entries_reply {}", to_leader(prompt));
         script_.wait(script_.trip());
@@ -50,13 +50,13 @@ class ShortGame {
 
     // The leader takes requests while it is deposed, and then leads again without a restart.
     void return_with_open_requests() {
-        freeze_leader();
+        script_.freeze(leader_);
         script_.add("isolate {}", name_of(leader_));
         if (draws_["before"].one_in(2)) ask_leader();
         replace_leader();
         ask_leader();
         script_.add("clock {} mends\nheal", name_of(leader_));
-        script_.wait(round());
+        script_.wait(script_.round());
         script_.elect(leader_);
         ask_everybody();
     }
@@ -66,7 +66,7 @@ class ShortGame {
         const NodeId absent = script_.one_of(others_);
         script_.confine(script_.servers() - NodeSet::of(absent));
         for (std::uint32_t changes = draws_.between(1, 3); changes > 0; --changes) {
-            script_.wait(round() * 2);
+            script_.wait(script_.round() * 2);
             interrupt_change(script_);
             script_.write(nobody, awaited);
             compact();
@@ -85,10 +85,10 @@ class ShortGame {
                 script_.add("drop append_entries_reply from all to leader for {}",
                             to_text(script_.timeout() * 2));
             interrupt_change(script_);
-            script_.wait_up_to(round());
+            script_.wait_up_to(script_.round());
             compact();
             if (draws["restart"].one_in(3)) script_.reboot(script_.servers());
-            script_.wait(is_unconfirmed ? script_.timeout() * 3 : round() * 3);
+            script_.wait(is_unconfirmed ? script_.timeout() * 3 : script_.round() * 3);
             script_.add("await leader within {}", to_text(script_.timeout() * 3));
             ask_everybody();
         }
@@ -117,7 +117,7 @@ class ShortGame {
                     name_of(heir));
         if (draws_["lags"].one_in(2)) script_.write(leader_, awaited);
         script_.add("transfer leadership to {} for 1ms", name_of(heir));
-        script_.wait_up_to(round());
+        script_.wait_up_to(script_.round());
         ask_leader();
         script_.wait_up_to(script_.timeout() * 2);
     }
@@ -144,15 +144,9 @@ class ShortGame {
     static constexpr auto ignored = Script::Answer::ignored;
 
     NodeSet voters() const { return script_.position[leader_].voters; }
-    NodeSet followers() const { return voters() & others_; }
-    Duration round() const { return script_.setup().raft.heartbeat + script_.trip(); }
+    NodeSet followers() const { return script_.position.followers_of(leader_); }
     std::string to_leader(NodeSet from) const {
         return fmt::format("from {} to {}", names_of(from), name_of(leader_));
-    }
-
-    // So it doesn't step down for lack of a quorum. No lease would survive that.
-    void freeze_leader() {
-        if (!script_.has_leases()) script_.add("clock {} freezes", name_of(leader_));
     }
 
     void replace_leader() {

@@ -71,26 +71,27 @@ class SingleFault {
     // The learners and a minority of the voters must neither confirm a read nor commit an entry.
     void strand_the_leader() {
         const NodeSet others = script_.filled({}, followers(), voters().size() / 2 + 1);
-        if (!script_.has_leases() && !draws_["running clock"].one_in(3))
-            script_.add("clock {} freezes", name_of(leader_));
+        if (!draws_["running clock"].one_in(3)) script_.freeze(leader_);
         script_.add("partition {0} | rest\nawait leader among {0} within {1}", names_of(others),
                     to_text(script_.timeout() * 4));
         script_.write(nobody, awaited);
         ask(leader_);
     }
 
-    // A snapshot reaches the server while older entries still wait, and newer ones follow it.
+    // A snapshot reaches the server while older entries still wait, and newer ones follow it. The
+    // server needs two rounds to get entries and to hear that they are committed.
     void overtake_a_slow_server() {
-        const Duration by = two_digits(round() * draws_["by"].between(1, 4));
+        const Duration by = two_digits(round() * draws_["by"].between(4, 7));
         script_.add("{} {} slow by {}", draws_["disk"].one_in(4) ? "disk" : "apply", name_of(peer_),
                     to_text(by));
         script_.add("load c1..c3 put 100% on 2 keys every {} for {}",
-                    to_text(two_digits(round() / 3)), to_text(by * 2 + round() * 3));
-        script_.wait_up_to(by);
+                    to_text(two_digits(round() / 3)), to_text(by + round() * 3));
+        script_.wait(round() * 2);
+        script_.wait_up_to(round());
         script_.add("isolate {}", name_of(peer_));
         script_.wait(round());
         script_.add("snapshot {}\nheal", name_of(leader_));
-        script_.wait(by + round() * 2);
+        script_.wait(by);
         if (draws_["restart"].one_in(3)) restart_peer();
     }
 
@@ -101,8 +102,8 @@ class SingleFault {
     static constexpr auto ignored = Script::Answer::ignored;
 
     NodeSet voters() const { return script_.position[leader_].voters; }
-    NodeSet followers() const { return voters() - NodeSet::of(leader_); }
-    Duration round() const { return two_digits(script_.setup().raft.heartbeat + script_.trip()); }
+    NodeSet followers() const { return script_.position.followers_of(leader_); }
+    Duration round() const { return two_digits(script_.round()); }
 
     // The peer misses entries. It may have been the leader, and have others in their place.
     void leave_peer_behind() {

@@ -53,7 +53,7 @@ class TermOfGame {
     void settle(NodeSet group) {
         script_.confine(group);
         script_.write(position_.leader, Script::Answer::awaited);
-        script_.wait(script_.setup().raft.heartbeat + script_.trip());
+        script_.wait(script_.round());
         position_.replicate(group);
     }
 
@@ -107,7 +107,7 @@ class TermOfGame {
         if (draws["briefly"].one_in(3))
             script_.wait_up_to(script_.trip() * 2);
         else
-            script_.wait(script_.setup().raft.heartbeat + script_.trip() * 2);
+            script_.wait(script_.round() + script_.trip());
         if (script_.tries("late answers", 2)) {
             script_.add("release any from {} to {}", names_of(script_.servers()), name_of(at));
             script_.wait(script_.trip());

@@ -134,7 +134,12 @@ func (rf *Raft) apply(applyCh chan ApplyMsg, applied int) {
 			rf.committed.Wait()
 		}
 		var message ApplyMsg
-		if first := rf.log[0]; applied < first.Index {
+		first := rf.log[0]
+		bothWait := applied < first.Index && rf.commitIndex > first.Index
+		if variant == "entry_before_snapshot" && bothWait {
+			applied = first.Index
+		}
+		if applied < first.Index {
 			applied = first.Index
 			message = ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot,
 				SnapshotIndex: first.CommandIndex, SnapshotTerm: first.Term}
