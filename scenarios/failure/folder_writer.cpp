@@ -135,15 +135,11 @@ bool FolderWriter::save_briefly(const FailureFolder& folder, const Scenario& sce
 
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
                         const RunResult& result, const std::string& symptom) {
-    if (!save_briefly(folder, scenario, result, symptom)) return false;
-    const std::optional<RecordedRun> run = add_report(folder, scenario, result);
-    if (run) add_plain_form(folder, *run);
-    return run.has_value();
+    return save_briefly(folder, scenario, result, symptom) && add_report(folder, scenario, result);
 }
 
-std::optional<RecordedRun> FolderWriter::add_report(const FailureFolder& folder,
-                                                    const Scenario& scenario,
-                                                    const RunResult& result) {
+bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scenario,
+                              const RunResult& result) {
     const std::string text = with_found_with(print(scenario), finder_.raft);
     // Line numbers must refer to the file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
@@ -151,17 +147,27 @@ std::optional<RecordedRun> FolderWriter::add_report(const FailureFolder& folder,
     context.is_shrunk = false;
     if (!tell(folder, run, failure_files::trace) ||
         !write(folder.file(failure_files::report), report_of(run, context)))
-        return std::nullopt;
-    return run;
+        return false;
+    if (!run.trace.records.empty()) add_plain_form(folder, run);
+    return true;
 }
 
+// Writes the run as plain steps, if they fail in the same way.
 void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun& run) {
-    if (run.trace.records.empty()) return;
+    const auto save_as_plain = [&](const Scenario& scenario) {
+        write(folder.file(failure_files::plain), with_found_with(print(scenario), finder_.raft));
+    };
+    const auto is_chaos = [](const Step& step) {
+        return std::holds_alternative<Chaos>(step.action);
+    };
+    // Without chaos, each fault is a step already, and no further run has to confirm that.
+    if (std::none_of(run.scenario.steps.begin(), run.scenario.steps.end(), is_chaos))
+        return save_as_plain(run.scenario);
     const Finding& failure = run.result.findings.front();
     const auto plain = plain_steps(run.scenario, run.trace, failure, Loads::kept);
     const std::optional<RunResult> result = plain ? result_of(*plain) : std::nullopt;
     if (result && !result->findings.empty() && result->findings.front().id == failure.id)
-        write(folder.file(failure_files::plain), with_found_with(print(*plain), finder_.raft));
+        save_as_plain(*plain);
 }
 
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
@@ -244,7 +250,7 @@ bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const cha
     if (!binary.empty()) {
         if (auto judged = judge(run.trace, folder.path(), ExplainMode::with_explanation))
             run.explanation = std::move(judged.value().explanation);
-        const std::string html = page_of(binary, run.result, command);
+        const std::string html = page_of(binary, run, command);
         if (!write(folder.file(trace_name), as_text(binary)) ||
             (!html.empty() && !write(folder.file(page), html)))
             return false;

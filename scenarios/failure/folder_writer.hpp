@@ -42,12 +42,8 @@ class FolderWriter {
     // Does the same, but writes only what other commands need to repeat the run. That takes no run.
     bool save_briefly(const FailureFolder& folder, const Scenario& scenario,
                       const RunResult& result, const std::string& symptom);
-    // Adds the trace, the calls, the page, and the report to such a folder. That takes as long as
-    // several runs. Returns nullopt if something could not be written.
-    std::optional<RecordedRun> add_report(const FailureFolder& folder, const Scenario& scenario,
-                                          const RunResult& result);
-    // Adds that run as plain steps, if they fail in the same way.
-    void add_plain_form(const FailureFolder& folder, const RecordedRun& run);
+    // Adds the other files to such a folder, which takes as long as several runs.
+    bool add_report(const FailureFolder& folder, const Scenario& scenario, const RunResult& result);
     // Adds the shrunk run, of which the report, the page, and the command then speak. Returns false
     // if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const FailureFolder& folder, const Shrunk& shrunk);
@@ -71,7 +67,7 @@ class FolderWriter {
     // Runs the scenario once more, with the options of FoundFiles::watching().
     virtual void repeat(const Scenario& /*scenario*/, FoundFiles& /*files*/) {}
     // Returns the page that replays a run; empty if this program has none.
-    virtual std::string page_of(const Bytes& /*trace*/, const RunResult& /*result*/,
+    virtual std::string page_of(const Bytes& /*trace*/, const RecordedRun& /*run*/,
                                 const std::string& /*command*/) {
         return {};
     }
@@ -81,6 +77,7 @@ class FolderWriter {
     bool begin(const FailureFolder& folder, const std::string& scenario,
                const std::string& verdict);
     bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk);
+    void add_plain_form(const FailureFolder& folder, const RecordedRun& run);
     // `context` says what a search for harm has found. `report` replaces the run's own, unless it
     // is empty. Returns the run, or nullopt where add() returns false.
     std::optional<RecordedRun> save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,

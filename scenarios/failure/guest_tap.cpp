@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 #include <span>
-#include <tuple>
+#include <unordered_map>
 #include <utility>
 
 #include "scenarios/failure/call_tap.hpp"
@@ -43,8 +43,7 @@ struct GuestTap {
     ww_bytes state{};  // from the present call
     // All that ever started, because an adapter may keep its harness.
     std::deque<TappedServer> servers{};
-    // By sender, receiver, and the hash of their bytes, which are all that a receiver gets.
-    std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, TappedMessage> sent{};
+    std::unordered_map<std::uint64_t, TappedMessage> sent{};  // by key_of_message()
 
     void tell(PartKind kind, NodeId node, std::string text, std::string words = {}) {
         if (kind == PartKind::call) state = {};
@@ -55,8 +54,9 @@ struct GuestTap {
 // ww_raft::start has no parameter for it.
 GuestTap* current_tap = nullptr;
 
-std::uint64_t hash_of_data(const ww_bytes& data) {
-    return hash_text(as_text(raft::guest::view_of(data)));
+// The sender and the bytes are all that a receiver gets.
+std::uint64_t key_of_message(std::uint32_t from, std::uint32_t to, const ww_bytes& data) {
+    return hash_bytes(raft::guest::view_of(data), combine(combine(0, from), to));
 }
 
 // Tells the tap, and returns the real harness.
@@ -70,7 +70,7 @@ void tapped_send(ww_harness* tapped, const ww_message* given) {
     const TappedServer& server = *static_cast<TappedServer*>(tapped);
     const ww_message message = raft::guest::complete(*given);
     TappedMessage& sent =
-        server.owner->sent[{server.id.value, message.to, hash_of_data(message.data)}];
+        server.owner->sent[key_of_message(server.id.value, message.to, message.data)];
     sent = {sent_words(message), message.text == nullptr ? "" : message.text};
     const std::string when =
         message.after_save == 0 ? "" : fmt::format(" once save {} is on disk", message.after_save);
@@ -230,7 +230,7 @@ void tapped_step(void* tapped, const ww_event* event) {
     GuestTap& owner = *server.owner;
     TappedMessage message;
     if (event->kind == WW_MESSAGE)
-        message = owner.sent[{event->peer, server.id.value, hash_of_data(event->data)}];
+        message = owner.sent[key_of_message(event->peer, server.id.value, event->data)];
     owner.tell(PartKind::call, server.id, event_words(*event) + message.text, message.words);
     owner.real.step(server.real_server, event);
 }

@@ -292,7 +292,11 @@ std::string status_words(const ww_status& status, const std::vector<ww_member>& 
             if (status.votes_received[i] != 0) voters += fmt::format(" n{}", members[i].id);
         text += voters.empty() ? ", has no votes" : ", has the votes of" + voters;
     }
-    if (member_words(members) != member_words(first_members))
+    const auto is_same = [](const ww_member& a, const ww_member& b) {
+        return a.id == b.id && a.voter == b.voter;
+    };
+    if (!std::equal(members.begin(), members.end(), first_members.begin(), first_members.end(),
+                    is_same))
         text += ", members" + member_words(members);
     if (status.lease_end_us != 0) text += ", has a lease";
     return text;

@@ -59,6 +59,16 @@ TEST(Explore, PassesACorrectRaftAndJudgesEveryBudget) {
     EXPECT_EQ(result.out.find("too few"), std::string::npos) << result.out;
 }
 
+TEST(Explore, WritesThePlainFormWithoutShrinking) {
+    for (const std::string lenient : {"on", "off"}) {  // games, and chaos
+        const std::string out = new_folder();
+        explore(with_a_bug, {"--set", "lenient=" + lenient, "--fail-fast", "--out", out});
+        const fs::path plain = fs::directory_iterator(out + "/failures")->path() / "plain.scenario";
+        EXPECT_EQ(contents(plain).find("chaos"), std::string::npos);
+        expect_result(result_of(run_command, {plain}), 1, "safety: exactly_once");
+    }
+}
+
 TEST(Explore, LeavesAFolderWhoseScenariosAllFail) {
     const std::string folder = found_failure();
     for (const char* name : {"/failure.scenario", "/plain.scenario", "/shrunk.scenario"})

@@ -187,9 +187,7 @@ void Pipeline::add_report(const std::string& folder) {
     const RunResult result = *std::exchange(example.unreported, std::nullopt);
     const SimulationOptions options = despite_interrupts(example.options);
     line_.clear();
-    WorkerFolderWriter writer(options, line_);
-    const auto run = writer.add_report(FailureFolder(folder), example.scenario, result);
-    if (run && how_.shrinks) writer.add_plain_form(FailureFolder(folder), *run);
+    WorkerFolderWriter(options, line_).add_report(FailureFolder(folder), example.scenario, result);
     if (how_.page) how_.page->forget(folder);
 }
 

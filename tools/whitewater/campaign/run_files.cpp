@@ -82,7 +82,8 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     if (!options_.trace_file.empty())
         write_trace(trace, fmt::format("{}{} events", run, result.figures.records));
     if (!options_.html_file.empty())
-        tools::write(options_.html_file, page_of_run(trace, result, reproduction),
+        tools::write(options_.html_file,
+                     page_of_run(trace, result, explanation_of(trace_in(trace)), reproduction),
                      run + "open it in a browser");
 }
 
@@ -104,9 +105,9 @@ std::string RunFiles::unwritten() const {
 }
 
 std::string page_of_run(const Bytes& binary, const RunResult& result,
-                        const std::string& reproduction,
+                        const kv::Explanation& explanation, const std::string& reproduction,
                         const std::optional<FirstDifference>& difference) {
-    ReplayReport report = report_of(result.findings, explanation_of(trace_in(binary)));
+    ReplayReport report = report_of(result.findings, explanation);
     if (difference) add_first_difference(*difference, report);
     report.verdict = result.verdict;
     report.reproduction = reproduction;

@@ -64,7 +64,7 @@ class RunFiles {
 
 // Returns the replay page for a run and its binary trace.
 std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
-                        const std::string& reproduction,
+                        const kv::Explanation& explanation, const std::string& reproduction,
                         const std::optional<FirstDifference>& difference = {});
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.

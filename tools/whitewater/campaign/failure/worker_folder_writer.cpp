@@ -12,6 +12,7 @@
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 
@@ -140,9 +141,10 @@ void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::
                   {0, scenario.setup.seed, nullptr});
 }
 
-std::string WorkerFolderWriter::page_of(const Bytes& trace, const RunResult& result,
+std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                                         const std::string& command) {
-    return page_of_run(trace, result, command, difference_);
+    report_refuted_steps(run.explanation);
+    return page_of_run(trace, run.result, run.explanation, command, difference_);
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {

@@ -29,7 +29,7 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     std::optional<scenarios::RunResult> result_of(const scenarios::Scenario& scenario) override;
     Bytes record(scenarios::RecordedRun& run) override;
     void repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) override;
-    std::string page_of(const Bytes& trace, const scenarios::RunResult& result,
+    std::string page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                         const std::string& command) override;
     bool keep(const std::string& earlier, const std::string& copy) override;
 
