@@ -7,24 +7,49 @@
 namespace whitewater::scenarios::slow_applying_test {
 namespace {
 
-TEST(SwarmWithLateApplying, ChangesHardlyMoreThanTheSeedsThatGetTheFaultAndOurRaftSurvivesThem) {
+bool slows_applying(const Scenario& scenario) {
+    return print(scenario).find("apply ") != std::string::npos;
+}
+
+// Without games, no seed gets a single fault in the place of a long scenario.
+TEST(SwarmWithLateApplying, ChangesOnlyTheChaosThatGetsTheFault) {
+    Swarm prompt;
+    prompt.fixed.insert(Setting::lenient);
+    Swarm late = prompt;
+    late.applies_late = true;
+    for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+        const Scenario scenario = random_scenario(seed, late);
+        ASSERT_EQ(scenario != random_scenario(seed, prompt), slows_applying(scenario)) << seed;
+    }
+}
+
+TEST(SwarmWithLateApplying, ChangesOnlyTheGamesThatDrawTheFault) {
+    Swarm late;
+    late.applies_late = true;
+    int changed = 0;
+    for (std::uint64_t seed = 1; seed <= 600; ++seed) {
+        const Draws draws(Key(seed).with("swarm"));
+        if (draws["only chaos"].one_in(2) || random_scenario(seed, late) == random_scenario(seed))
+            continue;
+        ++changed;
+        EXPECT_TRUE(draws["slow apply"].one_in(4)) << seed;
+    }
+    EXPECT_GT(changed, 20);
+}
+
+TEST(SwarmWithLateApplying, DoesNoHarmToOurRaft) {
     Swarm swarm;
     swarm.applies_late = true;
     int slowed = 0;
-    int replaced = 0;
     for (std::uint64_t seed = 1; seed <= 600; ++seed) {
         const Scenario scenario = random_scenario(seed, swarm);
-        const bool has_fault = print(scenario).find("apply ") != std::string::npos;
-        // The fault can make a scenario too long to keep. Its seed then gets a single fault.
-        if (scenario != random_scenario(seed) && !has_fault) ++replaced;
-        if (!has_fault) continue;
+        if (!slows_applying(scenario)) continue;
         const RunResult result = run_here(scenario, {});
         EXPECT_TRUE(result.verdict == Verdict::passed || result.verdict == Verdict::vacuous)
             << seed << ": " << result.findings.front().sentence;
         if (result.figures.fault_counts.contains(FaultKind::apply)) ++slowed;
     }
     EXPECT_GT(slowed, 80);
-    EXPECT_LT(replaced, 20);
 }
 
 }  // namespace
