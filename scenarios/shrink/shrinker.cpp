@@ -97,7 +97,25 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
         return false;
     });
     if (!has_failed) return std::nullopt;
+    const Shrunk original = best_;
     find_earlier_failure();
+    const bool has_other_seed = best_.scenario.setup.seed != original.scenario.setup.seed;
+    shrink_best();
+    // The earliest failure is often a lucky one, which needs each of its many operations.
+    if (has_other_seed && best_.scenario.steps.size() > 2 * readable_steps) {
+        Shrunk first = std::exchange(best_, original);
+        needs_wrong_answer_ = false;
+        shrink_best();
+        first.runs = best_.runs += first.runs;
+        // A load or a chaos that is left stands for many steps.
+        if (is_random(best_.scenario) || first.scenario.steps.size() <= best_.scenario.steps.size())
+            best_ = std::move(first);
+    }
+    best_.cutoff = executor_.cutoff();
+    return best_;
+}
+
+void Shrinker::shrink_best() {
     most_events_ = 2 * best_.events + 2'000;
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
@@ -120,8 +138,6 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
     end_with_wrong_answer();
     write_repairs();
     drop_cautions();
-    best_.cutoff = executor_.cutoff();
-    return best_;
 }
 
 bool Shrinker::is_same_failure(const RunResult& result) const {

@@ -82,6 +82,7 @@ class Shrinker {
 
   private:
     void find_earlier_failure();
+    void shrink_best();
     void write_plainly(Loads loads);
     bool write_phase(std::uint64_t other_seeds);
     void write_repairs();

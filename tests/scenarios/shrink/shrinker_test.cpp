@@ -64,6 +64,14 @@ TEST(Shrinker, StopsSoonIfTheFailureNeedsNoSpecialSeed) {
     EXPECT_LE(shrunk->runs, 100U);
 }
 
+TEST(Shrinker, BeginsAgainIfTheEarliestFailureStaysLong) {
+    LocalExecutor executor;
+    const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(
+        scenario_in(testing::read_project_file("tests/scenarios/shrink/lucky_failure.scenario")));
+    ASSERT_TRUE(shrunk);
+    EXPECT_LE(shrunk->scenario.steps.size(), 10U) << to_text(*shrunk);
+}
+
 // To commit an old entry that all servers have is only advice, but has the same ID.
 TEST(Shrinker, NeverMakesFigure8Harmless) {
     const Scenario original = scenario_in(
