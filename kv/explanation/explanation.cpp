@@ -10,6 +10,7 @@
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/checker/statements.hpp"
 #include "kv/explanation/files/file_story.hpp"
+#include "kv/explanation/gist.hpp"
 #include "kv/explanation/guest_log.hpp"
 #include "kv/explanation/own_state_story.hpp"
 #include "kv/observe/membership.hpp"
@@ -67,11 +68,7 @@ std::string decision_in(const Step& step) {
             // Advice says why it was harmless at that moment. Harm may have followed since.
             text += violation->sentence.substr(0, violation->sentence.find(" That is harmless"));
             text += text.ends_with('.') ? " " : ". ";
-            std::string_view meaning = raft::check_row(*check).meaning;
-            // The words before a colon are about the check, and not about Raft.
-            if (const std::size_t colon = meaning.find(": "); colon != std::string_view::npos)
-                meaning.remove_prefix(colon + 2);
-            rule = fmt::format("In a correct Raft, {}. ", meaning);
+            rule = fmt::format("In a correct Raft, {}. ", demand_of(*check));
         } else if (message != nullptr) {
             const sim::Record& sent = message->sent;
             input = fmt::format("{} had received {} from {}. {}", name_of(sent.peer),
@@ -91,8 +88,16 @@ std::string decision_in(const Step& step) {
     return text.substr(0, text.size() - 1);
 }
 
+// A broken property is the harm. If two leaders share a term, any earlier vote may be to blame.
+bool is_only_harm(const Claim& claim) {
+    const auto* violation = std::get_if<ViolationClaim>(&claim);
+    const auto check = violation == nullptr ? std::nullopt : raft::check_named(violation->check);
+    return check && raft::is_property(*check) && check != raft::Check::leader_append_only;
+}
+
 // Violations before the event `grave` are only advice.
-void find_cause(const std::vector<Step>& steps, sim::Seq grave, Explanation& explanation) {
+void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace& trace,
+                Explanation& explanation) {
     const auto has = [](const Step& step, const auto& is_it) {
         return std::any_of(step.claims.begin(), step.claims.end(), is_it);
     };
@@ -103,7 +108,10 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, Explanation& exp
     auto cause = std::find_if(steps.begin(), steps.end(), [&](const Step& step) {
         return has(step, is_wrong) || has(step, is_lease);
     });
-    explanation.is_decision = cause != steps.end() && has(*cause, is_wrong);
+    if (cause != steps.end()) explanation.gist = gist_of(*cause, trace);
+    explanation.is_decision = cause != steps.end() && has(*cause, [&](const Claim& claim) {
+                                  return is_wrong(claim) && !is_only_harm(claim);
+                              });
     if (explanation.is_decision) explanation.decision = decision_in(*cause);
     if (cause == steps.end())
         cause = std::find_if(steps.begin(), steps.end(),
@@ -141,11 +149,11 @@ Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, si
         confirmed.push_back(step);
         explanation.sentences.push_back(sentence_of(step));
     }
-    find_cause(confirmed, grave, explanation);
+    find_cause(confirmed, grave, trace, explanation);
     return explanation;
 }
 
-// Adds what the Raft logged at the cause, and writes terms as the Raft does.
+// Adds the evidence and what the Raft logged, and writes terms as the Raft does.
 Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trace) {
     GuestLog log(trace);
     const raft::Traits traits = traits_in(trace);
@@ -157,18 +165,22 @@ Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trac
             each.log = log.take_lines_of(seq);
     }
     explanation.decision = in_terms_of(traits, std::move(explanation.decision));
+    explanation.gist = in_terms_of(traits, std::move(explanation.gist));
+    if (!trace.findings.empty() && trace.findings.front().verdict == "liveness")
+        explanation.complaint = log.repeated_complaint();
+    explanation.evidence = evidence_for(explanation, trace);
     return explanation;
 }
 
-// Returns a wrong decision that precedes the one that `told` has, if any. A wrong message explains
-// a later decision only if that is made by one of its two servers.
+// Returns a wrong decision that precedes the violation that `told` has, if any. A wrong message
+// explains a later decision only if that is made by one of its two servers.
 decisions::Decision unreported_decision(const decisions::Inquiry& run, const Explanation& told) {
     const sim::TraceFinding* finding = run.index().finding();
     if (finding == nullptr) return {};
     const bool is_stall = finding->name == "recovery";
     decisions::Decision last;
-    if (!told.is_decision) last = is_stall ? omission(run) : decision_behind_stop(run);
-    if (!last && !told.is_decision) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
+    if (told.gist.empty()) last = is_stall ? omission(run) : decision_behind_stop(run);
+    if (!last && told.gist.empty()) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
     const sim::Record& later = run[last ? last->seq : told.cause];
     decisions::Decision wrong = wrong_message(run, later.seq + 1);
     if (wrong && (run[wrong->seq].node == later.node || run[wrong->seq].peer == later.node))
@@ -214,6 +226,7 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.is_decision = decision.form.find(" correct ") != std::string::npos;
     const std::string words = words_of(decision);
     explanation.decision = explanation.is_decision ? words : "";
+    explanation.gist = words_of(Statement{decision.seq, decision.gist, decision.grounds});
     insert_in_order({words, events_in(decision)}, explanation.sentences);
 }
 
@@ -245,10 +258,11 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
         if (each.events.size() > 1 || std::none_of(all.begin(), all.end(), tells_it))
             insert_in_order(each, all);
     }
-    explanation = in_words_of_the_raft(std::move(explanation), trace);
-    if (!explanation.is_decision && !story.losses.empty())
+    if (!explanation.is_decision && !story.losses.empty()) {
         explanation.cause = story.losses.front().events.front();
-    return explanation;
+        explanation.gist = first_sentence_of(story.losses.front().text);
+    }
+    return in_words_of_the_raft(std::move(explanation), trace);
 }
 
 }  // namespace
@@ -274,7 +288,7 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
     if (decision && !is_confirmed(*decision, trace)) {
         explanation.refuted.push_back("the trace does not confirm this: " + words_of(*decision));
     } else if (decision) {
-        if (!explanation.is_decision) {
+        if (explanation.gist.empty()) {
             drop_circumstances(steps, index.event(decision->seq));
             explanation = confirmed_steps(steps, trace, 0);
         }

@@ -28,12 +28,22 @@ struct Explanation {
     // The first wrong decision or, if no check saw one, the event that shows the failure best. A
     // debugger stops here, and the page opens here. 0: there are no sentences.
     sim::Seq cause = 0;
-    bool is_decision = false;  // the trace shows that a server decided wrongly at `cause`
+    bool is_decision = false;  // a rule shows that a server decided wrongly at `cause`
     // That decision in a few sentences that stand alone: which server did or omitted what, on which
     // input, and what a correct Raft does. The sentence about `cause` may say more. Empty unless
     // `is_decision`.
     std::string decision{};
+    // One sentence about `cause`: who did what and, for a decision, why that is wrong. It is empty
+    // if the failure itself is the first sign.
+    std::string gist{};
+    std::vector<sim::Seq> evidence{};  // a few events that show the cause and the harm, by time
+    std::string complaint{};  // a warning that another Raft keeps logging while it is stalled
 };
+
+// Returns the heading of the gist and the evidence, in lowercase.
+inline const char* heading_of(const Explanation& explanation) {
+    return explanation.is_decision ? "the wrong decision" : "where the run first goes wrong";
+}
 
 // Returns the words that mark the sentence about the cause.
 inline const char* mark_of(const Explanation& explanation) {

@@ -1,10 +1,13 @@
 // Collects the texts of a call's input and of the events that it caused.
 #include "kv/explanation/guest_log.hpp"
 
-#include <algorithm>
+#include <fmt/format.h>
+
+#include <map>
 
 #include "kv/explanation/files/file_words.hpp"
 #include "kv/trace_schema.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::kv {
 
@@ -26,6 +29,28 @@ bool may_have_lines(const Record& event) {
 
 }  // namespace
 
+std::string GuestLog::repeated_complaint() const {
+    constexpr std::size_t repetitions = 3;
+    std::map<std::pair<NodeId, std::string>, std::size_t>
+        counts;  // by the line without its numbers
+    std::size_t most = repetitions - 1;
+    std::string complaint;
+    for (const Record& event : trace_.records) {
+        if (event.time.us < trace_.records.back().time.us / 2 || !may_have_lines(event)) continue;
+        for (const std::string_view line : lines_of(trace_.text_of(event.seq))) {
+            if (!has_any(line, {"WARN", "warn", "ERRO", "error", "failed"})) continue;
+            std::string form(line);
+            std::erase_if(form, [](char c) { return c >= '0' && c <= '9'; });
+            const std::size_t count = ++counts[{event.node, form}];
+            if (count <= most) continue;
+            most = count;
+            complaint = fmt::format("{} logged this at least {} times: {}", name_of(event.node),
+                                    count, line);
+        }
+    }
+    return complaint;
+}
+
 std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
     const Record& event = trace_.records[seq - 1];
     const bool has_input = event.cause != 0 && trace_.records[event.cause - 1].node == event.node &&
@@ -37,12 +62,9 @@ std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
         const Record& each = trace_.records[at - 1];
         if (each.time != event.time) break;
         const bool is_of_call = each.node == event.node && (at == input || each.cause == input);
-        std::string_view text = is_of_call && may_have_lines(each) ? trace_.text_of(at) : "";
-        while (!text.empty() && lines.size() < max_lines) {
-            const std::string_view line = text.substr(0, text.find('\n'));
-            if (!line.empty()) lines.emplace_back(line);
-            text.remove_prefix(std::min(text.size(), line.size() + 1));
-        }
+        if (!is_of_call || !may_have_lines(each)) continue;
+        for (const std::string_view line : lines_of(trace_.text_of(at)))
+            if (!line.empty() && lines.size() < max_lines) lines.emplace_back(line);
     }
     return lines;
 }

@@ -18,6 +18,10 @@ class GuestLog {
     // before. REQUIRES: the trace has the event.
     std::vector<std::string> take_lines_of(sim::Seq seq);
 
+    // Returns "n1 logged this at least 57 times: ..." for the most frequent warning or error in the
+    // second half of the run's time, or an empty string.
+    std::string repeated_complaint() const;
+
   private:
     const sim::Trace& trace_;
     std::set<sim::Seq> taken_;  // the inputs of calls

@@ -3,6 +3,8 @@
 
 #include <string_view>
 
+#include "raft/safety/names.hpp"
+
 namespace whitewater::raft {
 
 // libraft appends "get x" to its log, and answers when it applies that entry. If a later leader
@@ -13,6 +15,17 @@ inline constexpr std::string_view logged_read = "logged read";
 // could tell.
 inline bool tells_of_logged_read(std::string_view sentence) {
     return sentence.find(logged_read) != std::string_view::npos;
+}
+
+// Returns the headline of a violation. Two checks speak of a write, but they also fail if libraft
+// loses the entry of "get x", in a run in which nobody writes.
+inline std::string_view headline_of(Check check, std::string_view sentence) {
+    if (tells_of_logged_read(sentence)) {
+        if (check == Check::durability) return "The entry of an answered read is lost";
+        if (check == Check::acknowledged_before_durable)
+            return "A read is answered before its entry is safe";
+    }
+    return check_row(check).title;
 }
 
 }  // namespace whitewater::raft

@@ -2,6 +2,8 @@
 #include "scenarios/failure/common_name.hpp"
 
 #include "raft/safety/logged_read.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {
 
@@ -15,6 +17,8 @@ constexpr CommonName common_name_rows[] = {
      "a client got an answer that no order of the operations explains"},
     {"stale read", "linearizability.no_order",
      "a read missed a write that had taken effect before the read began"},
+    {"lost data", "linearizability.no_order",
+     "a read missed a write even after the cluster had recovered"},
     {"duplicate write", "exactly_once", "a command that a client sent again took effect again"},
     {"two leaders", "election_safety.two_leaders", "two servers were leader in the same term"},
     {"reused term", "election_safety.elected_twice", "a server became leader of one term twice"},
@@ -40,6 +44,7 @@ constexpr CommonName common_name_rows[] = {
      "the scenario waited for something that didn't come in time"},
     {"crash", "crash exit assertion failure exception invariant",
      "the code under test panicked, failed an assertion, exited, or reported a fatal error"},
+    {"broken promise", "failure", "the library did something that its own interface rules out"},
     {"hang", "hang", "a call into the code under test didn't return"},
     {"broken store", "storage", "a server's own storage code broke a promise, or stopped working"},
     // Hazards
@@ -100,7 +105,10 @@ std::span<const CommonName> common_names() {
 
 std::string common_name(const Finding& finding) {
     if (finding.verdict == Verdict::internal_error) return name_of(finding.verdict);
-    if (is_stale_read(finding)) return "stale read";
+    if (is_stale_read(finding))
+        return has_any(finding.sentence, {after_recovery}) ? "lost data" : "stale read";
+    if (finding.id.starts_with("failure.") && has_any(finding.sentence, {broken_promise}))
+        return "broken promise";
     const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
     if (check == "durability" && raft::tells_of_logged_read(finding.sentence)) return "lost commit";
     const CommonName* row = common_name_for(finding.id);

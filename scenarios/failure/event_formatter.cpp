@@ -13,8 +13,8 @@
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/words.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/json_text.hpp"
 

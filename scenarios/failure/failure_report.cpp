@@ -7,17 +7,18 @@
 #include <cctype>
 
 #include "kv/explanation/files/file_story.hpp"
+#include "kv/explanation/gist.hpp"
 #include "kv/observe/membership.hpp"
-#include "raft/safety/logged_read.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/guest_words.hpp"
 #include "scenarios/failure/markdown.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/saved_options.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "scenarios/judge/loss.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/shrink/convincing.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -39,6 +40,15 @@ std::string capitalized(std::string text) {
 
 std::string section(std::string_view heading, const std::string& body) {
     return body.empty() ? "" : fmt::format("\n## {}\n\n{}", heading, body);
+}
+
+// Returns what the sentence says beyond its point, or all of it if that isn't a clause of its own.
+std::string rest_after(std::string_view point, std::string_view sentence) {
+    point.remove_suffix(1);  // its period
+    if (!sentence.starts_with(point)) return std::string(sentence);
+    sentence.remove_prefix(std::min(sentence.size(), point.size() + 2));
+    if (sentence.starts_with("and ")) sentence.remove_prefix(4);
+    return std::string(sentence);
 }
 
 // Returns the findings with which the report begins: the harm, and a client's wrong answer. A
@@ -66,9 +76,8 @@ class ReportText {
     }
 
     std::string text() const {
-        const std::string top = title() + harm() + difference() + stop() + files() +
-                                section("The wrong decision", decision_paragraph(run_)) + rule() +
-                                section("The scenario", scenario()) + logs();
+        const std::string top = title() + harm() + difference() + cause() + stop() + details() +
+                                files() + members() + section("The scenario", scenario()) + logs();
         std::string diagram = is_of_store() || is_beyond_raft(run_) ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
         const std::string end = section("The messages that matter", diagram) +
@@ -102,16 +111,52 @@ class ReportText {
                            is_advice ? "on" : "in", prose(raft.substr(0, raft.rfind(", "))));
     }
 
+    std::string loss_of(const Finding& finding) const {
+        const std::string loss = without_line_numbers(loss_in(finding, run_.explanation));
+        return loss.ends_with('.') ? loss : loss + ".";
+    }
+
+    // Returns the rest of the findings and the whole decision, folded away.
+    std::string details() const {
+        std::string text;
+        for (const Finding* each : leading_) {
+            const std::string words =
+                without_line_numbers(each->summary.empty() ? each->sentence : each->summary);
+            const std::string rest = rest_after(loss_of(*each), words);
+            if (!rest.empty() && !has_any(run_.explanation.decision, {words}))
+                text += "- " + prose(capitalized(rest)) + "\n";
+        }
+        for (std::string_view rest = run_.explanation.decision; !rest.empty();) {
+            const std::string sentence = kv::first_sentence_of(rest);
+            text += "- " + prose(sentence) + "\n";
+            rest.remove_prefix(std::min(rest.size(), sentence.size() + 1));
+        }
+        text += rule();
+        return text.empty()
+                   ? ""
+                   : "\n<details><summary>In detail</summary>\n\n" + text + "\n</details>\n";
+    }
+
+    std::string cause() const {
+        const bool has_gist = !run_.explanation.gist.empty();
+        return section(has_gist ? capitalized(heading_of(run_.explanation)) : "The evidence",
+                       cause_section(run_));
+    }
+
+    std::string members() const {
+        if (is_of_store()) return {};
+        return section("The last changes of members", member_table(run_, event_of_failure()));
+    }
+
+    sim::Seq event_of_failure() const {
+        const sim::Seq end = run_.trace.records.size();
+        return worst().event == 0 ? end : std::min(worst().event, end);
+    }
+
     std::string harm() const {
         std::string text;
         for (const Finding* each : leading_) {
-            std::string words = each->summary.empty() ? each->sentence : each->summary;
-            // The next section is about to say it, so the check's headline is enough here.
-            const std::optional<raft::Check> check = raft::check_named(each->name);
-            if (check && each->gravity == raft::Gravity::hazard &&
-                !raft::tells_of_logged_read(words) && has_any(run_.explanation.decision, {words}))
-                words = fmt::format("{}.", raft::check_row(*check).title);
-            text += fmt::format("\n{}\n", prose(capitalized(without_line_numbers(words))));
+            text += fmt::format("\n{}\n", prose(capitalized(loss_of(*each))));
             if (!each->hint.empty()) text += fmt::format("\nHint: {}\n", prose(each->hint));
         }
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
@@ -181,7 +226,7 @@ class ReportText {
         if (!check) return {};
         const raft::CheckRow& row = raft::check_row(*check);
         if (row.section.empty() || has_any(run_.explanation.decision, {row.section})) return {};
-        return fmt::format("\nThe rule is in Ongaro's dissertation, {}.\n", row.section);
+        return fmt::format("- The rule is in Ongaro's dissertation, {}.\n", row.section);
     }
 
     std::string scenario() const {
@@ -213,7 +258,6 @@ class ReportText {
 
     std::string logs() const {
         if (is_of_store() || is_beyond_raft(run_)) return {};
-        const sim::Seq end = run_.trace.records.size();
         const Finding* const broken = finding_of_decision();
         const auto& entries =
             broken != nullptr && !broken->entries.empty() ? broken->entries : worst().entries;
@@ -221,10 +265,9 @@ class ReportText {
         if (run_.explanation.is_decision)
             return section("The logs at that decision",
                            log_table(run_, run_.explanation.cause, focus));
-        const sim::Seq event = worst().event == 0 ? end : std::min(worst().event, end);
         // A Raft that stops within a call can't report what that call has changed.
         return section("The logs as last recorded before the failure",
-                       log_table(run_, event, focus));
+                       log_table(run_, event_of_failure(), focus));
     }
 
     std::string commands() const {

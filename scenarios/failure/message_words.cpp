@@ -49,7 +49,13 @@ std::string answer_words(const sim::Record& sent, sim::Details details, const si
         text += fmt::format(" {} {}", has_reason ? "at" : "up to", sent.a);
     if (has_reason) text += ", " + word(TraceDetail::reason);
     const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
-    if (const auto term = details.find(TraceDetail::conflict_term))
+    const auto term = details.find(TraceDetail::conflict_term);
+    // Only our own Raft gives a reason. Its hint names the first entry of a term, and etcd's the
+    // last.
+    if (!has_reason && next != 0)
+        text += fmt::format(" (hint: go on at {}{})", next,
+                            term ? fmt::format(", term {}", *term) : "");
+    else if (term)
         text += fmt::format(" (it has term {} from {} on)", *term, next);
     else if (next != 0)
         text += fmt::format(" (it ends at {})", next - 1);

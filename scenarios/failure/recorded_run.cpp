@@ -78,7 +78,7 @@ bool has_stopped_itself(const RecordedRun& run) {
 }
 
 bool has_stopped_unexplained(const RecordedRun& run) {
-    return has_stopped_itself(run) && !run.explanation.is_decision;
+    return has_stopped_itself(run) && run.explanation.gist.empty();
 }
 
 bool is_last_call_to_blame(const RecordedRun& run) {

@@ -39,7 +39,7 @@ std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace);
 
 // Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
 bool has_stopped_itself(const RecordedRun& run);
-// Returns whether it did, and the explanation has found no wrong decision behind that.
+// Returns whether it did, and the explanation names no input that led to that.
 bool has_stopped_unexplained(const RecordedRun& run);
 // Returns whether it did, and no earlier call is to blame. The fatal call may have left no event.
 bool is_last_call_to_blame(const RecordedRun& run);

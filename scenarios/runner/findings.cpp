@@ -27,6 +27,7 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     const bool has_fields = !failure.kind.empty() || !failure.frames.empty();
     const bool has_ended = failure.name == "exit";
     std::string_view text = failure.relation;
+    if (text.starts_with(broken_promise)) text.remove_prefix(broken_promise.size());
     const CrashReport told{crash_reason(failure.kind, text), first_own_function(failure.frames)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
     const CrashReport plain = has_ended ? CrashReport{std::string(last_words_in(text))} : told;

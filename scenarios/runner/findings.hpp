@@ -17,6 +17,13 @@
 
 namespace whitewater::scenarios {
 
+// An adapter begins its reason for fail() with this if the library goes on, but has broken a
+// promise of its interface. It names the failure, and is no part of the ID.
+inline constexpr std::string_view broken_promise = "broken promise: ";
+
+// The end of the sentence about a wrong answer that came after the recovery.
+inline constexpr std::string_view after_recovery = "; the cluster had recovered by then";
+
 // Returns a finding whose name and signature follow from its ID, which is `check.variant`. Only
 // the signatures in old_signatures.cpp need `parts`.
 Finding make_finding(Verdict verdict, std::string id, std::string sentence,

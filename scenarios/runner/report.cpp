@@ -9,6 +9,7 @@
 #include <set>
 
 #include "kv/explanation/claims/phrases.hpp"
+#include "scenarios/judge/loss.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
@@ -175,7 +176,9 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     text += fmt::format("FAILED  {}  seed {}{}\n", printable(scenario.source.file), result.seed,
                         raft_of(result));
     text += fmt::format("  {}: {}\n", name_of(result.verdict), first.name);
-    if (!is_told(first, explanation)) text += fmt::format("  {}\n", sentence_of(first));
+    text +=
+        fmt::format("  {}\n", is_told(first, explanation) ? printable(loss_in(first, explanation))
+                                                          : sentence_of(first));
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
     if (!first.hint.empty()) text += fmt::format("  hint: {}\n", printable(first.hint));

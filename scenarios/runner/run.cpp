@@ -209,6 +209,7 @@ class Run {
         for (Exemption& each : phase_->exemptions()) result_.exemptions.push_back(std::move(each));
         if (has_failed() || !phase_->is_over()) return stall;
         result_.figures.recovery = phase_->recovery();
+        recovered_ = cluster_.world().recorder().last();
         cluster_.check_converged();
         return std::nullopt;
     }
@@ -392,6 +393,8 @@ class Run {
         result_.figures.linearizability = std::move(judged.path);
         if (!judged.finding) return;
         if (judged.finding->verdict == Verdict::undecided) return add(std::move(*judged.finding));
+        if (recovered_ != 0 && judged.finding->event > recovered_)
+            judged.finding->sentence += after_recovery;
         judge_.admit(std::move(*judged.finding), result_);
     }
 
@@ -435,6 +438,7 @@ class Run {
     kv::Cluster cluster_;
     StepRunner steps_;
     std::optional<LivenessPhase> phase_;
+    sim::Seq recovered_ = 0;  // the last event of the recovery; 0: there was none
     StateDifferences differences_;
     RunResult result_;
     RunLimits limits_{options_.max_events};

@@ -14,16 +14,6 @@ std::string to_text(const Findings& findings) {
     return text;
 }
 
-std::vector<std::string_view> lines_of(std::string_view text) {
-    std::vector<std::string_view> lines;
-    while (!text.empty()) {
-        const std::size_t end = std::min(text.find('\n'), text.size());
-        lines.push_back(text.substr(0, end));
-        text.remove_prefix(std::min(end + 1, text.size()));
-    }
-    return lines;
-}
-
 std::string prose_of(std::string_view text) {
     const std::string code = code_of(text);
     std::string prose(text);

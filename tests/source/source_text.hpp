@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/lines.hpp"
 #include "tests/source/code.hpp"
 
 namespace whitewater::source {
@@ -24,9 +25,6 @@ using Findings = std::vector<Finding>;
 
 // Returns one line "path:line: message" per finding.
 std::string to_text(const Findings& findings);
-
-// Returns the lines without their newlines. A final newline doesn't start another line.
-std::vector<std::string_view> lines_of(std::string_view text);
 
 // Returns the opposite of code_of(): only comments, the insides of literals, and preprocessor
 // lines. Code is replaced by '|'; white space stays where it was.

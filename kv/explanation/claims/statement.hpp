@@ -72,9 +72,14 @@ struct Statement {
     sim::Seq seq = 0;
     std::string form{};
     std::vector<Ground> grounds{};
+    std::string gist{};  // a form for one short sentence, which numbers the grounds as `form` does
 
     // Appends a form, which numbers its own grounds from 0. REQUIRES: it has at most ten.
     Statement& add(const char* more, std::initializer_list<Ground> its_grounds = {});
+    Statement& in_short(const char* its_gist) {
+        gist = its_gist;
+        return *this;
+    }
 };
 
 std::string words_of(const Statement& statement);

@@ -161,13 +161,12 @@ class SmallDiagram {
     std::size_t words_ = 0;
 };
 
-// An omission or a panic has no event, so its cause is the lawful input that came before it.
+// An omission has no event, so its cause is the input before it, which the server may well have
+// handled correctly.
 const char* label_of_cause(const RecordedRun& run) {
     if (!run.explanation.is_decision) return "START HERE";
-    const sim::Kind kind = run.trace.records[run.explanation.cause - 1].kind;
-    if (kind == sim::Kind::deliver) return "MISHANDLED";
-    const bool is_stall = run.result.verdict == Verdict::liveness;
-    return is_stall || is_last_call_to_blame(run) ? "FAILS AFTER" : "WRONG";
+    const bool is_input = run.trace.records[run.explanation.cause - 1].kind == sim::Kind::deliver;
+    return is_input || run.result.verdict == Verdict::liveness ? "GOES WRONG AFTER" : "WRONG";
 }
 
 }  // namespace

@@ -22,8 +22,14 @@ std::size_t word_count(std::string_view text);
 // Without an index, it shows the ends of the logs.
 std::string log_table(const RecordedRun& run, sim::Seq event, raft::Index focus);
 
-// Returns the wrong decision, with the lines that the Raft logged in that call.
-std::string decision_paragraph(const RecordedRun& run);
+// Returns the sentence that is about the cause, or else the first one that mentions it, or null.
+const kv::Sentence* sentence_of_cause(const RecordedRun& run);
+
+// Returns the gist of the explanation, a table with its evidence, and what the Raft logged.
+std::string cause_section(const RecordedRun& run);
+
+// Returns a table of the last changes of members up to the event.
+std::string member_table(const RecordedRun& run, sim::Seq last);
 
 // Returns the most telling steps of the explanation as a list. It repeats neither the decision nor
 // the findings with which the report begins.

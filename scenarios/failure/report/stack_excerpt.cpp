@@ -6,7 +6,7 @@
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {
 

@@ -14,21 +14,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns the sentence that is about the cause, or else the first one that mentions it.
-const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
-    const kv::Sentence* found = nullptr;
-    if (has_stopped_unexplained(run)) return found;
-    for (const kv::Sentence& each : run.explanation.sentences) {
-        if (run.explanation.is_decision && each.text == run.explanation.decision) return &each;
-        const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
-        if (at == each.events.end()) continue;
-        const bool is_better = found == nullptr || (at == each.events.begin() &&
-                                                    found->events.front() != run.explanation.cause);
-        if (is_better) found = &each;
-    }
-    return found;
-}
-
 // An explanation names each step of the scenario: `Step "wait 1s": n2 became leader`. That only
 // helps if the step did something, as in `Step "isolate n1": 3 messages were lost`.
 std::string without_idle_steps(const kv::Sentence& sentence, const sim::Trace& trace) {
@@ -121,20 +106,18 @@ std::size_t word_count(std::string_view text) {
     return count;
 }
 
-std::string decision_paragraph(const RecordedRun& run) {
-    constexpr std::size_t most_log_lines = 3;
-    constexpr std::size_t longest_log_line = 200;
-    const kv::Sentence* const cause = sentence_of_cause(run);
-    if (!run.explanation.is_decision || cause == nullptr) return {};
-    const sim::Seq event = run.explanation.cause;
-    const std::string words = cause->text == run.explanation.decision
-                                  ? without_idle_steps(*cause, run.trace)
-                                  : run.explanation.decision;
-    std::string log;
-    for (std::size_t i = 0; i < std::min(cause->log.size(), most_log_lines); ++i)
-        log += fmt::format("log: {}\n", cut_to(cause->log[i], longest_log_line));
-    return fmt::format("At {}, event {}: {}\n{}", to_text(run.trace.records[event - 1].time), event,
-                       prose(words), log.empty() ? "" : "\n" + fenced("text", log, 2 * log.size()));
+const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
+    const kv::Sentence* found = nullptr;
+    if (has_stopped_unexplained(run)) return found;
+    for (const kv::Sentence& each : run.explanation.sentences) {
+        if (run.explanation.is_decision && each.text == run.explanation.decision) return &each;
+        const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
+        if (at == each.events.end()) continue;
+        const bool is_better = found == nullptr || (at == each.events.begin() &&
+                                                    found->events.front() != run.explanation.cause);
+        if (is_better) found = &each;
+    }
+    return found;
 }
 
 std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,

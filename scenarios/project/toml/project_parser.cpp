@@ -13,7 +13,7 @@
 #include "raft/safety/names.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/project/project.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 

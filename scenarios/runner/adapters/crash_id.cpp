@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {
 

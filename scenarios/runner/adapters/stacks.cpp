@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 

@@ -278,11 +278,17 @@ std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
             by + " the cluster had not converged because " + convergence(cluster_)};
 }
 
+std::string healing_words(Time healed, const kv::Cluster& cluster) {
+    const NodeSet down = cluster.servers() - cluster.up();
+    return fmt::format("all faults were healed at {}{}", to_text(healed),
+                       down.is_empty() ? "" : ", with " + list_of(down) + " left down");
+}
+
 Finding LivenessPhase::failure() const {
     const auto [variant, problem] = what_is_missing();
     Finding finding = make_finding(Verdict::liveness, fmt::format("recovery.{}", variant),
-                                   fmt::format("all faults were healed at {}, but {}: {}",
-                                               to_text(began_), problem, describe(cluster_)));
+                                   fmt::format("{}, but {}: {}", healing_words(began_, cluster_),
+                                               problem, describe(cluster_)));
     for (const NodeId id : missing_members()) finding.servers.push_back(id);
     // A cluster must serve, whoever its members are. Only what comes after that needs them.
     const bool needs_members =

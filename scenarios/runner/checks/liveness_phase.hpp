@@ -89,6 +89,10 @@ class LivenessPhase {
     std::vector<Exemption> exemptions_;
 };
 
+// Returns "all faults were healed at 2s". `liveness core`, a lost disk, or a removal may leave a
+// server down, and then it says so.
+std::string healing_words(Time healed, const kv::Cluster& cluster);
+
 // Says what may keep the cluster from making progress.
 raft::Facts facts_of_stall(const kv::Cluster& cluster);
 

@@ -1,6 +1,7 @@
 // Checks that a write which the leader took in its own term commits without a later one.
 #include <fmt/format.h>
 
+#include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -26,11 +27,11 @@ class OpenWrite final : public ServiceCheck {
         if (cluster_.world().now() < deadline_) return false;
         failure = found_now(
             make_finding(Verdict::liveness, "recovery.uncommitted_write",
-                         fmt::format("all faults were healed at {}, but by {}, the leader {} had "
+                         fmt::format("{}, but by {}, the leader {} had "
                                      "not committed the write at index {} of its own term. The "
                                      "cluster went on only after later writes: {}",
-                                     to_text(began_), to_text(deadline_), name_of(*leader),
-                                     write.index.value, describe(cluster_))),
+                                     healing_words(began_, cluster_), to_text(deadline_),
+                                     name_of(*leader), write.index.value, describe(cluster_))),
             cluster_.world());
         failure->servers = {*leader};
         failure->entries = {write};

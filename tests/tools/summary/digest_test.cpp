@@ -120,5 +120,24 @@ TEST(CommonName, ClaimsNoMoreThanTheFindingShows) {
     EXPECT_EQ(name(Verdict::internal_error, "exception.uncaught", harm), "internal error");
 }
 
+TEST(CommonName, TellsABrokenPromiseFromACrashWithTheSameId) {
+    const auto failing = [](const std::string& reason) {
+        return scenarios::finding_of(
+            raft::ConsensusFailure{"failure", "n1: " + reason, reason, "reported"});
+    };
+    EXPECT_EQ(common_name(failing("LastContact has moved")), "crash");
+    EXPECT_EQ(common_name(failing("broken promise: LastContact has moved")), "broken promise");
+    EXPECT_EQ(failing("broken promise: LastContact has moved").id,
+              failing("LastContact has moved").id);
+}
+
+TEST(CommonName, CallsNoReadStaleThatComesAfterTheRecovery) {
+    auto finding = make_finding(Verdict::not_linearizable, "linearizability.no_order",
+                                "a put was acknowledged 2 s before the get was called");
+    EXPECT_EQ(common_name(finding), "stale read");
+    finding.sentence += scenarios::after_recovery;
+    EXPECT_EQ(common_name(finding), "lost data");
+}
+
 }  // namespace
 }  // namespace whitewater::tools::digest_test

@@ -104,7 +104,8 @@ func (s *server) do(ctx context.Context, op clientv3.Op) (clientv3.OpResponse, e
 	}
 	revision := s.observeResponse(op, response)
 	if revision < earlier {
-		s.Fail(fmt.Sprintf("the revision went back from %d to %d", earlier, revision))
+		s.Fail(fmt.Sprintf("broken promise: the revision went back from %d to %d",
+			earlier, revision))
 	}
 	s.newest = max(s.newest, revision)
 	return response, nil

@@ -15,7 +15,7 @@ import (
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && !s.hasFailed {
 		s.hasFailed = true
-		s.Fail(reason)
+		s.Fail("broken promise: " + reason)
 	}
 }
 

@@ -24,7 +24,7 @@ func firstEntry(members []ww.Member) ww.Entry {
 // bootstrapAgain relies on the library's promise that a second attempt fails, and does no harm.
 func (s *server) bootstrapAgain() {
 	if s.raft.BootstrapCluster(configurationOf(s.Members)).Error() == nil {
-		s.Fail("a second bootstrap has succeeded")
+		s.Fail("broken promise: a second bootstrap has succeeded")
 	}
 }
 

@@ -33,7 +33,7 @@ type openCall struct {
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && s.promises.areChecked {
 		s.promises.areChecked = false
-		s.Fail(reason)
+		s.Fail("broken promise: " + reason)
 	}
 }
 

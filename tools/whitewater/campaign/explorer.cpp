@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/guest/guest.hpp"
@@ -35,8 +35,7 @@ void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& dige
     const Result<std::string> text =
         report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
     if (!text) return print_unwritten(to_text(text.errors().front()));
-    for (const std::string_view each : scenarios::lines_of(text.value()))
-        digest.notes.emplace_back(each);
+    for (const std::string_view each : lines_of(text.value())) digest.notes.emplace_back(each);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "scenarios/cause/cause.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 
@@ -55,7 +55,7 @@ Json source_in_project(const scenarios::Project& project, const std::string& fol
 
 std::string without_paths_in_comments(std::string_view scenario) {
     std::string text;
-    for (const std::string_view line : scenarios::lines_of(scenario))
+    for (const std::string_view line : lines_of(scenario))
         text += (line.starts_with('#') ? without_paths(line) : std::string(line)) + "\n";
     std::erase(text, '\r');
     return text;

@@ -2,7 +2,8 @@
 #include <fmt/format.h>
 
 #include "scenarios/failure/files.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "scenarios/judge/loss.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/report/digest.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -13,28 +14,6 @@ namespace {
 
 constexpr std::size_t label_width = 7;
 constexpr std::size_t text_width = 80 - label_width;
-
-// Returns at most `room` bytes, and ends after a word if there is one near the end.
-std::string cut_at_word(const std::string& text, std::size_t room) {
-    if (text.size() <= room) return text;
-    const std::size_t space = text.rfind(' ', room - 3);
-    return scenarios::cut_to(text, space < room && space > room / 2 ? space : room - 3);
-}
-
-// Returns the start of the finding's sentence: two lines if it has a break there, or else three.
-std::string point_of(const scenarios::Finding& finding) {
-    constexpr std::size_t line = text_width - 2;  // wrapping wastes a few columns
-    std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
-    // A stall ends with the state of each server: "had not elected a leader: n1 down; n2 ...".
-    if (finding.verdict == scenarios::Verdict::liveness) text = text.substr(0, text.rfind(": n1 "));
-    for (const std::size_t room : {2 * line, 3 * line}) {
-        if (text.size() <= room) return text;
-        for (const char* joint : {". ", "; ", ", and nothing "})
-            if (const std::size_t end = text.rfind(joint, room); end <= room && end > line)
-                return text.substr(0, end) + ".";
-    }
-    return cut_at_word(text, 3 * line);
-}
 
 // Gives the words of --known one line together, if there are many. They have no reason to show.
 std::vector<ListedFailure> with_few_words(std::vector<ListedFailure> failures) {
@@ -94,7 +73,7 @@ class DigestText {
         const std::string title = title_of(failure);
         const std::string& why = failure.reason.empty() ? failure.finding.id : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
-        add(cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
+        add(scenarios::cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
         for (const std::string& fact :
              facts_about({.other_ids = failure.other_ids, .resembles = failure.resembles}, length_))
             add(fact);
@@ -135,7 +114,7 @@ class DigestText {
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
         if (!failure.is_told) add(is_brief() && has_more ? point_of(finding) : finding.sentence);
         if (!failure.first_difference.empty()) add("The first difference from the base:");
-        for (const std::string_view line : scenarios::lines_of(failure.first_difference))
+        for (const std::string_view line : lines_of(failure.first_difference))
             if (!line.empty())
                 text_ += fmt::format("{:<{}}{}\n", "", label_width + 2, printable(line));
         for (const std::string& fact : facts_about(failure, length_)) add(fact);

@@ -5,6 +5,7 @@
 
 #include "raft/safety/logged_read.hpp"
 #include "raft/safety/names.hpp"
+#include "scenarios/judge/loss.hpp"
 #include "scenarios/runner/report.hpp"
 
 namespace whitewater::tools {
@@ -12,17 +13,6 @@ namespace whitewater::tools {
 namespace {
 
 using Ordered = nlohmann::ordered_json;
-
-// Returns the headline of a violation. Two checks speak of a write, but they also fail if libraft
-// loses the entry of "get x", in a run in which nobody writes.
-std::string_view headline_of(raft::Check check, std::string_view sentence) {
-    if (raft::tells_of_logged_read(sentence)) {
-        if (check == raft::Check::durability) return "The entry of an answered read is lost";
-        if (check == raft::Check::acknowledged_before_durable)
-            return "A read is answered before its entry is safe";
-    }
-    return check_row(check).title;
-}
 
 // Adds what the row of the finding's check says, unless nothing was violated.
 void add_check(const scenarios::Finding& finding, Ordered& json) {
@@ -52,7 +42,12 @@ Ordered step_json(const kv::Sentence& step) {
 ReplayReport report_of(std::vector<scenarios::Finding> findings,
                        const kv::Explanation& explanation) {
     const auto verdict = findings.empty() ? scenarios::Verdict{} : findings.front().verdict;
-    return {verdict, std::move(findings), explanation.sentences, "", explanation.cause};
+    ReplayReport report{verdict, std::move(findings), explanation.sentences, "", explanation.cause};
+    if (report.findings.empty()) return report;
+    report.opening = {scenarios::loss_in(report.findings.front(), explanation),
+                      heading_of(explanation), explanation.gist, explanation.evidence,
+                      explanation.complaint};
+    return report;
 }
 
 std::string report_json(const ReplayReport& report) {
@@ -70,6 +65,12 @@ std::string report_json(const ReplayReport& report) {
     for (const kv::Sentence& step : report.explanation)
         json["explanation"].push_back(step_json(step));
     json["cause"] = report.cause;
+    if (const ReplayReport::Opening& opening = report.opening; !opening.loss.empty())
+        json["opening"] = {{"loss", opening.loss},
+                           {"heading", opening.heading},
+                           {"gist", opening.gist},
+                           {"evidence", opening.evidence},
+                           {"complaint", opening.complaint}};
     json["reproduction"] = report.reproduction;
     std::string text = json.dump(-1, ' ', true, Ordered::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.

@@ -11,12 +11,22 @@ namespace whitewater::tools {
 
 // The content of the page in addition to the trace.
 struct ReplayReport {
+    // The words with which a report begins, too. kv::Explanation describes them.
+    struct Opening {
+        std::string loss;
+        std::string heading;
+        std::string gist;
+        std::vector<sim::Seq> evidence;
+        std::string complaint;
+    };
+
     scenarios::Verdict verdict{};
     std::vector<scenarios::Finding> findings;  // the first one determines the verdict
     // The steps of the guided tour, which jumps to the first event of each. May be empty.
     std::vector<kv::Sentence> explanation;
     std::string reproduction;  // a command line; may be empty
     sim::Seq cause = 0;        // the event at which the page opens; 0: the page chooses one
+    Opening opening{};
 };
 
 // REQUIRES: the findings are ranked.
@@ -26,7 +36,8 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings,
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
 // and `exit` (its code); `findings` as in --json, each also with `summary` and, for a violation,
 // its check's `title` and `severity` ("property" or "rule"); `explanation`, each step with `title`,
-// `text`, `events`, `entries`, `remarks`, and any `log`; `cause`; `reproduction`.
+// `text`, `events`, `entries`, `remarks`, and any `log`; `cause`; for a failure, `opening`;
+// `reproduction`.
 std::string report_json(const ReplayReport& report);
 
 }  // namespace whitewater::tools

@@ -12,7 +12,7 @@
 
 #include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 
@@ -142,7 +142,7 @@ Result<std::string> read_scenario_text(const ScenarioFile& file) {
 std::string field_of_comment(std::string_view scenario, std::string_view name) {
     const std::string opening = fmt::format("# {}:", name);
     std::string value;
-    for (const std::string_view line : scenarios::lines_of(scenario)) {
+    for (const std::string_view line : lines_of(scenario)) {
         const bool goes_on = !value.empty() && line.starts_with("#   ");
         if (!goes_on && (!value.empty() || !line.starts_with('#'))) break;
         if (goes_on) value += line.substr(3);

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/words.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -16,6 +18,26 @@ namespace {
 
 constexpr std::size_t most_columns = 100;
 constexpr std::size_t fewest_columns = 40;
+
+// Returns the gist and its evidence, as a report has them.
+std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace,
+                        std::size_t columns) {
+    std::string complaint =
+        explanation.complaint.empty()
+            ? ""
+            : wrapped("  " + printable(explanation.complaint), columns, 4) + '\n';
+    if (explanation.gist.empty()) return complaint;
+    const scenarios::EventFormatter formatter(trace, scenarios::EventFormatter::Wording::sentences);
+    std::string text = fmt::format("{}\n{}\n", heading_of(explanation),
+                                   wrapped("  " + printable(explanation.gist), columns, 2));
+    for (const sim::Seq seq : explanation.evidence) {
+        const sim::Record& event = trace.records[seq - 1];
+        const std::string time = fmt::format("  {} {:>10}  ", seq == explanation.cause ? '>' : ' ',
+                                             scenarios::full_time(event.time));
+        text += wrapped(time + printable(formatter.describe(event)), columns, time.size()) + '\n';
+    }
+    return text + complaint;
+}
 
 }  // namespace
 
@@ -29,7 +51,7 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
     const std::size_t terminal = terminal_width();
     const std::size_t columns =
         terminal == 0 ? most_columns : std::clamp(terminal, fewest_columns, most_columns);
-    std::string text = fmt::format("{}\n", title);
+    std::string text = fmt::format("{}{}\n", cause_lines(explanation, trace, columns), title);
     std::size_t number = 0;
     bool has_marked = trace.findings.empty() && !explanation.is_decision;  // nothing went wrong
     for (const kv::Sentence& sentence : explanation.sentences) {

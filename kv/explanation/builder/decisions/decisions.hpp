@@ -18,7 +18,8 @@ Decision wrong_message(const Inquiry& run, Seq before);
 // Returns what a server omitted for good, if the run failed for lack of progress.
 Decision omission(const Inquiry& run);
 
-// Returns the decision that made a server stop, if that ended the run: its own, or the sender's.
+// Returns the input on which a server stopped, if that ended the run. It is a wrong decision only
+// if its sender broke a rule, because a panic may come long after the mistake.
 Decision decision_behind_stop(const Inquiry& run);
 
 }  // namespace whitewater::kv::decisions

@@ -43,10 +43,13 @@ void find_ignored_term(Stall& stall, NodeId server) {
     if (!stall.repeats(news) || run.first(news, stall.since(adopts)) > stall.middle) return;
     const Seq arrival = run.first(news, stall.since(adopts));
     if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
-    stall.blame(run.on_arrival(arrival).add(
-        " That message had term {0.term}, but {0.node} never entered that term. A correct server "
-        "adopts a later term at once, as a follower (§3.3).",
-        {run.cite(arrival), run.never(adopts, arrival)}));
+    stall.blame(run.on_arrival(arrival)
+                    .add(" That message had term {0.term}, but {0.node} never entered that term. A "
+                         "correct server "
+                         "adopts a later term at once, as a follower (§3.3).",
+                         {run.cite(arrival), run.never(adopts, arrival)})
+                    .in_short("{0.node} never entered term {0.term}, although {0.peer} had told it "
+                              "of that term."));
 }
 
 }  // namespace
@@ -77,10 +80,14 @@ void find_silence(Stall& stall, const EventPattern& requests, const EventPattern
     if (!stall.repeats(requests) || !stall.lacks(replies)) return;
     const Seq arrival = run.first(requests, stall.since(replies));
     if (arrival == 0 || arrival > stall.middle) return;
-    stall.blame(run.on_arrival(arrival).add(
-        " Such requests arrived {0.times} in {0.span}: {0.node} received them and never answered. "
-        "A correct server answers each one, with yes or no.",
-        {run.count(requests, arrival - 1), run.never(replies, arrival)}));
+    stall.blame(
+        run.on_arrival(arrival)
+            .add(" Such requests arrived {0.times} in {0.span}: {0.node} received them and never "
+                 "answered. "
+                 "A correct server answers each one, with yes or no.",
+                 {run.count(requests, arrival - 1), run.never(replies, arrival)})
+            .in_short(
+                "{0.node} never answered {0.message} from {0.peer}, although more kept arriving."));
 }
 
 // The liveness phase waits as long as the settings demand. A step's own deadline may be too short

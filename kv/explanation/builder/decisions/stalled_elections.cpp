@@ -78,7 +78,11 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                          : " It had the pre-votes of a majority ({0.servers}), but never began the "
                            "real election in the next {1.span}. A correct server waits for the "
                            "pre-votes, and with a majority votes for itself in a new term (§9.6).",
-                 {run.majority(votes, begin, won), run.never(success, won)});
+                 {run.majority(votes, begin, won), run.never(success, won)})
+            .in_short(is_real
+                          ? "{0.node} never became leader, although a majority had voted for it."
+                          : "{0.node} never began the election, although it had a majority of "
+                            "pre-votes.");
         return stall.blame(said);
     }
 }
@@ -103,16 +107,25 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
         const Ground own_log = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
             told < last_entry(run.index(), requests.peer, sent))
-            return stall.blame(Statement{sent}.add(
-                "{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct candidate "
-                "names its last entry (§3.6.1).",
-                {run.cite(sent), own_log}));
-        return stall.blame(run.on_arrival(arrival).add(
-            " It refused, {0.times} in all. But its own log {1.log}, and {2.node}'s {2.log}. "
-            "Without "
-            "a leader, a correct voter says yes to a later term and a log as good as its own "
-            "(§3.6.1).",
-            {run.count(replies.saying(no), arrival), run.state(requests.node, arrival), own_log}));
+            return stall.blame(Statement{sent}
+                                   .add("{0.node} sent {0.peer} {0.message}, although its log "
+                                        "{1.log}. A correct candidate "
+                                        "names its last entry (§3.6.1).",
+                                        {run.cite(sent), own_log})
+                                   .in_short("{0.node} asked {0.peer} for a vote, but named an "
+                                             "earlier last entry than its log had."));
+        return stall.blame(
+            run.on_arrival(arrival)
+                .add(" It refused, {0.times} in all. But its own log {1.log}, and {2.node}'s "
+                     "{2.log}. "
+                     "Without "
+                     "a leader, a correct voter says yes to a later term and a log as good as its "
+                     "own "
+                     "(§3.6.1).",
+                     {run.count(replies.saying(no), arrival), run.state(requests.node, arrival),
+                      own_log})
+                .in_short("{0.node} kept refusing {0.peer} its vote, although nobody led, and "
+                          "{0.peer} had a later term and a log as good as its own."));
     }
 }
 
@@ -122,10 +135,13 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
     const Seq stood = run.first(stands(candidate), stall.since(requests));
     if (stood != 0 && stall.repeats(stands(candidate)) && stall.lacks(requests))
         stall.blame(
-            Statement{stood}.add("{0.node} stood for election in term {0.term}, but never asked "
-                                 "{1.peer} for its vote. A "
-                                 "correct candidate asks every voter (§3.4).",
-                                 {run.cite(stood), run.never(requests, stood)}));
+            Statement{stood}
+                .add("{0.node} stood for election in term {0.term}, but never asked "
+                     "{1.peer} for its vote. A "
+                     "correct candidate asks every voter (§3.4).",
+                     {run.cite(stood), run.never(requests, stood)})
+                .in_short(
+                    "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
     // Many Rafts ignore strangers, and outdated requests.
     if (!stall.members_of(voter).voters().contains(candidate)) return;
     for (const MessageKind kind : {pre_vote, request_vote}) {
@@ -155,13 +171,18 @@ void find_blocking_learner(Stall& stall, NodeId server) {
         if (end_of(stall.finally[server]) < end_of(stall.finally[rival])) return;
     const Seq refusal = run.first(refusals, std::max(stall.calm, run.last(asks(server))));
     if (refusal == 0 || refusal > stall.middle) return;
-    stall.blame(Statement{refusal}.add(
-        "{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and {0.peer}'s "
-        "{2.log}. But {0.node} never asked for votes itself in the next {3.span}. A correct server "
-        "stands while others need its log, even if it is no voter in its own configuration "
-        "(§4.2.2).",
-        {run.cite(refusal), run.state(server, refusal), run.state(run[refusal].peer, refusal),
-         run.never(asks(server), refusal)}));
+    stall.blame(
+        Statement{refusal}
+            .add(
+                "{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and {0.peer}'s "
+                "{2.log}. But {0.node} never asked for votes itself in the next {3.span}. A "
+                "correct server "
+                "stands while others need its log, even if it is no voter in its own configuration "
+                "(§4.2.2).",
+                {run.cite(refusal), run.state(server, refusal),
+                 run.state(run[refusal].peer, refusal), run.never(asks(server), refusal)})
+            .in_short("{0.node} kept refusing its vote, but never stood itself, although no voter "
+                      "could win without it."));
 }
 
 void find_missing_candidate(Stall& stall, NodeId server) {
@@ -185,14 +206,19 @@ void find_missing_candidate(Stall& stall, NodeId server) {
             said.add(" Its own pre-vote was a majority.", {run.majority(votes, began, began)});
         return stall.blame(
             said.add(" A correct pre-candidate asks the other voters, counts its own pre-vote, and "
-                     "with a majority begins the real election (§9.6)."));
+                     "with a majority begins the real election (§9.6).")
+                .in_short("{0.node} became a pre-candidate, but neither asked for a vote nor began "
+                          "the election."));
     }
     Statement said{last};
     said.add(
-        "From here on, {0.node} heard from no leader for {1.span}. It ended as {0.role}, and never "
-        "asked for a vote.",
-        {run.state(server, run.end()), run.never(heartbeats, last), run.never(asks(server), last),
-         run.never(stands(server), last)});
+            "From here on, {0.node} heard from no leader for {1.span}. It ended as {0.role}, and "
+            "never "
+            "asked for a vote.",
+            {run.state(server, run.end()), run.never(heartbeats, last),
+             run.never(asks(server), last), run.never(stands(server), last)})
+        .in_short(
+            "{0.node} never asked for a vote, although it heard from no leader for {1.span}.");
     // The start itself was lawful, and the trace doesn't show what went wrong after it.
     if (!has_kind(run[last], TraceKind::recovered))
         said.add(" A correct voter starts an election whenever its timeout passes (§3.4).");
@@ -218,22 +244,27 @@ void find_lost_leadership(Stall& stall) {
     const Seq later = run.last(news.labeled(append_entries_reply), lost.seq);
     if (lost.term == won.term && later > won.seq) {
         said.add(
-            ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
-            "stayed in term {1.term}. A correct server adopts the later term (§3.3).",
-            {run.cite(later), run.cite(lost.seq)});
+                ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
+                "stayed in term {1.term}. A correct server adopts the later term (§3.3).",
+                {run.cite(later), run.cite(lost.seq)})
+            .in_short("{0.node} stepped down because of a later term, but stayed in its own.");
     } else if (lost.term == won.term && run.last(news, lost.seq) < won.seq && confirmed != 0 &&
                confirmed < lost.seq) {
         said.add(
-            ", and stepped down in that term, although it had heard from a majority "
-            "({1.servers}) in the last {1.span}. A correct leader stays while a majority answers "
-            "(§6.2).",
-            {run.cite(lost.seq), run.majority(acks, recently, lost.seq)});
+                ", and stepped down in that term, although it had heard from a majority "
+                "({1.servers}) in the last {1.span}. A correct leader stays while a majority "
+                "answers "
+                "(§6.2).",
+                {run.cite(lost.seq), run.majority(acks, recently, lost.seq)})
+            .in_short("{0.node} stepped down as leader, although a majority still answered it.");
     } else if (sent.count == 0 &&
                stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
         said.add(
-            ", but sent no heartbeat in the {0.span} before it lost that role. A correct leader "
-            "sends heartbeats more often than followers time out (§3.4).",
-            {sent, run.cite(lost.seq)});
+                ", but sent no heartbeat in the {0.span} before it lost that role. A correct "
+                "leader "
+                "sends heartbeats more often than followers time out (§3.4).",
+                {sent, run.cite(lost.seq)})
+            .in_short("{0.node} stopped sending heartbeats while it led, and then lost that role.");
     } else {
         return;
     }

@@ -41,12 +41,17 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     const Seq confirmed = run.first_majority(acks, arrival);
     if (confirmed == 0) return;
     Statement said = run.on_arrival(arrival);
+    said.in_short(
+        "The leader {0.node} never served {0.request}, although it heard from a majority.");
     const Seq refusal = run.first(of_it(sends(leader, reply).saying(no)), arrival);
     if (refusal != 0) said.add(" It refused at {0.time}.", {run.cite(refusal)});
     const Seq transfer = run.last(does(leader, TraceKind::transferring));
     if (transfer > election.seq && transfer < arrival && run[transfer].peer != nobody)
         said.add(" It never gave up the transfer to {0.peer} that it had begun at {0.time}.",
-                 {run.cite(transfer), run.never(does(leader, TraceKind::transferring), transfer)});
+                 {run.cite(transfer), run.never(does(leader, TraceKind::transferring), transfer)})
+            .in_short(
+                "The leader {0.node} never gave up a transfer of its leadership, and never served "
+                "{0.request}.");
     const Ground unserved = run.never(of_it(sends(leader, reply).saying(yes)), arrival);
     const EventPattern proposes = of_it(does(leader, TraceKind::proposed));
     if (const Seq proposed = run.first(proposes, arrival); proposed != 0) {
@@ -95,21 +100,30 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     const Seq commit =
         run.first(does(leader, TraceKind::committed).reaching(run[unused].a), unused);
     if (unused != 0 && commit > used && commit < stall.middle)
-        return stall.blame(Statement{commit}.add(
-            "After the request {0.text}, the leader {1.node} committed entry {1.index}, a change "
-            "of "
-            "members. But its configuration stayed the same for {2.span}. A correct server uses "
-            "the "
-            "new one when it applies the entry, at the latest (§4.1).",
-            {run.cite(asked), run.cite(unused), run.never(switches, commit), run.cite(commit)}));
+        return stall.blame(Statement{commit}
+                               .add("After the request {0.text}, the leader {1.node} committed "
+                                    "entry {1.index}, a change "
+                                    "of "
+                                    "members. But its configuration stayed the same for {2.span}. "
+                                    "A correct server uses "
+                                    "the "
+                                    "new one when it applies the entry, at the latest (§4.1).",
+                                    {run.cite(asked), run.cite(unused), run.never(switches, commit),
+                                     run.cite(commit)})
+                               .in_short("The leader {1.node} committed a change of members, but "
+                                         "never began to use it."));
     const Seq due = std::max({used, change, election.seq});
     if (due > stall.middle || stall.halfway[leader].committed.value < run[change].a) return;
     if (used != 0 && stall.members_of(leader).is_joint())
-        return stall.blame(Statement{due}.add(
-            "The leader {0.node} used the joint configuration {0.text}, but appended no other in "
-            "the "
-            "next {1.span}. A correct leader leaves it once it is committed (§4.3).",
-            {run.cite(used), run.never(changes, due)}));
+        return stall.blame(
+            Statement{due}
+                .add("The leader {0.node} used the joint configuration {0.text}, but appended no "
+                     "other in "
+                     "the "
+                     "next {1.span}. A correct leader leaves it once it is committed (§4.3).",
+                     {run.cite(used), run.never(changes, due)})
+                .in_short("The leader {0.node} never left its joint configuration, although that "
+                          "was committed."));
     const auto kind = static_cast<RequestKind>(run[asked].label);
     const bool is_only = run.first(does(nobody, TraceKind::requested), 0) == asked;
     if (kind == RequestKind::transfer || kind >= RequestKind::snapshot) return;
@@ -118,12 +132,14 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     for (const NodeId member : stall.members_of(leader).members())
         if (stall.finally[member].last < stall.halfway[leader].last) return;
     const Seq idle = std::max(due, asked);
-    stall.blame(
-        Statement{idle}.add("The administrator had asked for {0.text}. {1.node}, {1.role}, "
-                            "appended no change of members "
-                            "in the next {2.span}. A correct leader begins one when all earlier "
-                            "ones are committed (§4.1).",
-                            {run.cite(asked), run.state(leader, idle), run.never(changes, idle)}));
+    stall.blame(Statement{idle}
+                    .add("The administrator had asked for {0.text}. {1.node}, {1.role}, "
+                         "appended no change of members "
+                         "in the next {2.span}. A correct leader begins one when all earlier "
+                         "ones are committed (§4.1).",
+                         {run.cite(asked), run.state(leader, idle), run.never(changes, idle)})
+                    .in_short("The leader {1.node} never began the change {0.text}, although all "
+                              "earlier ones were committed."));
 }
 
 }  // namespace

@@ -63,17 +63,21 @@ class MessageReader {
         const auto appends = gets(reply.node, append_entries).with(reply.peer).in_term(reply.term);
         if (!appends.reaching(1).matches(run_.trace(), arrival) || !must_accept(arrival)) return {};
         // An adapter may let one write fail, which no trace shows. So new entries count only if the
-        // follower keeps rejecting, and never stores any.
+        // follower never stores any, and still rejects them in the second half of the time left.
         if (arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index)) {
             if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
-            if (run_.count(sends(reply.node, append_entries_reply).saying(no), reply.seq).count < 2)
-                return {};
+            const Time last =
+                run_[run_.last(sends(reply.node, append_entries_reply).saying(no))].time;
+            if (last - reply.time <= run_[run_.end()].time - last) return {};
         }
         return run_.on_arrival(arrival.seq)
             .add(
                 " It answered with {0.message}, although its log {1.log}. A correct follower "
                 "accepts an append if it has the entry before it (§3.5).",
-                {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)});
+                {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)})
+            .in_short(
+                "{0.node} rejected {0.message} from {0.peer}, although it had the preceding "
+                "entry.");
     }
 
     // The entry must come from this append: one call may also save what an earlier one has brought.
@@ -92,7 +96,10 @@ class MessageReader {
             .add(
                 " It appended entry {0.index}, although its log {1.log}. A correct follower "
                 "rejects an append unless it has the entry before it, with the same term (§3.5).",
-                {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)});
+                {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
+            .in_short(
+                "{0.node} accepted {0.message} from {0.peer}, although it lacked that preceding "
+                "entry.");
     }
 
     // A leader that adopts a later term but keeps its role looks as if it had won that term.
@@ -107,7 +114,10 @@ class MessageReader {
                 " That message had term {0.term}, and {0.node} went on as a leader of that term. A "
                 "correct server becomes a follower when it hears from the leader of a later term "
                 "(§3.3).",
-                {run_.cite(role.seq)});
+                {run_.cite(role.seq)})
+            .in_short(
+                "{0.node} went on leading, although it had heard from {0.peer}, the leader of the "
+                "later term {0.term}.");
     }
 
     Decision unasked_vote(const Record& vote) const {
@@ -115,10 +125,14 @@ class MessageReader {
         const Seq arrival = run_.last(requests, vote.seq);
         if (vote.term == 0 || run_[arrival].term == 0) return {};
         if (run_.last(requests.in_term(vote.term), vote.seq) != 0) return {};
-        return run_.on_arrival(arrival).add(
-            " It answered with {0.message}. A correct voter grants a vote only in the term of the "
-            "request (§3.4).",
-            {run_.cite(vote.seq)});
+        return run_.on_arrival(arrival)
+            .add(
+                " It answered with {0.message}. A correct voter grants a vote only in the term of "
+                "the "
+                "request (§3.4).",
+                {run_.cite(vote.seq)})
+            .in_short(
+                "{0.node} granted {0.peer} a vote in a term for which {0.peer} had not asked.");
     }
 
     Decision wrong_append(const Record& sent) const {
@@ -130,11 +144,15 @@ class MessageReader {
         const auto snapshot = compacted_.find(sent.node);
         if (snapshot != compacted_.end() && previous.value < snapshot->second) return {};
         if (own.value == run_.detail(sent.seq, TraceDetail::prev_term)) return {};
-        return Statement{sent.seq}.add(
-            "{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}. A "
-            "correct "
-            "leader names the term that the preceding entry has in its log (§3.5).",
-            {run_.cite(sent.seq), run_.state(sent.node, sent.seq)});
+        return Statement{sent.seq}
+            .add(
+                "{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}. A "
+                "correct "
+                "leader names the term that the preceding entry has in its log (§3.5).",
+                {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
+            .in_short(
+                "The leader {0.node} sent {0.peer} {0.message}, although the preceding entry has "
+                "another term in its log.");
     }
 
     const Inquiry& run_;

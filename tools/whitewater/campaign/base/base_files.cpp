@@ -6,8 +6,8 @@
 #include <map>
 #include <sstream>
 
-#include "scenarios/runner/adapters/lines.hpp"
 #include "sim/base/hash.hpp"
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/campaign/source_hash.hpp"
 #include "tools/whitewater/libraries/build_cache.hpp"
 #include "tools/whitewater/libraries/builder.hpp"
@@ -105,8 +105,7 @@ std::string content_of(const fs::path& file) {
 // Any other file may be the changed Raft. The build would take a binary file for its own result.
 void add_lacking_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
     for (const auto& [name, file] : sources_in(donor)) {
-        const bool is_ours =
-            scenarios::has_any(name.string(), {"whitewater", "adapter", "Adapter"});
+        const bool is_ours = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
         if (!is_ours || plan.contains(prefix / name)) continue;
         if (content_of(file).find('\0') == std::string::npos) plan.emplace(prefix / name, file);
     }

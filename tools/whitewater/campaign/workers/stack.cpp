@@ -15,7 +15,7 @@
 #include <memory>
 
 #include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::tools {
 
@@ -79,7 +79,6 @@ std::string function_of(std::string symbol) {
 
 // In Rust's newer mangling, the first crate follows its hash: "_RNvNtCsgEmfK2I1SDS_3std7process".
 bool is_of_standard_library(std::string_view symbol) {
-    using scenarios::starts_with_any;
     if (symbol.starts_with("_R"))
         return starts_with_any(symbol.substr(symbol.find('_', symbol.find("Cs")) + 1),
                                {"3std", "4core", "5alloc", "7___rustc"});
@@ -111,7 +110,6 @@ void note_stack_at_crash(Stack& stack) {
 }
 
 std::vector<std::string> top_frames(const Stack& stack) {
-    using scenarios::starts_with_any;
     std::vector<std::string> frames;
     Dl_info own{};
     ::dladdr(&noted_stack, &own);

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/adapters/lines.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -89,11 +89,11 @@ class ComparisonFormatter {
     // changes the events anyway.
     void own_lines(char sign, std::string_view text, std::string_view other) {
         constexpr std::size_t most = 8;
-        const std::vector<std::string_view> others = scenarios::lines_of(other);
+        const std::vector<std::string_view> others = lines_of(other);
         std::multiset<std::string_view> known(others.begin(), others.end());
         std::size_t own = 0;
         std::size_t number = 0;
-        for (const std::string_view each : scenarios::lines_of(text)) {
+        for (const std::string_view each : lines_of(text)) {
             ++number;
             if (known.extract(each).empty() && ++own <= most)
                 line(fmt::format("  {} {:>3}: {}", sign, number, printable(each)));

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace whitewater::scenarios {
+namespace whitewater {
 
 // Returns views of `text`, without the line breaks.
 inline std::vector<std::string_view> lines_of(std::string_view text) {
@@ -29,4 +29,4 @@ inline bool starts_with_any(std::string_view text, std::initializer_list<std::st
                        [text](std::string_view part) { return text.starts_with(part); });
 }
 
-}  // namespace whitewater::scenarios
+}  // namespace whitewater

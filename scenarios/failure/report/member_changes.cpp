@@ -1,0 +1,70 @@
+// Shows the last changes of members before a failure, because Rafts differ in when they use one.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+#include <vector>
+
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/markdown.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/failure/words.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t most_changes = 4;
+
+struct MemberChange {
+    const sim::Record* appended = nullptr;  // by the first server that had it
+    bool was_asked = false;                 // otherwise, the entry holds the first members
+    std::string members{};
+    std::string used{};       // "n1 at 0.200000s"
+    std::string committed{};  // the time at which they became the cluster's members
+};
+
+std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) {
+    using enum kv::TraceKind;
+    std::vector<MemberChange> changes;
+    bool was_asked = false;
+    for (const sim::Record& event : std::span(trace.records).first(last)) {
+        was_asked = was_asked || has_kind(event, requested);
+        const auto change = std::find_if(changes.begin(), changes.end(), [&](const auto& each) {
+            return each.appended->a == event.a && each.appended->term == event.term;
+        });
+        if (change == changes.end()) {
+            if (has_kind(event, appended) &&
+                raft::EntryKind{event.label} == raft::EntryKind::configuration)
+                changes.push_back({&event, was_asked});
+        } else if (has_kind(event, configured)) {
+            change->members = trace.text_of(event.seq);
+            if (change->used.empty())
+                change->used = name_of(event.node) + " at " + full_time(event.time);
+        } else if (has_kind(event, members)) {
+            change->members = trace.text_of(event.seq);
+            change->committed = full_time(event.time);
+        }
+    }
+    std::erase_if(changes, [](const MemberChange& each) { return !each.was_asked; });
+    return changes;
+}
+
+}  // namespace
+
+std::string member_table(const RecordedRun& run, sim::Seq last) {
+    const std::vector<MemberChange> changes = changes_up_to(last, run.trace);
+    if (changes.empty()) return {};
+    std::string table =
+        "|Entry|Members|Appended by|First used by|Took effect for all|\n|---|---|---|---|---|\n";
+    for (const MemberChange& each :
+         std::span(changes).last(std::min(changes.size(), most_changes))) {
+        const sim::Record& entry = *each.appended;
+        table += fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
+                             each.members.empty() ? "unknown" : prose(each.members),
+                             name_of(entry.node), full_time(entry.time), each.used, each.committed);
+    }
+    return table;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,44 @@
+// Shortens the sentence of a finding.
+#include "scenarios/judge/loss.hpp"
+
+#include <fmt/format.h>
+
+#include "kv/explanation/gist.hpp"
+#include "raft/safety/logged_read.hpp"
+#include "raft/safety/names.hpp"
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+
+namespace whitewater::scenarios {
+
+std::string cut_at_word(const std::string& text, std::size_t room) {
+    if (text.size() <= room) return text;
+    const std::size_t space = text.rfind(' ', room - 3);
+    return std::string(utf8_prefix(text, space < room && space > room / 2 ? space : room - 3)) +
+           "...";
+}
+
+std::string point_of(const Finding& finding) {
+    constexpr std::size_t line = 71;
+    std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
+    // A stall ends with the state of each server: "had not elected a leader: n1 down; n2 ...".
+    if (finding.verdict == Verdict::liveness) text = text.substr(0, text.rfind(": n1 "));
+    for (const std::size_t room : {2 * line, 3 * line}) {
+        if (text.size() <= room) return text;
+        for (const char* joint : {". ", "; ", ", and nothing "})
+            if (const std::size_t end = text.rfind(joint, room); end <= room && end > line)
+                return text.substr(0, end) + ".";
+    }
+    return cut_at_word(text, 3 * line);
+}
+
+std::string loss_in(const Finding& finding, const kv::Explanation& explanation) {
+    const std::optional<raft::Check> check = raft::check_named(finding.name);
+    const std::string deed = kv::first_sentence_of(finding.sentence);
+    if (!check || !explanation.gist.starts_with(deed.substr(0, deed.size() - 1)))
+        return point_of(finding);
+    return fmt::format("{}.{}", raft::headline_of(*check, finding.sentence),
+                       finding.sentence.substr(std::min(deed.size(), finding.sentence.size())));
+}
+
+}  // namespace whitewater::scenarios

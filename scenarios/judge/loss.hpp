@@ -1,0 +1,22 @@
+// The first words about a failure, which say what the user loses.
+#pragma once
+
+#include <string>
+
+#include "kv/explanation/explanation.hpp"
+#include "scenarios/runner/verdict.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns at most `room` bytes, and ends after a word if there is one near the end.
+std::string cut_at_word(const std::string& text, std::size_t room);
+
+// Returns the start of the finding's sentence: two lines of a summary if it has a break there, or
+// else three.
+std::string point_of(const Finding& finding);
+
+// Returns the same, unless the explanation's gist is about to say it. Then it returns the headline
+// of the check, and what can follow from the violation.
+std::string loss_in(const Finding& finding, const kv::Explanation& explanation);
+
+}  // namespace whitewater::scenarios

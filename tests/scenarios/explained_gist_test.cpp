@@ -1,0 +1,81 @@
+// A failure begins with its loss, one sentence about its cause, and a few events.
+#include <gtest/gtest.h>
+
+#include "kv/explanation/gist.hpp"
+#include "kv/explanation/guest_log.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "scenarios/judge/loss.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "tests/scenarios/explained_run.hpp"
+
+namespace whitewater::scenarios::explained_gist_test {
+namespace {
+
+using ::testing::IsSubstring;
+
+TEST(Gist, IsOneShortSentenceForEachPlantedBug) {
+    for (const ExplainedRun& run : all_runs()) {
+        const kv::Explanation& told = run.explanation;
+        if (told.is_decision) {
+            EXPECT_EQ(kv::first_sentence_of(told.gist), told.gist) << run.name;
+        }
+        EXPECT_LE(word_count(told.gist), 40U) << run.name << ": " << told.gist;
+        const std::string loss = loss_in(findings_of(run.trace).at(0), told);
+        EXPECT_LE(word_count(kv::first_sentence_of(loss)), 40U) << run.name << ": " << loss;
+        EXPECT_NE(loss, told.gist) << run.name;
+    }
+}
+
+TEST(Gist, NamesTheLearnersThatConfirmedARead) {
+    const std::string& gist = run_of("learner_in_read_quorum").explanation.gist;
+    EXPECT_PRED_FORMAT2(IsSubstring, "answered a read although no majority had confirmed", gist);
+    EXPECT_PRED_FORMAT2(IsSubstring, "and a learner has no vote.", gist);
+}
+
+TEST(Gist, ClaimsNoWrongDecisionIfOnlyAPropertyIsBroken) {
+    std::size_t properties = 0;
+    for (const ExplainedRun& run : all_runs())
+        for (const kv::ViolationClaim& violation : claims_in<kv::ViolationClaim>(run)) {
+            if (violation.check != "election_safety") continue;
+            ++properties;
+            const kv::Explanation told = kv::checked({kv::Step{{violation}}}, run.trace);
+            EXPECT_FALSE(told.is_decision) << run.name;
+            EXPECT_EQ(told.gist, kv::first_sentence_of(violation.sentence));
+        }
+    EXPECT_GE(properties, 1U);
+}
+
+TEST(Evidence, HasTheCauseAmongAFewEventsInTheirOrder) {
+    for (const ExplainedRun& run : all_runs()) {
+        const std::vector<sim::Seq>& evidence = run.explanation.evidence;
+        if (run.explanation.gist.empty()) continue;
+        EXPECT_LE(evidence.size(), 6U) << run.name;
+        EXPECT_TRUE(std::is_sorted(evidence.begin(), evidence.end())) << run.name;
+        EXPECT_EQ(std::count(evidence.begin(), evidence.end(), run.explanation.cause), 1)
+            << run.name;
+    }
+}
+
+TEST(Complaint, IsTheErrorThatAServerStillRepeatsAtTheEnd) {
+    sim::Trace trace;
+    const auto log = [&](int times, std::string_view text) {
+        for (int i = 0; i < times; ++i) {
+            const sim::Seq seq = trace.records.size() + 1;
+            trace.records.push_back({.seq = seq,
+                                     .time = Time{static_cast<std::int64_t>(seq)},
+                                     .kind = sim::Kind::timer_fired,
+                                     .node = node(2)});
+            trace.add_text(seq, std::string(text) + std::to_string(seq));
+        }
+    };
+    log(20, "[ERROR] cannot reach n3, attempt ");
+    log(18, "[INFO] heartbeat ");
+    log(2, "[ERROR] log not found at ");
+    EXPECT_EQ(kv::GuestLog(trace).repeated_complaint(), "");
+    log(1, "[ERROR] log not found at ");
+    EXPECT_EQ(kv::GuestLog(trace).repeated_complaint(),
+              "n2 logged this at least 3 times: [ERROR] log not found at 41");
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios::explained_gist_test
