@@ -4,9 +4,11 @@ import { byId } from './drawing/dom.js';
 import { Damage } from './engine/damage.js';
 import { compile } from './engine/instance.js';
 import { readTracesWith } from './engine/read.js';
+import { parseReport } from './engine/report.js';
 import { Run } from './engine/run.js';
 import { stateHash } from './engine/state_hash.js';
 import { escapeUnsafe } from './engine/text.js';
+import { failureTitle } from './engine/verdict.js';
 import type { App } from './investigate/app.js';
 import { noReport, openRecording } from './live/recording.js';
 import { Script } from './live/script.js';
@@ -55,9 +57,10 @@ async function openingOf(simulator: Simulator, bytes: Uint8Array, given: string)
   const { header } = trace;
   const file = escapeUnsafe(header.scenario_file).split('/').pop()!;
   const name = file.replace(/\.scenario$/, '').replaceAll('_', ' ');
+  const run = new Run(trace);
   return {
-    name: name.charAt(0).toUpperCase() + name.slice(1), file, scenario: header.scenario,
-    seed: String(header.seed), run: new Run(trace), report,
+    name: failureTitle(parseReport(report, run)) || name.charAt(0).toUpperCase() + name.slice(1),
+    file, scenario: header.scenario, seed: String(header.seed), run, report,
   };
 }
 

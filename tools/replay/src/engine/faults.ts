@@ -9,6 +9,9 @@ export interface Fault {
   kind: string; // "partition"
   text: string; // only for display: "partition n1 n2 | n3 n4 n5"
   lasts: boolean;
+  // `elect n1` drops the other servers' requests for votes, and changes clocks, until n1 has won.
+  // Such tricks affect the links like any fault. But they only set the scene, so no list has them.
+  isTrick: boolean;
   nodes: number[];
   groups: number[][];
   from: number[];
@@ -34,6 +37,7 @@ function faultAt(run: Source, on: Seq): Fault {
   const kind = run.label(on);
   return {
     on, off: 0, kind, text: run.printableText(on), lasts: !instantaneous.has(kind),
+    isTrick: run.isStep(run.trace.events.cause[on], 'elect'),
     nodes: details.nodes(on, 'nodes'), groups: details.groups(on, 'groups'),
     from: details.nodes(on, 'from'), to: details.nodes(on, 'to'),
     isBothWays: details.flag(on, 'both_ways') ?? false,
@@ -47,12 +51,13 @@ function faultAt(run: Source, on: Seq): Fault {
 
 export class Faults {
   readonly all: Fault[] = [];
+  readonly tricks = new Set<Seq>(); // the events at which one begins, ends, or changes a clock
   private readonly heals: Fault[] = []; // one without nodes ends the faults instead
   private readonly byEvent = new Map<Seq, Fault>();
   private known = { seq: -1, active: [] as Fault[], groups: [] as number[][] };
 
   constructor(run: Source) {
-    const { a } = run.trace.events;
+    const { a, cause } = run.trace.events;
     const byOrdinal = new Map<number, Fault>();
     for (const seq of run.kinds.of('fault_on')) {
       const fault = faultAt(run, seq);
@@ -67,6 +72,9 @@ export class Faults {
       fault.off = seq;
       fault.lasts ||= fault.kind === 'other';
     }
+    for (const { isTrick, off, on } of this.all) if (isTrick) this.tricks.add(on).add(off || on);
+    for (const seq of run.kinds.of('clock_changed'))
+      if (this.tricks.has(cause[seq])) this.tricks.add(seq);
   }
 
   // Returns the fault that begins with this event, if any.
@@ -79,9 +87,9 @@ export class Faults {
     return this.stateAt(seq).active;
   }
 
-  // Returns the faults that were active or happened between two events.
+  // Returns the faults that were active or happened between two events, without the tricks.
   between(first: Seq, last: Seq): Fault[] {
-    return this.all.filter((f) =>
+    return this.all.filter((f) => !f.isTrick &&
       f.on <= last && (f.off === 0 ? f.lasts || f.on >= first : f.off >= first));
   }
 

@@ -27,6 +27,7 @@ export class Landmarks {
     for (const seq of run.kinds.of('role', ...Object.keys(kinds))) {
       const landmark = run.isElection(seq) ? 'election' : kinds[run.kindName(seq)];
       if (!landmark || (landmark === 'loss' && !hasLostData(run, seq))) continue;
+      if (run.faults.tricks.has(seq)) continue;
       this.lists[landmark].push(seq);
       if (landmark !== 'step') important.push(seq);
     }

@@ -10,6 +10,7 @@ export interface Source {
   servers: number[];
   kindName(seq: Seq): string;
   label(seq: Seq): string;
+  isStep(seq: Seq, kind: string): boolean;
   printableText(seq: Seq): string;
   isUp(node: number, seq: Seq): boolean;
   role(node: number, seq: Seq): string;

@@ -1,12 +1,23 @@
-// Shortens the findings for the bar at the top of the page.
-import type { Finding } from './report.js';
+// Shortens the findings for the title and the bar at the top of the page.
+import type { Finding, Report } from './report.js';
 
 export interface VerdictText {
   summary: string;
   details: string[];
 }
 
+// By verdict, for the findings that have no title of their own.
+const titles: Record<string, string> = {
+  safety: 'A server stopped itself', liveness: 'The cluster is stuck',
+  expectation: 'A step of the scenario failed',
+};
 const maxLength = 260; // characters in the bar
+
+// Returns what went wrong in a few words, or '' if the run didn't fail.
+export function failureTitle({ exit, findings: [first] }: Report): string {
+  if (exit === 0 || !first) return '';
+  return first.title || (titles[first.verdict] ?? '');
+}
 
 // The details have whatever the summary leaves out.
 export function verdictText(findings: Finding[]): VerdictText {

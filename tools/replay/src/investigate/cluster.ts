@@ -31,7 +31,8 @@ export class ClusterView {
       { selected: this.model.view.node, acting: run.trace.events.node[seq] });
     const { clients, width } = this.stage.layout;
 
-    const faults = run.faults.activeAt(seq).map(({ text }) => text).reverse(); // newest first
+    const faults = run.faults.activeAt(seq).filter(({ isTrick }) => !isTrick)
+      .map(({ text }) => text).reverse(); // newest first
     if (faults.length > faultLines)
       faults.splice(faultLines - 1, Infinity, `and ${faults.length - faultLines + 1} more faults`);
     for (const [i, text] of faults.entries())

@@ -112,7 +112,8 @@ function barOf({ axis, landmarks: { lists }, run, search, verdictEvent, view }: 
     marks: [
       ...violations.map((seq): Mark => ({ seq, icon: 'violation', words: 'violation' })),
       ...view.notes.map(({ seq, text }): Mark => ({ seq, icon: 'note', words: text })),
-      ...run.faults.all.map(({ on, text }): Mark => ({ seq: on, icon: 'fault', words: text })),
+      ...run.faults.between(1, run.last)
+        .map(({ on, text }): Mark => ({ seq: on, icon: 'fault', words: text })),
       ...lists.crash.map((seq): Mark => ({ seq, icon: 'fault', words: 'crash' })),
     ],
   };

@@ -2,7 +2,7 @@
 import { byId, formatCount, h } from '../drawing/dom.js';
 import { mutationOf } from '../engine/scenario.js';
 import { escapeUnsafe } from '../engine/text.js';
-import { verdictText } from '../engine/verdict.js';
+import { failureTitle, verdictText } from '../engine/verdict.js';
 import type { Model } from './model.js';
 
 export function showVerdict(model: Model): void {
@@ -28,7 +28,7 @@ export function showVerdict(model: Model): void {
   byId('run-name').textContent = [name, ...(mutation ? [`planted bug: ${mutation}`] : []),
     ...(header.raft ? [escapeUnsafe(header.raft)] : []),
     `seed ${header.seed}`, `Whitewater ${escapeUnsafe(header.whitewater)}`].join(' · ');
-  document.title = `${isGood ? '✓' : '✗'} ${name}, seed ${header.seed}`;
+  document.title = `${isGood ? '✓' : '✗'} ${failureTitle(report) || name}, seed ${header.seed}`;
   byId('help-reproduce').textContent = report.reproduction;
   byId('explain').hidden = report.explanation.length === 0;
 }

@@ -25,7 +25,8 @@ function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   const membership = run.configurations.membership(node, seq);
   const isAlone = isIsolated(run, node, seq);
   const faults = run.faults.activeAt(seq)
-    .filter(({ nodes }) => nodes.includes(node)).flatMap((fault) => faultWords(fault) ?? []);
+    .filter(({ isTrick, nodes }) => !isTrick && nodes.includes(node))
+    .flatMap((fault) => faultWords(fault) ?? []);
   if (isAlone) faults.unshift('isolated');
   return {
     ...state, isIsolated: isAlone, faults: [...new Set(faults)],

@@ -71,6 +71,7 @@ function faultCounts(run: Run, upTo: Seq): string[] {
   const steps = new Set<Seq>(); // a step may cause one fault for each direction
   for (const fault of run.faults.all) {
     const step = run.trace.events.cause[fault.on];
+    if (fault.isTrick) continue;
     if (fault.on > end || (steps.has(step) && run.isStep(step, 'fault'))) continue;
     steps.add(step);
     const kind = isolatedBy(fault).length > 0 ? 'isolate'

@@ -132,7 +132,7 @@ function indirectFaults(run: Run): StepRow[] {
   const rows: StepRow[] = [];
   const servers = run.servers.length;
   for (const fault of run.faults.all) {
-    if (run.isStep(cause[fault.on], 'elect')) continue;
+    if (fault.isTrick) continue;
     const isChaos = run.isStep(cause[fault.on], 'chaos');
     if (isChaos) rows.push(eventRow(run, fault.on, 'fault', faultWords(fault, servers)));
     if (fault.off !== 0 && cause[fault.off] === fault.on)
