@@ -106,3 +106,45 @@ test('no event shows a token or the name of the final write', async () => {
   assert.doesNotMatch(all, /token|closing|\d\^\d/);
   assert.match(all, /has persisted term \d.*calls test write/s);
 });
+
+const hashicorp = readFileSync(join(root, 'tools/replay/hashicorp_stale_read.trace'));
+
+test('a failure’s page has the failure as its title', async () => {
+  const stall = join(out, 'stall.scenario');
+  writeFileSync(stall, 'nodes 3\ncrash n1 n2\nawait leader within 1s\n');
+  for (const [file, title] of [
+    [pageAround(hashicorp, 'titled'), 'A client gets a wrong answer'], [pageOf(stall, 1), 'The cluster is stuck'],
+  ]) {
+    const { page, close } = await open(chrome, file, { hash: null });
+    assert.equal(await page.textContent('#title'), title);
+    assert.ok((await page.title()).includes(title));
+    await close();
+  }
+});
+
+test('the tricks of `elect` aren’t listed as faults', async () => {
+  const { page, close } = await open(chrome, pageAround(hashicorp, 'tricks'), { hash: 'e=60&tab=timeline' });
+  const { tricks, timeline } = await page.evaluate(() => {
+    const { run } = window.whitewater.app.model;
+    return {
+      tricks: [...run.kinds.of('fault_on')].map((seq) => run.text(seq)).filter((text) => /^(drop|clock)/.test(text)),
+      timeline: document.getElementById('inspector-body').textContent,
+    };
+  });
+  assert.ok(tricks.length > 2);
+  const words = [...await drawnText(page, 'spacetime'), ...await drawnText(page, 'ring')].map(({ text }) => text).join('\n');
+  for (const shown of [timeline, words]) {
+    assert.doesNotMatch(shown, /drop|clock/);
+    assert.match(shown, /elect n1/);
+  }
+  assert.match(timeline, /partition/);
+  await close();
+});
+
+test('at a stale read, Watch shows the stores that differ, and nothing of the liveness phase', async () => {
+  const { page, close } = await open(chrome, pageAround(hashicorp, 'stale'), { hash: 'view=watch&t=96855' });
+  await page.waitForSelector('#watch.conflict');
+  assert.match(await page.textContent('.w-client.bad'), /get x→ 1 /);
+  assert.deepEqual(await page.locator('#watch .w-store b').allTextContents(), ['1', '2', '2', '1']);
+  await close();
+});

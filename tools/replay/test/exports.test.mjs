@@ -31,7 +31,7 @@ test('every export has the right format', async () => {
     pen.drawImage(image, 0, 0);
     return [...pen.getImageData(0, 0, 1, 1).data];
   }, png.toString('base64'));
-  assert.deepEqual(corner, [0x12, 0x15, 0x18, 255], 'the picture has a background');
+  assert.deepEqual(corner, [0x10, 0x15, 0x1d, 255], 'the picture has a background');
   assert.match((await taken('Save a report')).toString(), /^# not linearizable.*\| n1 \|/s);
   assert.match((await taken('Save the scenario')).toString(), /mutation +read_local_leader/);
   const perfetto = JSON.parse((await taken('Perfetto')).toString());

@@ -86,7 +86,7 @@ test('a passed run opens with its whole picture, and text about the future stays
   }
 });
 
-test('on a wide screen, the diagram fills the center, and the ring is round', async () => {
+test('on a wide screen, the diagram fills the center, and the servers are evenly spaced', async () => {
   for (const [width, height] of [[2560, 1200], [3840, 2160]]) {
     const { page, close } = await open(chrome, recorded('stale_read'), { width, height });
     const { places, lanes, bottom, right } = await page.evaluate(() => {
@@ -101,8 +101,8 @@ test('on a wide screen, the diagram fills the center, and the ring is round', as
     assert.ok(box.width > width / 2 && right > box.width * 0.95, `the run ends at ${right} of ${box.width}`);
     assert.ok(bottom > box.height * 0.9 && Math.max(...lanes.map(({ y }) => y)) > box.height * 0.8);
     const side = (a, b) => Math.hypot(places[a].x - places[b].x, places[a].y - places[b].y);
-    const sides = places.map((_, i) => side(i, (i + 1) % places.length));
-    assert.ok(Math.max(...sides) < Math.min(...sides) * 1.02, `a regular polygon: ${sides}`);
+    const sides = places.slice(1).map((_, i) => side(i, i + 1));
+    assert.ok(Math.max(...sides) < Math.min(...sides) * 1.02, `evenly spaced: ${sides}`);
     await close();
   }
 });

@@ -72,6 +72,39 @@ test('the next index is where the leader’s next heartbeat begins', async () =>
   assert.ok(count > 100, `${count}`);
 });
 
+test('each log and store lies in its server’s row, also with nine servers and long logs', async (t) => {
+  const chromium = await browser();
+  t.after(() => chromium.close());
+  for (const [width, height] of [[1440, 900], [390, 844]]) {
+    const { page, problems } = await open(chromium, startPage('rows'), { hash: 'runs', width, height });
+    await page.locator('#file').setInputFiles({ name: 'nine.scenario', mimeType: 'text/plain', buffer: Buffer.from(
+      'nodes 9\nload c1 put 100% on 6 keys every 1ms..2ms for 2s\nwait 1s\ncrash n9\nwait 1s\n') });
+    await page.waitForSelector('#watch .w-spot');
+    const rows = await page.evaluate(async () => {
+      const { session, watch } = window.whitewater.router.frame;
+      await session.show(1_900_000);
+      watch.goTo(1_900_000);
+      const { run, seq } = watch.moment;
+      const all = (selector) => [...document.querySelectorAll(`#watch ${selector}`)];
+      return run.servers.map((node, i) => ({
+        last: run.server(node, seq).last, store: [...run.stores.at(node, seq)].sort().map((pair) => pair.join(' = ')).join(', '),
+        shown: all('.w-store')[i].title, log: all('tbody tr')[i].textContent,
+        boxes: [all('.w-spot')[i], all('td:nth-child(2) .w-box')[i], all('td:last-child .w-box')[i], all('.w-store')[i]]
+          .map((one) => one.getBoundingClientRect().toJSON()),
+      }));
+    });
+    assert.ok(rows[0].last > 30 && rows[0].store.includes(', '));
+    for (const [i, { boxes, shown, store }] of rows.entries()) {
+      assert.equal(shown, `store of n${i + 1}: ${i < 8 ? store : 'down'}`);
+      const middles = boxes.map(({ top, bottom }) => (top + bottom) / 2);
+      assert.ok(Math.max(...middles) - Math.min(...middles) < 1.5, `n${i + 1} at ${width}: ${middles}`);
+      for (const [k, { right }] of boxes.entries()) assert.ok(right <= (boxes[k + 1]?.left ?? width), `n${i + 1} at ${width}`);
+    }
+    assert.match(rows[8].log, new RegExp(`ends at ${rows[8].last}`));
+    assert.deepEqual(problems.errors, []);
+  }
+});
+
 test('a click shows a message’s fields and drops it, and the logs show terms and indexes', async (t) => {
   const chromium = await browser();
   t.after(() => chromium.close());

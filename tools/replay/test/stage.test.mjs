@@ -8,17 +8,17 @@ import { engine } from './engine.mjs';
 import { converted, out, overprints, whitewater } from './support.mjs';
 
 const stage = (name) => `stage/${name}`;
-const { drawStage, drawThumbnail, dark, electionTimer, flightsAt, layOutStage, light, linkAt, messageTime, momentAt,
-  partitionAt, partitionLines, partitionThrough, pathBetween, placeOn, readTrace, reachOf, Run, serverAt } =
+const { drawStage, drawThumbnail, dark, electionTimer, flightsAt, layOutStage, light, linkAt, messageTime, middleOfLink, momentAt,
+  partitionAt, partitionLines, partitionThrough, pathBetween, placeOn, readTrace, reachOf, Run, serverAt, shareAt, termColor } =
   await engine([...['draw', 'hits', 'layout', 'pace', 'partition', 'paths', 'flights', 'thumbnail'].map(stage),
     'engine/election_timer', 'stage/moment', 'drawing/theme']);
 
 const read = async (file) => new Run(await readTrace(new Uint8Array(readFileSync(file))));
 const recorded = async (name) => new Run(await readTrace(new Uint8Array(converted(name))));
 const stranded = await recorded('stranded_leader');
-const wide = { width: 984, height: 772, style: 'wide' };
-const sizes = [wide, { width: 946, height: 652, style: 'wide' }, { width: 390, height: 464, style: 'phone' },
-  { width: 420, height: 368, style: 'embed' }];
+const wide = { width: 1040, height: 772, style: 'wide' };
+const sizes = [wide, { width: 1006, height: 652, style: 'wide' }, { width: 390, height: 696, style: 'phone' },
+  { width: 720, height: 368, style: 'embed' }];
 
 // Runs a scenario and returns the run. Ignores the verdict, because some faults have no effect.
 let ran = 0;
@@ -64,38 +64,35 @@ const fake = (servers, clients = 2) => ({
   servers: Array.from({ length: servers }, (_, i) => i + 1), clients: Array.from({ length: clients }, (_, i) => 65 + i),
 });
 
-test('up to nine servers fit between the sentence and the clients, the first one on top', () => {
+test('up to nine rows fit between the sentence and the clients, the first server on top', () => {
   for (const size of sizes)
     for (let count = 1; count <= 9; ++count) {
       const name = `${count} servers, ${size.style}`;
-      const { servers, radius, ring, middle } = layOutStage(fake(count), size);
+      const { servers, radius, box, links, log, columns, store } = layOutStage(fake(count), size);
       const places = [...servers.values()];
       const reach = reachOf(radius);
-      const corner = { wide: [406, 120], phone: [390, 84], embed: [420, 56] }[size.style];
-      assert.equal(Math.min(...places.map(({ y }) => y)), places[0].y, name);
-      assert.ok(Math.abs(places[0].x - middle.x) < 1e-6 && radius > 15, name);
+      const [sentence, clients] = { wide: [120, 92], phone: [84, 54], embed: [42, 0] }[size.style];
+      assert.ok(radius > (size.style === 'embed' ? 10 : 13) && box >= 20 && columns >= 4, name);
       places.forEach(({ x, y }, i) => {
-        assert.ok(x - reach > 0 && x + reach < size.width && y + reach < size.height, name);
-        assert.ok(x - reach > corner[0] || y - 1.7 * radius > corner[1], `${name}: n${i + 1} covers the sentence`);
-        for (const other of places.slice(i + 1))
-          assert.ok(Math.hypot(other.x - x, other.y - y) > 2.1 * reach, `${name}: no room for links`);
+        assert.ok(links.left > 0 && x - reach >= links.left + links.width - 1e-6 && x + reach < log.left, name);
+        assert.ok(y - 1.75 * radius > sentence && y + reach < size.height - clients, `${name}: n${i + 1} covers text`);
+        assert.ok(i === 0 || y - places[i - 1].y > Math.max(reach + 1.75 * radius, box + 12), `${name}: the rows touch`);
       });
-      if (count > 2) assert.ok(2 * ring > size.height * 0.4, `${name}: the ring is small`);
+      assert.ok(log.left + log.width < store.left && store.left + store.width < size.width, name);
     }
 });
 
-test('the ring has the size of the design', () => {
-  const { middle, ring, radius } = layOutStage(fake(5), sizes[1]);
-  assert.ok(Math.abs(middle.x - 473) < 4 && Math.abs(middle.y - 344) < 6 && Math.abs(ring - 242) < 8);
-  assert.equal(radius, 40);
+test('the logs and stores of five servers fill more than a quarter of the stage', () => {
+  const { box, log, store, width, height } = layOutStage(fake(5), wide);
+  assert.ok(5 * box * (log.width + store.width) > 0.25 * width * height);
 });
 
 test('the pointer finds servers first, then the nearest link', () => {
   const layout = layOutStage(fake(5), wide);
-  const [n1, n2, n3] = [1, 2, 3].map((node) => layout.servers.get(node));
+  const [n1, n2] = [1, 2].map((node) => layout.servers.get(node));
   assert.equal(serverAt(layout, n2.x + 30, n2.y), 2);
   assert.equal(serverAt(layout, n2.x + 90, n2.y), undefined);
-  const between = { x: (n2.x + n3.x) / 2, y: (n2.y + n3.y) / 2 };
+  const between = middleOfLink(layout, [2, 3]);
   assert.deepEqual(linkAt(layout, between.x + 8, between.y), [2, 3]);
   assert.equal(linkAt(layout, between.x + 40, between.y), undefined);
   assert.equal(linkAt(layout, n1.x, n1.y), undefined, 'a server covers its links');
@@ -104,84 +101,106 @@ test('the pointer finds servers first, then the nearest link', () => {
   assert.equal(serverAt(small, x + 21, y), 4, 'a finger needs 44 px');
 });
 
-test('a dragged line snaps to the gaps of the ring', () => {
-  const layout = layOutStage(fake(5), wide);
-  const { middle, ring } = layout;
-  const cut = (x1, y1, x2, y2) => partitionThrough(layout, { x: middle.x + x1 * ring, y: middle.y + y1 * ring },
-    { x: middle.x + x2 * ring, y: middle.y + y2 * ring });
-  const found = cut(0.7, -0.9, -1, 0.4);
-  assert.deepEqual(found.groups, [[5, 1], [2, 3, 4]]);
-  assert.deepEqual(cut(0.5, -0.9, -0.9, 0.2).line, found.line, 'another line through the same gaps');
-  assert.deepEqual(cut(-1, 0.4, 0.7, -0.9).groups, found.groups, 'the other direction');
-  assert.deepEqual(cut(1.2, 0, 0.4, -0.9).groups, [[2], [3, 4, 5, 1]]);
-  assert.equal(cut(0.1, 0, 0.2, 0.1), undefined, 'too short');
-  assert.equal(cut(1.2, -1, 1.2, 1), undefined, 'beside the ring');
-  assert.deepEqual(partitionLines(layout, found.groups), [found.line]);
+test('each link has a place of its own, where the pointer finds it', () => {
+  for (const size of sizes) for (let count = 2; count <= 9; ++count) {
+    const layout = layOutStage(fake(count), size);
+    for (let a = 1; a < count; ++a) for (let b = a + 1; b <= count; ++b) {
+      const { x, y } = middleOfLink(layout, [a, b]);
+      assert.deepEqual(linkAt(layout, x, y), [a, b], `${size.style}, ${count} servers`);
+    }
+  }
 });
 
-test('lines separate all groups of neighbors, and stay away from servers', () => {
+test('a drag separates the rows above it from those below, or the rows that it spans from the rest', () => {
+  const layout = layOutStage(fake(5), wide);
+  const at = (x, row) => ({ x, y: layout.servers.get(1).y + (row - 1) * layout.pitch });
+  const cut = (x1, row1, x2, row2) => partitionThrough(layout, at(x1, row1), at(x2, row2));
+  assert.deepEqual(cut(100, 2.5, 600, 2.5), [[1, 2], [3, 4, 5]]);
+  assert.deepEqual(cut(300, 2.1, 900, 2.8), [[1, 2], [3, 4, 5]], 'another line through the same gap');
+  assert.deepEqual(cut(600, 2.5, 100, 2.5), [[1, 2], [3, 4, 5]], 'the other direction');
+  assert.deepEqual(cut(100, 4.5, 600, 4.5), [[5], [1, 2, 3, 4]]);
+  assert.deepEqual(cut(400, 1.6, 420, 3.4), [[2, 3], [1, 4, 5]], 'downward');
+  assert.equal(cut(100, 2.5, 120, 2.5), undefined, 'too short');
+  assert.equal(cut(100, 5.4, 600, 5.4), undefined, 'below all rows');
+});
+
+test('lines separate all groups, and stay away from servers and their data', () => {
   for (let count = 2; count <= 9; ++count)
     for (const size of sizes) {
       const layout = layOutStage(fake(count), size);
-      for (let first = 0; first < count; ++first)
-        for (let members = 1; members < count; ++members) {
-          const ring = [...layout.servers.keys()];
-          const turned = [...ring.slice(first), ...ring.slice(0, first)];
-          const groups = [turned.slice(0, members), turned.slice(members)];
-          const [line] = partitionLines(layout, groups);
-          const name = `${size.style}: ${groups.map((group) => group.join(' ')).join(' | ')}`;
-          for (const { x, y } of layout.servers.values())
-            for (const point of samples(line))
-              assert.ok(Math.hypot(point.x - x, point.y - y) > reachOf(layout.radius), name);
-          for (const a of groups[0]) for (const b of groups[1]) assert.ok(crosses(layout, line, a, b), name);
-        }
+      const nodes = [...layout.servers.keys()];
+      for (let bits = 1; bits < 2 ** (count - 1); ++bits) {
+        const groups = [1, 0].map((side) => nodes.filter((_, i) => ((bits >> i) & 1) === side));
+        const lines = partitionLines(layout, groups);
+        const name = `${size.style}: ${groups.map((group) => group.join(' ')).join(' | ')}`;
+        for (const { y } of layout.servers.values())
+          for (const line of lines) assert.ok(Math.abs(line - y) > Math.max(reachOf(layout.radius), layout.box / 2), name);
+        for (const a of groups[0]) for (const b of groups[1])
+          assert.ok(lines.some((line) => shareAt(pathBetween(layout, a, b), line) > 0), name);
+      }
     }
 });
 
-function samples(line) {
-  return line.slice(1).flatMap((to, i) => Array.from({ length: 9 }, (_, k) =>
-    ({ x: line[i].x + ((to.x - line[i].x) * k) / 8, y: line[i].y + ((to.y - line[i].y) * k) / 8 })));
-}
-
-// Returns true if the line crosses the link between two servers.
-function crosses(layout, line, a, b) {
-  const [from, to] = [layout.servers.get(a), layout.servers.get(b)];
-  const side = ({ x, y }) => Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x));
-  const along = ({ x, y }) => ((x - from.x) * (to.x - from.x) + (y - from.y) * (to.y - from.y)) /
-    ((to.x - from.x) ** 2 + (to.y - from.y) ** 2);
-  const points = samples(line);
-  return points.some((point, i) => i > 0 && side(point) !== side(points[i - 1]) && along(point) > 0 && along(point) < 1);
-}
-
-test('three groups meet in the middle, and groups without neighbors need outlines', () => {
+test('three groups need two lines, and groups whose rows aren’t neighbors get names', () => {
   const layout = layOutStage(fake(5), wide);
-  const lines = partitionLines(layout, [[1], [2, 3], [4, 5]]);
-  assert.equal(lines.length, 3);
-  for (const [from] of lines) assert.deepEqual(from, layout.middle);
-  assert.deepEqual(partitionLines(layout, [[1, 3], [2, 4, 5]]), []);
+  assert.equal(partitionLines(layout, [[1], [2, 3], [4, 5]]).length, 2);
   assert.deepEqual(partitionLines(layout, [[1, 2, 3, 4, 5]]), []);
-  const outlined = drawn(stranded, 0, { groups: [[1, 3], [2, 4, 5]] }).pen.marks;
-  const around = outlined.filter(({ kind, fill }) => kind === 'circle' && fill === light.fault);
-  assert.deepEqual(around.map(({ x }) => Math.round(x)), [1, 3].map((node) => Math.round(layout.servers.get(node).x)));
+  const sides = (groups) => drawn(stranded, 0, { groups }).pen.words.flatMap(({ text }) => /^side (.)/.exec(text)?.[1] ?? []);
+  assert.deepEqual(sides([[1, 3], [2, 4, 5]]), ['A', 'B', 'A', 'B', 'B']);
+  assert.deepEqual(sides([[1], [2, 3], [4, 5]]), []);
 });
 
-test('messages move from edge to edge, and curves lead clients around servers', () => {
+test('messages move from edge to edge, and those of clients cross no server and no log', () => {
   const layout = layOutStage(stranded, wide);
-  const [n2, n3] = [layout.servers.get(2), layout.servers.get(3)];
   const path = pathBetween(layout, 2, 3);
-  for (const [end, server] of [[path.from, n2], [path.to, n3]])
+  for (const [end, server] of [[placeOn(path, 0), layout.servers.get(2)], [placeOn(path, 1), layout.servers.get(3)]])
     assert.ok(Math.abs(Math.hypot(end.x - server.x, end.y - server.y) - reachOf(layout.radius)) < 1e-6);
   for (const size of sizes) for (let count = 3; count <= 9; ++count) {
-    const around = layOutStage(fake(count), size);
+    // On a tablet, the first card lies far to the left of the servers.
+    const around = layOutStage(fake(count), size, new Map([[65, { x: 20, y: size.height - 4 }], [66, { x: size.width - 40, y: size.height - 4 }]]));
     for (const client of [65, 66]) for (const node of around.servers.keys()) {
       const way = pathBetween(around, client, node);
-      for (let share = 0.02; share < 1; share += 0.02)
+      for (let share = 0; share < 1; share += 0.02)
         for (const [other, { x, y }] of around.servers) {
           const point = placeOn(way, share);
-          assert.ok(other === node || Math.hypot(point.x - x, point.y - y) > around.radius,
-            `${size.style}, ${count} servers: from c${client - 64} to n${node} through n${other}`);
+          assert.ok(point.x > 0 && (point.x < x - around.radius || Math.abs(point.y - y) > around.box / 2),
+            `${size.style}, ${count} servers: from c${client - 64} to n${node} through the row of n${other}`);
         }
     }
+  }
+});
+
+test('an entry travels from its box in the leader’s log to the same column of a follower’s', async () => {
+  const run = await runOf('await converged within 5s', 'c1 put x before -> ok');
+  const { a, node, peer } = run.trace.events;
+  const send = run.kinds.of('send').find((seq) => run.label(seq) === 'append_entries' && a[seq] === 2);
+  const { pen, layout } = drawn(run, timeOf(run, send));
+  const flightIn = (where) => flightsAt(momentAt(run, timeOf(run, send)), where).find((one) => one.send === send);
+  const { copies, path } = flightIn(layout);
+  assert.deepEqual(copies, [{ column: 1, term: 1, value: 'before' }]);
+  for (const [share, server] of [[0, node[send]], [1, peer[send]]]) {
+    const { x, y } = placeOn(path, share);
+    assert.ok(Math.hypot(x - layout.log.left - (1.5 * layout.log.width) / layout.columns, y - layout.servers.get(server).y) < 1);
+  }
+  assert.ok(pen.has('before'));
+  assert.deepEqual(flightIn(layOutStage(run, { ...wide, hidden: ['logs'] })).copies, [], 'without logs, it takes the link');
+});
+
+test('a server has the color and the number of its term, and only “committed” is green', () => {
+  const { pen, layout } = drawn(stranded, 400_000);
+  const terms = stranded.servers.map((node) => stranded.server(node, stranded.seqAt(400_000)).term);
+  assert.ok(new Set(terms).size > 1);
+  assert.deepEqual(pen.words.flatMap(({ text }) => /^term (\d)/.exec(text)?.[1] ?? []).map(Number), terms);
+  const shapes = pen.marks.filter(({ r, w }) => r === layout.radius || w === 2 * layout.radius);
+  assert.deepEqual(shapes.map(({ fill }) => fill), terms.map((term) => termColor(light, term)));
+  const isGreen = (color) => {
+    const [r, g, b] = color.match(/\w\w/g).map((part) => parseInt(part, 16));
+    return g > r + 4 && g > b + 4;
+  };
+  for (const theme of [light, dark]) {
+    const colors = JSON.stringify(theme).match(/#\w{6}\b/g);
+    assert.deepEqual(colors.filter(isGreen), [theme.commit]);
+    for (const term of theme.terms) assert.equal(colors.filter((color) => color === term).length, 1);
   }
 });
 
@@ -211,7 +230,8 @@ test('a lost message ends at the partition and leaves a cross for half a second 
   const flight = flightAt(time[drop]);
   assert.ok(flight.stop > 0.05 && flight.stop < 0.95);
   const { x, y } = placeOn(flight.path, flight.stop);
-  assert.ok(partitionAt(momentAt(stranded, time[drop]), layout, x, y, 1));
+  assert.ok(partitionAt(momentAt(stranded, time[drop]), layout, y));
+  assert.ok(partitionLines(layout, stranded.faults.groups(drop)).some((line) => Math.abs(line - y) < 1));
   const isMarked = (at) => drawn(stranded, at).pen.marks.some(({ kind, stroke, x1, x2, y1, y2 }) => kind === 'line' &&
     stroke === light.violation && Math.hypot((x1 + x2) / 2 - x, (y1 + y2) / 2 - y) < 1);
   const pace = messageTime(stranded);
@@ -224,13 +244,13 @@ test('roles, terms, and partitions are drawn as they are at the moment', () => {
   const before = drawn(stranded, timeOf(stranded, on) - 1).pen;
   const after = drawn(stranded, timeOf(stranded, on)).pen;
   assert.ok(before.has('leader') && before.has('term 1') && !before.has('partition') && after.has('partition'));
-  const links = ({ marks }) => marks.filter(({ kind, stroke, width }) => kind === 'line' && stroke === light.line && width === 1).length;
+  const links = ({ marks }) => marks.filter(({ kind, stroke, width }) => kind === 'poly' && stroke === light.faint && width === 1).length;
   assert.deepEqual([links(before), links(after)], [10, 4]);
   const start = drawn(stranded, 0).pen;
   assert.ok(!start.has('leader') && start.has('term 0'));
 });
 
-test('the election timeout runs empty and turns brown before an election', async () => {
+test('the election timeout runs empty and takes the color of votes before an election', async () => {
   const run = await runOf('wait 1s');
   const { node } = run.trace.events;
   const first = run.kinds.of('timer_fired').find((seq) => run.role(node[seq], seq) !== 'follower' || run.role(node[seq], seq + 1) !== 'follower');
@@ -239,10 +259,10 @@ test('the election timeout runs empty and turns brown before an election', async
   const rings = [0.1, 0.5, 0.8].map((share) => {
     const { pen, layout } = drawn(run, since + share * (until - since));
     const { x, y } = layout.servers.get(node[first]);
-    return pen.marks.find(({ kind, fill, points }) => kind === 'poly' && !fill && points[0] === x && Math.abs(points[1] - y + 49) < 1);
+    return pen.marks.find(({ kind, fill, points }) => kind === 'poly' && !fill && points[0] === x && Math.abs(points[1] - y + 1.225 * layout.radius) < 1);
   });
   assert.deepEqual(rings.map(({ points }) => points.length / 2 - 1), [44, 24, 10]);
-  assert.deepEqual(rings.map(({ stroke }) => stroke), [light.role.follower, light.role.follower, light.role.candidate]);
+  assert.deepEqual(rings.map(({ stroke }) => stroke), [light.quiet, light.quiet, light.message.vote]);
 });
 
 test('faults of servers and links are visible without color', async () => {
@@ -268,9 +288,8 @@ test('the center shows the majority unless something else has the attention', ()
 test('a conflict connects its parties in red, and says what each did', () => {
   const conflict = { parties: [2, 4], remarks: new Map([[1, 'voted twice'], [2, 'outdated leader']]) };
   const { pen, layout } = drawn(stranded, timeOf(stranded, 300), { conflict });
-  const [n2, n4] = [2, 4].map((node) => layout.servers.get(node));
-  assert.ok(pen.marks.some(({ kind, x1, y1, x2, y2, stroke }) => kind === 'line' && stroke === light.violation &&
-    x1 === n2.x && y1 === n2.y && x2 === n4.x && y2 === n4.y));
+  const { points } = pen.marks.find(({ kind, stroke, width }) => kind === 'poly' && stroke === light.violation && width === 3);
+  assert.deepEqual([points[1], points.at(-1)].map(Math.round), [2, 4].map((node) => Math.round(layout.servers.get(node).y)));
   for (const words of conflict.remarks.values()) assert.ok(pen.has(words) && !pen.has('leader'));
 });
 
@@ -291,19 +310,16 @@ test('no text overlaps other text or leaves the stage', async () => {
   }
 });
 
-test('thumbnails have no text, and show the ring or the logs', async () => {
+test('thumbnails have no text, and show the servers and the ends of their logs', async () => {
   const run = await recorded('power_cut');
-  const marks = (kind, time) => {
-    const pen = new Recorder();
-    drawThumbnail(pen, dark, momentAt(run, time), { width: 258, height: 120, kind });
-    assert.deepEqual(pen.words, []);
-    for (const { x, y } of pen.marks) if (x !== undefined) assert.ok(x > 0 && x < 258 && y > 0 && y < 120);
-    return pen.marks;
-  };
-  const last = timeOf(run, run.last);
-  assert.equal(marks('ring', last).filter(({ kind, r }) => kind === 'circle' && r === 10).length, 2, 'two followers');
-  const boxes = marks('logs', last).filter(({ kind, radius }) => kind === 'rect' && radius);
-  const states = run.servers.map((node) => run.server(node, run.last).last);
-  const perBox = Math.ceil(Math.max(...states) / 7);
-  assert.equal(boxes.length, states.reduce((sum, length) => sum + Math.ceil(length / perBox), 0));
+  const pen = new Recorder();
+  const size = { width: 258, height: 120 };
+  drawThumbnail(pen, dark, momentAt(run, timeOf(run, run.last)), size);
+  assert.deepEqual(pen.words, []);
+  for (const { x, y } of pen.marks) if (x !== undefined) assert.ok(x > 0 && x < 258 && y > 0 && y < 120);
+  const { box, columns, radius } = layOutStage(run, { ...size, style: 'thumbnail' });
+  assert.equal(pen.marks.filter(({ kind, r }) => kind === 'circle' && r === radius).length, 2, 'two followers');
+  const lengths = run.servers.map((node) => run.server(node, run.last).last);
+  assert.equal(pen.marks.filter(({ kind, h }) => kind === 'rect' && h === box).length,
+    lengths.reduce((sum, length) => sum + columns - (Math.max(...lengths) - length), 0));
 });

@@ -66,6 +66,34 @@ for (const [id, { moves, notes }] of Object.entries(tour)) {
   });
 }
 
+test('the first lesson shows the stores, and offers only what it has explained', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'lesson=terms', isExact: true });
+  await press(page, '.t-dots button:last-child');
+  await reach(page, 'task');
+  assert.deepEqual(await page.locator('#watch .w-store:visible b').allTextContents(), ['Pune', 'Pune', 'Pune']);
+  assert.deepEqual([await page.isVisible('#watch .w-logs'), await page.isVisible('#views')], [false, false]);
+  await press(page, '#watch .w-spot[data-node="2"]');
+  assert.match(await page.innerText('.w-menu'), /^n2 leader\s+Crash\s.*crash n2$/s);
+  assert.equal(await page.locator('.w-menu-item').count(), 1);
+  await page.keyboard.press('Escape');
+  await press(page, '.w-client');
+  assert.deepEqual(await page.locator('[data-verb]').allTextContents(), ['Put', 'Get']);
+  await page.keyboard.press('Escape');
+  await press(page, '.w-link-spot >> nth=0');
+  const { y, height } = await page.locator('#watch .w-spot[data-node="1"]').boundingBox();
+  await page.mouse.move(300, y + height + 20);
+  await page.mouse.down();
+  await page.mouse.move(600, y + height + 20, { steps: 2 });
+  await page.mouse.up();
+  for (const key of ['h', 'm', 'b']) await page.keyboard.press(key);
+  await page.evaluate(() => window.whitewater.router.frame.session.show(0));
+  assert.deepEqual(await page.evaluate(() => {
+    const { session, watch } = window.whitewater.router.frame;
+    return [session.isEdited, watch.gestures.isOpen];
+  }), [false, false]);
+  await close();
+});
+
 test('on a short phone, a hint hides no server and no button', async () => {
   const { page, close } = await open(chromium, file,
     { hash: 'tour', isExact: true, width: 390, height: 664, hasTouch: true });
@@ -97,7 +125,7 @@ test('with motion, the run plays to a note or the goal and waits; keys turn the 
   await check(page, notes[1]);
   const time = await timeOf(page);
   const marks = await page.$$eval('.t-pointed', (all) => all.map((one) => one.ariaLabel ?? one.title));
-  assert.match(marks.join('|'), /^n1, leader[^|]*\|entry 2 [^|]*$/);
+  assert.match(marks.join('|'), /^entry 2 [^|]*\|n1, leader[^|]*$/);
   assert.deepEqual(await axeFindings(page), []);
   await press(page, '#watch .w-spot[data-node="2"]');
   assert.equal(await page.isVisible('.w-menu'), false);
@@ -161,6 +189,7 @@ test('a mistake in a lesson is reported with its line', async () => {
     ['point: n1', 'piont: n1', 12, 'expected indented text'],
     ['point: n1', 'hint: n1', 12, 'must follow a task'],
     ['logs clients', 'log', 2, 'can be hidden'],
+    ['hide: logs clients', 'offer: crsh', 2, 'can be offered'],
     ['#> lesson', '# lesson', 10, 'needs'],
     ['#> hint', '# hint', 20, "needs '#> hint:'"],
     ['pause      n1', 'expect n1 is down', 14, 'failed'],

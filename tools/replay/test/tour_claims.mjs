@@ -4,7 +4,7 @@
 // factsOf() in tour_reader.mjs finds both facts for both servers. In a log, t1 is an entry of term
 // 1 that writes nothing. The last row is about the solved task.
 //
-// `moves` are items of a server's menu, a client's commands, a drag that cuts off a server, or
+// `moves` are items of a server's menu, a client's commands, a drag above a server’s row, or
 // `skip`. All moves but the last must leave the task unsolved, however long the reader waits.
 export const tour = {
   terms: {
@@ -12,11 +12,11 @@ export const tour = {
       ['can fail', 'n1 n2 n3: follower'],
       ['agree', 'n1: leader', 'n2 n3: follows n1'],
       ['Every change', 'c1: put city Pune, waiting, sends request', 'n1: log t1'],
-      ['passed the write on', 'n1 n2 n3: log t1 Pune, applied 2', 'c1: ok', 'n1: leader'],
+      ['passed the write on', 'n1 n2 n3: log t1 Pune, shows city = Pune', 'c1: ok', 'n1: leader'],
       ['has crashed', 'n1: down', 'n2 n3: follower'],
       ['takes over', 'n2: leader', 'n2 n3: term 2'],
       ['survived', 'c1: get city, Pune', 'n1: down'],
-      ['higher term', 'n1: term 2, follows n2'],
+      ['higher term', 'n1: term 2, follows n2, shows city = Pune'],
       ['The lesson', 'n1 n2 n3: log t1 Pune t2'],
       ['term 3', 'n2: leader, term 2'],
       ['You did it', 'n1 n3: term 3'],
@@ -28,13 +28,13 @@ export const tour = {
       ['wait for a leader', 'n1 n2 n3 n4 n5: follower, term 0'],
       ['long enough', 'n1: candidate, term 1, voted n1, sends request_vote'],
       ['one vote', 'n2 n3 n4 n5: voted n1, sends request_vote_reply', 'n1: candidate'],
-      ['Three votes', 'n1: leader', 'ring: 3 of 5 votes'],
+      ['Three votes', 'n1: leader', 'count: 3 of 5 votes'],
       ['Heartbeats', 'n1: leader, sends append_entries', 'n2 n3 n4 n5: committed 1'],
-      ['a tie', 'n2 n5: candidate, term 2, 2 votes', 'n1: down', 'ring: 2 of 5 votes'],
+      ['a tie', 'n2 n5: candidate, term 2, 2 votes', 'n1: down', 'count: 2 of 5 votes'],
       ['Chance', 'n2: leader, term 3'],
       ['The lesson', 'n3 n4 n5: follower, term 3'],
-      ['elect a leader', 'n1 n2 n3: down', 'ring: 2 of 5 votes'],
-      ['You did it', 'ring: 3 of 5 votes'],
+      ['elect a leader', 'n1 n2 n3: down', 'count: 2 of 5 votes'],
+      ['You did it', 'count: 3 of 5 votes'],
     ],
     moves: ['n3 Restart'],
   },
@@ -62,7 +62,7 @@ export const tour = {
       ['winner', 'n2: leader', 'n2 n4 n5: log t1 Pune t3'],
       ['The lesson', 'n2 n3 n4 n5: committed 2'],
       ['Lima', 'n1 n3 n4 n5: down', 'n2: log t1 Pune t3 Lima, committed 3'],
-      ['You did it', 'n2: down', 'ring: 3 of 5 votes'],
+      ['You did it', 'n2: down', 'count: 3 of 5 votes'],
     ],
     moves: ['n2 Crash', 'n3 Restart', 'n4 Restart', 'n5 Restart'],
   },
@@ -76,7 +76,7 @@ export const tour = {
       ['log wins', 'n1 n2: follows n4, log t1 t2 Oslo'],
       ['The lesson', 'n1 n2 n3 n4 n5: committed 3'],
       ['again', 'n4: leader, reaches n1 n2 n3 n5'],
-      ['You did it', 'n4: leader, term 2', 'n1 n2 n3 n5: term 3'],
+      ['You did it', 'n4: leader, term 2', 'n1 n2 n3: term 4', 'n4: reaches n5'],
     ],
     moves: ['drag n4'],
   },

@@ -26,7 +26,7 @@ function factsOf() {
     .map((send) => /refused|rejected/.test(run.messages.outcome(send))
       ? 'refuses' : `sends ${run.label(send)}`);
   const states = run.servers.map((node) => run.server(node, seq));
-  const facts = { ring: [] };
+  const facts = { count: [] };
   for (const { node, ...state } of states) {
     const log = Array.from({ length: state.last }, (_, i) => run.entry(node, i + 1, seq))
       .map((entry) => entry && (run.operations.of(entry.op)?.args[0] ?? `t${entry.term}`));
@@ -39,13 +39,14 @@ function factsOf() {
       `log ${log.join(' ')}`, `saved ${state.durable}`, `reaches ${names(reached)}`, ...sent(node),
       `voters ${run.configurations.of(node, seq).sets.map(names).join(' and ')}`,
       run.configurations.membership(node, seq),
+      `shows ${document.querySelectorAll('#watch .w-store')[node - 1]?.title.split(': ')[1]}`,
     ];
   }
   for (const [i, card] of document.querySelectorAll('#watch .w-client').entries()) {
     const [, request, answer] = [...card.children].map((line) => line.textContent);
     facts[`c${i + 1}`] = [request, /\w+/.exec(answer)[0], ...sent(run.clients[i])];
   }
-  watch.stage.draw = (...given) => facts.ring.push(given.at(-1).center?.note.split(', ')[0]);
+  watch.stage.draw = (...given) => facts.count.push(given.at(-1).center?.note.split(', ')[0]);
   watch.draw();
   delete watch.stage.draw;
   return facts;
@@ -71,12 +72,11 @@ export async function skip(page) {
   return await page.getAttribute('.t-card', 'data-phase') === 'solved';
 }
 
-// Drags a finger between a server and its two neighbors.
+// Drags a finger from left to right between a server's row and the one above it.
 async function cutOff(page, node) {
-  const [own, ...neighbors] = await Promise.all([node, node - 1, node + 1].map((one) =>
+  const [own, above] = await Promise.all([node, node - 1].map((one) =>
     page.locator(`#watch .w-spot[data-node="${one}"]`).boundingBox()));
-  const [from, to] = neighbors.map(({ x, y }) =>
-    ({ x: (x + own.x + own.width) / 2, y: (y + own.y + own.height) / 2 }));
+  const [from, to] = [100, 250].map((x) => ({ x: own.x + x, y: (above.y + own.y + own.height) / 2 }));
   const session = await page.context().newCDPSession(page);
   // The drag takes two seconds. A fast one is a fling, after which Chromium ignores the next tap.
   let timestamp = Date.now() / 1000 - 3;

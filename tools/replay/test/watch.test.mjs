@@ -38,7 +38,7 @@ async function added({ page, scenario }, count) {
     .map((line) => line.replace(/ +/g, ' '));
 }
 
-// Returns where a server, the middle of a link, or a point between servers is on the screen.
+// Returns where a server or a point between servers is on the screen.
 const place = (page, nodes) => page.evaluate((wanted) => {
   const { stage } = window.whitewater.router.frame.watch;
   const box = stage.canvas.getBoundingClientRect();
@@ -46,6 +46,12 @@ const place = (page, nodes) => page.evaluate((wanted) => {
   const middle = (axis) => places.reduce((sum, one) => sum + one[axis], 0) / places.length;
   return { x: box.x + middle('x'), y: box.y + middle('y') };
 }, nodes);
+
+// Returns where the middle of a link is on the screen.
+async function link(page, a, b) {
+  const { x, y, width, height } = await page.getByRole('button', { name: `Link between n${a} and n${b}` }).boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
 
 const item = (page, name) => page.getByRole('menuitem', { name });
 const spot = (page, name) => page.getByRole('button', { name: new RegExp(`^${name}, `) });
@@ -82,7 +88,7 @@ test('a click on a server offers what can happen to it, and then how to repair i
 
 test('a click on a link offers to cut it, to slow it, or to drop messages', async () => {
   const run = await healthy();
-  const { x, y } = await place(run.page, [2, 3]);
+  const { x, y } = await link(run.page, 2, 3);
   for (const [name, step] of [['Cut', 'cut n2 <-> n3'], ['Slow', 'slow n2 <-> n3 by 50ms'],
     ['Drop', 'drop any from n2 n3 to n2 n3 20%']]) {
     await run.page.mouse.click(x, y);
@@ -93,24 +99,20 @@ test('a click on a link offers to cut it, to slow it, or to drop messages', asyn
   await run.close();
 });
 
-test('a drag across the ring partitions the network, and a click on the partition heals it', async () => {
+test('a drag between two rows partitions the network, and a click on the partition heals it', async () => {
   const run = await healthy();
   const { page } = run;
-  const [right, left] = [await place(page, [1, 2]), await place(page, [4, 5])];
-  const beyond = (from, to) => ({ x: to.x + 0.3 * (to.x - from.x), y: to.y + 0.3 * (to.y - from.y) });
-  const [start, end] = [beyond(right, left), beyond(left, right)];
+  const gap = await place(page, [2, 3]);
+  const [start, end] = [{ x: gap.x + 100, y: gap.y - 10 }, { x: gap.x + 500, y: gap.y + 20 }];
   await page.mouse.move(start.x, start.y);
   await page.mouse.down();
   await page.mouse.move(end.x, end.y, { steps: 5 });
   assert.equal(await page.locator('.w-say h2').textContent(), 'Partition the network here?');
   await page.mouse.up();
   const [step] = await added(run, 1);
-  assert.match(step, /^partition (n1 n5 \| n2 n3 n4|n5 n1 \| n2 n3 n4|n2 n3 n4 \| n5 n1|n2 n3 n4 \| n1 n5)$/);
+  assert.equal(step, 'partition n1 n2 | n3 n4 n5');
   await settled(page);
-  // The line goes through the middles of two arcs of the ring, and `left` and `right` of two chords.
-  const [center, arc] = [await place(page, [1, 2, 3, 4, 5]), 1 / Math.cos(Math.PI / 5)];
-  const on = (axis) => center[axis] + arc * 1.05 * ((left[axis] + right[axis]) / 2 - center[axis]);
-  await page.mouse.click(on('x'), on('y'));
+  await page.mouse.click(gap.x + 300, gap.y - 8);
   await item(page, 'Heal').click();
   assert.deepEqual(await added(run, 2), [step, 'heal']);
   await run.close();
@@ -173,7 +175,7 @@ test('on a phone, taps crash a server, cut a link, and send a command', async ()
   assert.ok(Math.abs(sheet.y + sheet.height - phone.height) < 2 && sheet.width === phone.width);
   await item(page, 'Crash').tap();
   assert.deepEqual(await added(run, 1), ['crash n2']);
-  const { x, y } = await place(page, [3, 4]);
+  const { x, y } = await link(page, 3, 4);
   await page.touchscreen.tap(x, y);
   await item(page, 'Cut').tap();
   await added(run, 2);
@@ -300,10 +302,10 @@ test('a drag closes the menu that was open', async () => {
   const run = await healthy();
   const { page } = run;
   await spot(page, 'n2').click();
-  const [from, to] = [await place(page, [1, 5]), await place(page, [2, 3])];
-  await page.mouse.move(from.x - 60, from.y - 40);
+  const [from, to] = [await place(page, [4, 5]), await place(page, [4, 5])];
+  await page.mouse.move(from.x + 400, from.y - 10);
   await page.mouse.down();
-  await page.mouse.move(to.x + 60, to.y + 40, { steps: 4 });
+  await page.mouse.move(to.x + 600, to.y + 10, { steps: 4 });
   await page.mouse.up();
   assert.match((await added(run, 1))[0], /^partition /);
   assert.equal(await page.locator('.w-menu').isVisible(), false);

@@ -41,7 +41,6 @@ async function pageText() {
       const run = new Run(trace);
       texts.forEach((text, i) => trace.texts.set(run.kinds.of('invoke')[i], new TextEncoder().encode(text)));
       const logs = new LogsPanel();
-      logs.element.classList.toggle('w-compact', columns < 5);
       const options = { columns };
       const bar = { run, marks: rows, position: (seq) => trace.events.time[seq] };
       const steps = new StepsPanel(actions('goTo', 'change', 'remove', 'undo', 'editAsText', 'showList'));
@@ -49,7 +48,7 @@ async function pageText() {
       const heading = document.createElement('h1');
       heading.className = 'w-spoken';
       heading.textContent = 'Panels';
-      document.getElementById('side').replaceChildren(heading, logs.element, steps.element);
+      document.getElementById('side').replaceChildren(heading, logs.element, logs.key, steps.element);
       document.getElementById('foot').replaceChildren(transport.element);
       const state = { time: 0, end: 0, rows, mode: 'now', canUndo: true, isReadOnly: false, isPlaying: false, speed: 'normal', hint: 'Click a server.' };
       const show = (patch) => {

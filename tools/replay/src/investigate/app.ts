@@ -104,7 +104,7 @@ export class App implements Page {
     if (has('theme')) this.host.chooseTheme(model.view.theme);
     if (has('axis', 'panel', 'hidden', 'query')) this.renderControls();
     if (has('panel')) {
-      this.cluster.stage.layOut(model.moment, 'panel');
+      this.cluster.stage.layOut(model.moment, { style: 'panel' });
       this.logs.layOut();
     }
     if (has('axis', 'from', 'to', 'node', 'hidden', 'theme')) this.spacetime.drawStill(this.theme);

@@ -16,7 +16,7 @@ export class LogsView {
   // `explained` returns the entries that the explanation speaks of.
   constructor(private readonly model: Model, private readonly explained: () => EntryName[]) {
     const { panel } = this;
-    this.box.append(panel.element);
+    this.box.append(panel.element, panel.key);
     byId('earlier').addEventListener('click', () => this.show(panel.first - this.columns));
     byId('later').addEventListener('click', () => this.show(panel.first + this.columns));
     panel.body.addEventListener('click', ({ target }) => {

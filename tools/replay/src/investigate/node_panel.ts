@@ -6,7 +6,7 @@ import { elided, printable, quotedWord } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { untilText } from '../engine/words.js';
-import { entryText, safetyOf } from '../panels/entry_text.js';
+import { entryText, safetyOf } from '../stage/entry_text.js';
 import { type Fact, factList, progressTable } from '../panels/facts.js';
 import { chain, eventLink } from './event_link.js';
 import type { Model } from './model.js';

@@ -2,7 +2,7 @@
 import { LabelSpace } from '../drawing/geometry.js';
 import type { Pen } from '../drawing/pen.js';
 import { cross, crown, messageShape } from '../drawing/shapes.js';
-import type { Theme } from '../drawing/theme.js';
+import { termColor, type Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
 import { formatTime } from '../engine/time_format.js';
@@ -128,7 +128,7 @@ function drawTerm(
   { pen, theme }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
   const top = lane.y - lane.height / 2 + 2;
   pen.rect(x1, top, Math.max(1, x2 - x1), lane.height - 3, {
-    fill: theme.terms[s.value % theme.terms.length], alpha: 0.55,
+    fill: termColor(theme, s.value), alpha: 0.4,
   });
 }
 
@@ -165,7 +165,8 @@ function drawRole(
   { model, pen, theme, layout }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
   const role = model.run.names.word('role', s.value) ?? 'follower';
   const height = Math.min(bandOf[role] ?? 2, lane.height * (role === 'leader' ? 0.8 : 0.35));
-  const color = theme.role[role] ?? theme.quiet;
+  const color = role === 'leader' ? theme.ink
+    : role.endsWith('candidate') ? theme.message.vote : theme.quiet;
   const width = Math.max(1.5, x2 - x1);
   pen.rect(x1, lane.y - height / 2, width, height, { fill: color, radius: height > 4 ? 2 : 0 });
   if (role === 'leader' && x2 - x1 > 10)
@@ -176,12 +177,12 @@ function drawStopped(
   { pen, theme, labels, layout }: Picture, lane: Lane, what: string, x1: number, x2: number): void {
   const top = lane.y - lane.height / 2 + 2;
   pen.rect(x1, top, Math.max(2, x2 - x1), lane.height - 3, { fill: theme.paper, alpha: 0.85 });
-  pen.line(x1, lane.y, x2, lane.y, { stroke: theme.down, width: 1.5, dash: [3, 4] });
+  pen.line(x1, lane.y, x2, lane.y, { stroke: theme.quiet, width: 1.5, dash: [3, 4] });
   // Center the text in the visible part.
   const middle = (Math.max(x1, layout.left) + Math.min(x2, layout.width)) / 2;
   const y = lane.y + Math.min(10, lane.height / 2 - 6);
   if (x2 - x1 > 44 && labels.take(middle - 19, middle + 19, y))
-    pen.text(middle, y, what, { color: theme.down, size: 10, align: 'center' });
+    pen.text(middle, y, what, { color: theme.quiet, size: 10, align: 'center' });
 }
 
 function drawMessages(picture: Picture): void {
@@ -316,7 +317,7 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
     }),
     crash: (seq) => at(seq, (x, { y }) => cross(pen, x, y, 6, theme.violation, 2.4)),
     recovered: (seq) => at(seq, (x, { y }) =>
-      pen.poly([x - 4, y - 5, x + 5, y, x - 4, y + 5], { fill: theme.role.follower })),
+      pen.poly([x - 4, y - 5, x + 5, y, x - 4, y + 5], { fill: theme.ink })),
     truncate: (seq) => at(seq, (x, { y }) => {
       pen.rect(x - 1, y - 9, 2, 18, { fill: theme.violation });
       label(x + 4, y, `✂ from ${events.a[seq]}`);

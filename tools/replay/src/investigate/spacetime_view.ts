@@ -133,7 +133,7 @@ export class SpaceTimeView {
     for (const after of run.causes.cone(seq, 120)) if (after !== seq) hop(after, theme.faint, 1.6);
     // Draw only the nearest causes, because earlier ones would overlap.
     const chain = [seq, ...run.causes.back(seq, 15)];
-    chain.forEach((at, i) => hop(at, theme.ink, 1 + (1.6 * (chain.length - i)) / chain.length));
+    chain.forEach((at, i) => hop(at, theme.accent, 1 + (1.6 * (chain.length - i)) / chain.length));
   }
 
   private listen(canvas: HTMLCanvasElement): void {

@@ -7,7 +7,7 @@ const watchKeys = [
   ['2 Enter X', 'Click a server, then choose what happens to it'],
   ['2 Enter 3', 'Click a link between two servers'],
   ['M', 'Click a message to see its fields, or to drop it'],
-  ['B 1 5 Enter', 'Drag across the ring to partition the network'],
+  ['B 1 5 Enter', 'Drag a line between two rows to partition the network'],
   ['H', 'Click the partition to heal the network'],
   ['A', 'Click a client to write, read, or delete'],
   ['T', 'Go to the steps, to change or remove one'],

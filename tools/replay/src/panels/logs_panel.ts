@@ -1,14 +1,15 @@
 // The logs of all servers as a table, aligned by index: keys and values, terms, what is safe, and
 // where the logs differ.
 import { h, setClasses, setText } from '../drawing/dom.js';
-import { dark, light } from '../drawing/theme.js';
+import { dark, light, termColor } from '../drawing/theme.js';
 import type { Entry } from '../engine/logs.js';
 import { nameOf } from '../engine/names.js';
 import { latestLeader, progressOf } from '../engine/progress.js';
 import type { EntryName } from '../engine/report.js';
 import type { ServerState } from '../engine/run.js';
+import { entryText, safetyOf } from '../stage/entry_text.js';
+import { firstShown } from '../stage/layout.js';
 import type { Moment } from '../stage/moment.js';
-import { entryText, safetyOf } from './entry_text.js';
 
 export interface LogsOptions {
   columns: number; // the number of entries shown per server
@@ -26,7 +27,6 @@ interface Look {
   term?: number;
 }
 
-const manyServers = 6; // from here on, the rows are lower
 const legend = {
   memory: 'in memory only', disk: 'on disk', committed: 'committed', applied: 'applied',
   differs: 'differs', outlined: 'explained',
@@ -37,22 +37,25 @@ export class LogsPanel {
   readonly body = h('tbody');
   private readonly head = h('tr');
   private readonly marks = h('p', { class: 'w-marks', 'aria-hidden': 'true' });
-  readonly element = h('section', { class: 'w-logs', 'aria-label': 'Logs' },
-    h('table', {}, h('caption', {}, 'Logs'), h('thead', {}, this.head), this.body),
+  // Explains the marks. The panel's owner finds a place for it.
+  readonly key = h('div', { class: 'w-log-key' },
     h('ul', { class: 'w-legend', 'aria-hidden': 'true' }, ...Object.entries(legend).map(
       ([look, words]) => h('li', {}, h('span', { class: `w-box w-${look}` }), words))),
     this.marks);
-  private readonly parts = [...this.element.children];
+  private readonly table =
+    h('table', {}, h('caption', {}, 'Log'), h('thead', {}, this.head), this.body);
+  readonly element = h('section', { class: 'w-logs', 'aria-label': 'Logs' }, this.table);
   private readonly note = h('p', { class: 'quiet' }, 'The logs are hidden.');
   private shown: (Moment & { options: LogsOptions }) | undefined;
 
   show(moment: Moment, options: LogsOptions): void {
     const { run, seq } = moment;
+    this.key.hidden = run.hidesLog;
     if (run.hidesLog) {
       this.element.replaceChildren(this.note);
       return;
     }
-    if (this.note.parentNode) this.element.replaceChildren(...this.parts);
+    if (this.note.parentNode) this.element.replaceChildren(this.table);
     const { columns } = options;
     const { shown } = this;
     if (shown?.run === run && shown.seq === seq && shown.options === options) return;
@@ -61,8 +64,7 @@ export class LogsPanel {
       this.build(run.servers.length, columns);
 
     const states = run.servers.map((node) => run.server(node, seq));
-    const longest = Math.max(0, ...states.map(({ last }) => last));
-    this.first = Math.max(1, Math.min(options.first ?? Infinity, longest - columns + 1));
+    this.first = Math.max(1, Math.min(options.first ?? Infinity, firstShown(moment, columns)));
     states.forEach(({ isUp, node, role }, i) => {
       const row = this.body.rows[i];
       const status = !isUp ? 'down' : role === 'leader' && role;
@@ -78,7 +80,6 @@ export class LogsPanel {
     const times = (length: number, make: () => Node) => Array.from({ length }, make);
     const cell = () => h('td', {},
       h('div', { role: 'img' }, h('span', { class: 'w-key' }), h('span', { class: 'w-value' })));
-    this.element.classList.toggle('w-many', servers >= manyServers);
     this.head.replaceChildren(h('td'), ...times(columns, () => h('th', { scope: 'col' })));
     this.body.replaceChildren(...times(servers, () =>
       h('tr', {}, h('th', { scope: 'row' }), ...times(columns, cell))));
@@ -149,11 +150,12 @@ function gapLook({ last }: ServerState, index: number, first: number): Look {
 function showBox(box: HTMLElement, { classes, key = '', value, words, term }: Look): void {
   setClasses(box, ['w-box', ...classes]);
   setText(box.children[0], key);
+  if (box.children[1].textContent !== value) box.style.setProperty('--letters', `${value.length}`);
   setText(box.children[1], value);
   if (box.title !== words) box.title = words;
   const label = term === undefined ? '' : `t${term}`;
   if (box.dataset.term === label) return;
   box.dataset.term = label;
-  const colors = [light, dark].map(({ terms }) => terms[(term ?? 0) % terms.length]);
+  const colors = [light, dark].map((theme) => termColor(theme, term ?? 0));
   box.style.backgroundColor = label && `light-dark(${colors})`;
 }

@@ -1,6 +1,6 @@
 // Draws the bar of the transport: who led when, and icons for the important steps.
 import type { Pen } from '../drawing/pen.js';
-import type { Theme } from '../drawing/theme.js';
+import { termColor, type Theme } from '../drawing/theme.js';
 import { leaderships } from '../engine/landmarks.js';
 import { nameOf } from '../engine/names.js';
 import type { Run } from '../engine/run.js';
@@ -70,8 +70,9 @@ export function drawBar(pen: Pen, theme: Theme, bar: Bar, size: BarSize): [numbe
   for (const { node, term, from, to, lane, ends } of reignsOf(bar, size.end)) {
     const height = (thickness + 1) / ends.length;
     const x = xOf(from, size);
+    const fill = terms.has(term) ? theme.violation : termColor(theme, term);
     pen.rect(x, top + lane * height, Math.max(1.5, xOf(to, size) - x), height - 1,
-      { fill: terms.has(term) ? theme.violation : theme.commit, alpha: 0.7, radius: 2 });
+      { fill, stroke: theme.quiet, width: 0.6, radius: 2 });
     terms.add(term);
     if (x < free) continue;
     const words = `${nameOf(node)} leads`;

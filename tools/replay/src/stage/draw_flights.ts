@@ -1,97 +1,86 @@
 // Draws messages that move with the time, each with a tail that shows its direction.
 import type { Pen, Style } from '../drawing/pen.js';
-import { cross, messageShape } from '../drawing/shapes.js';
-import type { Theme } from '../drawing/theme.js';
+import { cross, crown, messageShape } from '../drawing/shapes.js';
+import { termColor, type Theme } from '../drawing/theme.js';
 import type { Flight } from './flights.js';
-import { type Path, placeOn } from './paths.js';
-import type { Place, StageStyle } from './types.js';
+import { type Path, placeOn, traceOf } from './paths.js';
+import type { Place, StageLayout, StageStyle } from './types.js';
 
 interface Size {
   symbol: number;
   tail: number; // px
 }
 const sizes: Record<StageStyle, Size> = {
-  wide: { symbol: 13, tail: 44 }, phone: { symbol: 10, tail: 30 }, embed: { symbol: 10, tail: 30 },
+  wide: { symbol: 17, tail: 44 }, phone: { symbol: 10, tail: 30 }, embed: { symbol: 10, tail: 30 },
   panel: { symbol: 9, tail: 20 }, thumbnail: { symbol: 6.5, tail: 0 },
 };
 const replyDash = [4, 4];
-const tailParts = 3;
-const curveParts = 16;
+const copyScale = 0.62; // of an entry in a log
 
 export interface Motion {
   time: number;
   messageTime: number; // how long a lost message stays visible
-  style: StageStyle;
+  layout: StageLayout;
   isStill?: boolean;
 }
 
+// Draws the lines first, so that none crosses a symbol.
 export function drawFlights(pen: Pen, theme: Theme, flights: Flight[], motion: Motion): void {
-  for (const flight of flights) {
-    if (motion.isStill) drawStill(pen, theme, flight, motion);
-    else drawFlight(pen, theme, flight, motion);
+  const { isStill, layout, messageTime, time } = motion;
+  const size = sizes[layout.style];
+  const shown = flights.filter(({ ends, isLost }) => !isLost || time < ends + messageTime);
+  const moving = shown.filter(({ ends, isLost }) => isStill || !isLost || time < ends);
+  for (const flight of moving) drawTail(pen, theme, flight, motion);
+  for (const flight of moving) {
+    const share = shareOf(flight, time, isStill);
+    const at = placeOn(flight.path, share);
+    if (flight.copies.length > 0) drawCopies(pen, theme, flight, at, layout);
+    else drawSymbol(pen, theme, flight, at, directionAt(flight.path, share), size.symbol);
   }
+  for (const { ends, isLost, path, stop } of shown)
+    if (isLost && (isStill || time >= ends)) drawLoss(pen, theme, placeOn(path, stop), size);
 }
 
-// Returns the share of its path at which a message is drawn.
+// Returns the share of its path at which a message is drawn. Without motion, that is the middle.
+// Replies are then a bit closer to the sender, so that they don't cover requests.
 export function shareOf(
   { ends, isReply, sent, stop }: Flight, time: number, isStill?: boolean): number {
   if (isStill) return stop * (isReply ? 0.4 : 0.5);
   return Math.min(1, Math.max(0, (time - sent) / (ends - sent))) * stop;
 }
 
-function drawFlight(pen: Pen, theme: Theme, flight: Flight, motion: Motion): void {
-  const { path, ends, stop, isLost } = flight;
-  const size = sizes[motion.style];
-  if (isLost && motion.time >= ends) {
-    if (motion.time < ends + motion.messageTime) drawLoss(pen, theme, placeOn(path, stop), size);
-    return;
-  }
-  const share = shareOf(flight, motion.time);
-  if (size.tail > 0) drawTail(pen, theme, flight, share, size.tail);
-  const at = placeOn(path, share);
-  drawSymbol(pen, theme, flight, at, directionAt(path, share), size.symbol);
-}
-
 function drawLoss(pen: Pen, theme: Theme, { x, y }: Place, { symbol }: Size): void {
   cross(pen, x, y, symbol * 0.45, theme.violation, symbol > 8 ? 2.4 : 1.8);
 }
 
-// Draws the last part of the way. It gets fainter with the distance, and it is dashed for replies.
-function drawTail(pen: Pen, theme: Theme, flight: Flight, share: number, length: number): void {
-  const { path, sort, isReply } = flight;
-  const stroke = theme.message[sort];
-  const start = Math.max(0, share - length / path.length);
-  if (isReply) {
-    const [from, to] = [placeOn(path, share), placeOn(path, start)];
-    pen.line(from.x, from.y, to.x, to.y, { stroke, width: 1.8, alpha: 0.6, dash: replyDash });
-    return;
-  }
-  let from = placeOn(path, share);
-  for (let part = 1; part <= tailParts; ++part) {
-    const to = placeOn(path, share + ((start - share) * part) / tailParts);
-    pen.line(from.x, from.y, to.x, to.y,
-      { stroke, width: 2.6 - 0.5 * part, alpha: 0.8 - 0.2 * part });
-    from = to;
-  }
+// Draws the last part of the way, which is dashed for replies. Without motion, it draws the whole
+// way. So it does for entries, which follow no link, but it spares the boxes at both ends.
+function drawTail(pen: Pen, theme: Theme, flight: Flight, { isStill, layout, time }: Motion): void {
+  const { copies, isReply, path, sort, stop } = flight;
+  const share = shareOf(flight, time);
+  const inBox = Math.min(0.45, (0.5 * layout.log.width) / layout.columns / path.length);
+  const [from, to] = copies.length > 0 ? [Math.min(inBox, stop), Math.min(1 - inBox, stop)]
+    : isStill ? [0, stop] : [Math.max(0, share - sizes[layout.style].tail / path.length), share];
+  pen.poly(traceOf(path, from, to),
+    { stroke: theme.message[sort], width: 1.4, alpha: 0.4, dash: isReply ? replyDash : undefined });
 }
 
-// Without motion, a message is a line with its symbol in the middle. Symbols of replies are a bit
-// closer to the sender, so that they don't cover requests.
-function drawStill(pen: Pen, theme: Theme, flight: Flight, { time, ...motion }: Motion): void {
-  const { path, sort, isReply, isLost, stop } = flight;
-  const size = sizes[motion.style];
-  if (isLost && time >= flight.ends + motion.messageTime) return;
-  const style: Style = {
-    stroke: theme.message[sort], width: 1.6, alpha: 0.6, ...(isReply ? { dash: replyDash } : {}),
-  };
-  const parts = path.bend ? curveParts : 1;
-  for (let part = 0; part < parts; ++part) {
-    const [from, to] = [part, part + 1].map((at) => placeOn(path, (stop * at) / parts));
-    pen.line(from.x, from.y, to.x, to.y, style);
+// Draws entries as smaller boxes, side by side as in the log.
+function drawCopies(
+  pen: Pen, theme: Theme, { copies }: Flight, at: Place, { box, columns, log }: StageLayout): void {
+  const [width, height] = [(copyScale * log.width) / columns, copyScale * box];
+  const size = Math.max(9, Math.min(height * 0.36, width * 0.2));
+  for (const [i, { term, value }] of copies.entries()) {
+    const x = at.x + i * width;
+    const draw = (down: number, style: Style) =>
+      pen.rect(x - width / 2, at.y - height / 2 + down, width, height, { radius: 5, ...style });
+    draw(height / 9, { fill: '#000', alpha: 0.2 });
+    draw(0, { fill: termColor(theme, term), stroke: theme.ink, width: 1.5 });
+    if (height < 12) continue;
+    if (value === '') crown(pen, x, at.y + size * 0.35, size * 0.6, theme.ink);
+    else pen.text(x, at.y, value,
+      { color: theme.ink, size, weight: 600, align: 'center', max: width - 3 });
   }
-  const share = shareOf(flight, time, motion.isStill);
-  drawSymbol(pen, theme, flight, placeOn(path, share), directionAt(path, share), size.symbol);
-  if (isLost) drawLoss(pen, theme, placeOn(path, stop), size);
 }
 
 // Draws the symbol of a message. A client's points in the direction in which it moves.
@@ -99,8 +88,10 @@ function drawSymbol(
   pen: Pen, theme: Theme, flight: Flight, { x, y }: Place, ahead: Place, size: number): void {
   const { sort, isReply, isRefusal } = flight;
   const color = theme.message[sort];
-  if (sort !== 'client' || isRefusal)
-    return messageShape(pen, flight, x, y, size, color, theme.paper);
+  if (sort !== 'client' || isRefusal) {
+    messageShape(pen, flight, x, y, size, color, theme.paper);
+    return;
+  }
   const r = size / 2;
   const points = [[r * 1.2, 0], [-r, r * 0.85], [-r * 0.4, 0], [-r, -r * 0.85]].flatMap(([u, v]) =>
     [x + u * ahead.x - v * ahead.y, y + u * ahead.y + v * ahead.x]);

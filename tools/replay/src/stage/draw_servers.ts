@@ -1,15 +1,15 @@
-// Draws servers: role, name, term, election timeout, and the words beside them.
+// Draws servers: role, name, term, and election timeout. A server has the color of its term.
 import type { Pen, TextStyle } from '../drawing/pen.js';
 import { roleShape } from '../drawing/shapes.js';
-import type { Theme } from '../drawing/theme.js';
+import { termColor, type Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
-import { isolationReach } from './flights.js';
 import { smallestNamed } from './labels.js';
 import { reachOf } from './layout.js';
 import type { ServerFacts } from './servers.js';
 import type { Place, StageLayout } from './types.js';
 
-const urgent = 0.3; // the share of the election timeout from which its ring is brown
+const urgent = 0.3; // below this share of the timeout, its ring has the color of votes
+const isolationReach = 1.2; // of the circle around an isolated server, compared with its own reach
 const isolationDash = [3, 5];
 
 export interface ServerLook {
@@ -18,6 +18,7 @@ export interface ServerLook {
   isConflicting: boolean;
   isSelected: boolean;
   isActing: boolean;
+  hasTimer: boolean;
 }
 
 export function drawServer(pen: Pen, theme: Theme, server: ServerFacts, look: ServerLook): void {
@@ -28,13 +29,14 @@ export function drawServer(pen: Pen, theme: Theme, server: ServerFacts, look: Se
   if (look.isSelected) pen.circle(x, y, reach + 7, { fill: theme.accent, alpha: 0.16 });
   if (look.isActing) pen.circle(x, y, reach + 4, { stroke: theme.ink, dash: [2, 3] });
   const isDetailed = look.layout.style !== 'thumbnail' && radius >= smallestNamed;
-  if (server.timer && isDetailed) drawTimer(pen, theme, server.timer, place, look);
+  if (server.timer && isDetailed && look.hasTimer)
+    drawTimer(pen, theme, server.timer, place, look);
   if (server.isIsolated)
     pen.circle(x, y, reach * isolationReach,
       { stroke: theme.fault, width: 2.4, dash: isolationDash });
-  const usual = server.isUp ? theme.role[server.role] ?? theme.quiet : theme.down;
+  const usual = server.isUp ? theme.ink : theme.quiet;
   roleShape(pen, server.role, server.isUp, x, y, radius, isConflicting ? theme.violation : usual,
-    theme.panel);
+    server.isUp ? termColor(theme, server.term) : theme.paper);
   if (isDetailed) drawName(pen, theme, server, place, radius);
 }
 
@@ -43,8 +45,8 @@ function drawTimer(
   pen: Pen, theme: Theme, { since, until }: { since: number; until: number }, { x, y }: Place,
   { layout: { radius }, time }: ServerLook): void {
   const r = radius * 1.225;
-  const width = Math.max(2.6, radius * 0.11);
-  pen.circle(x, y, r, { fill: theme.panel, stroke: theme.line, width });
+  const width = Math.max(2.2, radius * 0.1);
+  pen.circle(x, y, r, { stroke: theme.line, width });
   const share = Math.max(0, Math.min(1, (until - time) / (until - since)));
   const points: number[] = [];
   const count = Math.ceil(48 * share);
@@ -52,24 +54,19 @@ function drawTimer(
     const angle = (2 * Math.PI * share * i) / Math.max(1, count);
     points.push(x + r * Math.sin(angle), y - r * Math.cos(angle));
   }
-  pen.poly(points, share < urgent ? { stroke: theme.role.candidate, width }
-    : { stroke: theme.role.follower, width, alpha: 0.72 });
+  pen.poly(points, { stroke: share < urgent ? theme.message.vote : theme.quiet, width });
 }
 
-// Writes the name and, below it, the term or why the server does nothing.
+// Writes the name and, below it, the term of a running server.
 function drawName(
   pen: Pen, theme: Theme, server: ServerFacts, { x, y }: Place, radius: number): void {
-  const name: TextStyle =
-    { color: theme.ink, size: 6.5 + 0.3 * radius, weight: 600, align: 'center' };
+  const color = server.isUp ? theme.ink : theme.quiet;
+  const name: TextStyle = { color, size: 5.5 + 0.36 * radius, weight: 700, align: 'center' };
   if (server.isPaused && server.isUp) drawPauseMark(pen, theme, x, y, radius);
-  if (radius < 12) return pen.text(x, y, nameOf(server.node), name);
-  pen.text(x, y - Math.max(4, 0.11 * radius), nameOf(server.node), name);
-  const state = server.isPaused ? 'paused' : `term ${server.term}`;
-  const words = radius < 22 ? `t${server.term}` : server.isUp ? state : 'crashed';
-  pen.text(x, y + Math.max(6.5, 0.37 * radius), words, {
-    color: server.isPaused && server.isUp ? theme.fault : theme.quiet,
-    size: Math.max(10, 6 + 0.175 * radius), align: 'center',
-  });
+  if (!server.isUp) return pen.text(x, y, nameOf(server.node), name);
+  pen.text(x, y - Math.max(4, 0.2 * radius), nameOf(server.node), name);
+  pen.text(x, y + Math.max(5, 0.38 * radius), `${radius < 21 ? 't' : 'term '}${server.term}`,
+    { color, size: Math.max(8, 4.5 + 0.23 * radius), align: 'center' });
 }
 
 function drawPauseMark(pen: Pen, theme: Theme, x: number, y: number, radius: number): void {

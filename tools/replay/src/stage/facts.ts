@@ -1,7 +1,7 @@
 // The facts about a moment that the stage and the panels show.
 import type { Seq } from '../engine/trace.js';
 
-// The center of the ring: how far an election or an entry is from a majority.
+// The count above the rows: how far an election or an entry is from a majority.
 export interface Center {
   kind: 'entry' | 'vote' | 'idle';
   title: string; // "city = Nashik", "votes for n2", or "Term 1, n1 leads"

@@ -3,15 +3,24 @@ import type { Shape } from '../engine/messages.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
+import { entryText } from './entry_text.js';
 import { oncePerEvent } from './moment.js';
-import { reachOf } from './layout.js';
+import { firstShown } from './layout.js';
 import { messageTime } from './pace.js';
-import { crossing, partitionLines } from './partition.js';
-import { type Path, pathBetween } from './paths.js';
+import { partitionLines } from './partition.js';
+import { type Path, pathBetween, pathInColumn, shareAt } from './paths.js';
 import type { StageLayout } from './types.js';
+
+// A copy of an entry that travels from log to log.
+export interface Copy {
+  column: number;
+  term: number;
+  value: string; // empty for the entry that a new leader appends
+}
 
 export interface Flight extends Shape {
   send: Seq;
+  copies: Copy[]; // the entries that it carries, as far as their columns are shown
   path: Path;
   isLost: boolean;
   sent: number; // simulated microseconds
@@ -19,15 +28,14 @@ export interface Flight extends Shape {
   stop: number; // the share of the path that it travels
 }
 
-// Messages of an isolated server end at a circle around it. This is its radius, compared with the
-// server's own reach.
-export const isolationReach = 1.25;
 const most = 160;
 
 // Returns the messages to draw until the next event.
-export const flightsAt = oncePerEvent(({ run, seq }, layout: StageLayout): Flight[] => {
+export const flightsAt = oncePerEvent((moment, layout: StageLayout): Flight[] => {
+  const { run, seq } = moment;
+  const first = firstShown(moment, layout.columns);
   const sends = [...lostBefore(run, seq), ...run.messages.inFlight(seq)];
-  return sends.slice(-most).flatMap((send) => flightOf(run, send, layout) ?? []);
+  return sends.slice(-most).flatMap((send) => flightOf(run, send, layout, first) ?? []);
 });
 
 // Returns the send events of messages whose loss is still visible.
@@ -41,9 +49,27 @@ function lostBefore(run: Run, seq: Seq): Seq[] {
   return found.reverse();
 }
 
-function flightOf(run: Run, send: Seq, layout: StageLayout): Flight | undefined {
+// Returns the entries of a message whose indices are among the `columns` from `first` on.
+function copiesIn(run: Run, send: Seq, first: number, columns: number): Copy[] {
+  const { a: last, node } = run.trace.events;
+  const previous = run.details.number(send, 'prev_index') ?? Infinity;
+  return Array.from({ length: columns }, (_, column) => column).flatMap((column) => {
+    const index = first + column;
+    const isSent = index > previous && index <= last[send];
+    const entry = isSent && run.logs.entry(node[send], index, send);
+    if (!entry) return [];
+    return { column, term: entry.term, value: entryText(run, node[send], entry, send).value };
+  });
+}
+
+function flightOf(run: Run, send: Seq, layout: StageLayout, first: number): Flight | undefined {
   const { events } = run.trace;
-  const path = pathBetween(layout, events.node[send], events.peer[send]);
+  const [from, to] = [events.node[send], events.peer[send]];
+  const shape = run.messages.shape(send);
+  const hasEntries = shape.sort === 'entries' && !shape.isReply && layout.servers.has(to);
+  const copies = hasEntries ? copiesIn(run, send, first, layout.columns) : [];
+  const path = copies.length > 0 ? pathInColumn(layout, from, to, copies[0].column)
+    : pathBetween(layout, from, to);
   if (!path) return undefined;
   const end = run.messages.end[send];
   const isLost = run.messages.isLost(send);
@@ -52,11 +78,11 @@ function flightOf(run: Run, send: Seq, layout: StageLayout): Flight | undefined 
   // A message that is lost when it is sent still travels to the place of its loss.
   const isKnown = end !== 0 && events.time[end] > sent;
   const ends = isKnown ? events.time[end] : sent + stop * messageTime(run);
-  return { send, path, ...run.messages.shape(send), isLost, sent, ends, stop };
+  return { send, copies, path, ...shape, isLost, sent, ends, stop };
 }
 
 // Returns the share of the path at which a message is lost: at its receiver if that is down, at the
-// line of a partition, or in the middle.
+// line of a partition, close to an isolated server, or in the middle.
 function lossAt(run: Run, send: Seq, layout: StageLayout, path: Path): number {
   const { node, peer, b } = run.trace.events;
   const drop = run.messages.end[send];
@@ -64,13 +90,10 @@ function lossAt(run: Run, send: Seq, layout: StageLayout, path: Path): number {
   if (reason === 'down') return 1;
   const fault = reason === 'cut' ? run.links.at(node[send], peer[send], drop).fault : undefined;
   if (fault?.kind === 'partition') {
-    for (const line of partitionLines(layout, fault.groups))
-      for (let i = 1; i < line.length; ++i) {
-        const share = crossing([path.from, path.to], [line[i - 1], line[i]]);
-        if (share !== undefined) return share;
-      }
+    const shares = partitionLines(layout, fault.groups).flatMap((y) => shareAt(path, y) ?? []);
+    if (shares.length > 0) return Math.min(...shares);
   } else if (fault) {
-    const near = (reachOf(layout.radius) * (isolationReach - 1)) / path.length;
+    const near = Math.min(0.4, layout.radius / path.length);
     if (isIsolated(run, node[send], drop)) return near;
     if (isIsolated(run, peer[send], drop)) return 1 - near;
   }

@@ -6,8 +6,8 @@ import { shareOf } from './draw_flights.js';
 import { flightsAt } from './flights.js';
 import { reachOf } from './layout.js';
 import { messageTime } from './pace.js';
-import { bridgeWidth, bridgesOf, partitionLines } from './partition.js';
-import { placeOn } from './paths.js';
+import { partitionLines } from './partition.js';
+import { pathBetween, placeOn } from './paths.js';
 import type { Place, StageLayout } from './types.js';
 
 const touchTarget = 22; // px from the center of a server, so that a finger can hit it
@@ -45,21 +45,18 @@ export function linkAt(
   if (serverAt(layout, x, y) !== undefined) return undefined;
   let found: [number, number] | undefined;
   let least = reach;
-  for (const [a, from] of layout.servers)
-    for (const [b, to] of layout.servers) {
-      const away = awayFromRun({ x, y }, [from, to]);
-      if (b <= a || away > least) continue;
+  for (const a of layout.servers.keys())
+    for (const b of layout.servers.keys()) {
+      if (b <= a) continue;
+      const away = awayFromRun({ x, y }, pathBetween(layout, a, b)!.points);
+      if (away > least) continue;
       least = away;
       found = [a, b];
     }
   return found;
 }
 
-// Returns true if the partition's line is there.
-export function partitionAt(
-  { run, seq }: Moment, layout: StageLayout, x: number, y: number, reach = 12): boolean {
-  const groups = run.faults.groups(seq);
-  return partitionLines(layout, groups).some((line) => awayFromRun({ x, y }, line) <= reach) ||
-    bridgesOf(layout, groups).some((bridge) =>
-      awayFromRun({ x, y }, bridge) <= reach + bridgeWidth / 2);
+// Returns true if a line of the partition is at this height.
+export function partitionAt({ run, seq }: Moment, layout: StageLayout, y: number): boolean {
+  return partitionLines(layout, run.faults.groups(seq)).some((line) => Math.abs(line - y) <= 12);
 }

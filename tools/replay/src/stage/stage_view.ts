@@ -5,7 +5,7 @@ import type { Theme } from '../drawing/theme.js';
 import type { Moment } from './moment.js';
 import { drawStage } from './draw.js';
 import { layOutStage } from './layout.js';
-import type { Place, StageLayout, StageOptions, StageStyle } from './types.js';
+import type { Place, StageLayout, StageOptions, StageSize } from './types.js';
 
 export class StageView {
   layout!: StageLayout;
@@ -13,12 +13,11 @@ export class StageView {
 
   constructor(readonly canvas = h('canvas', { class: 'w-canvas', 'aria-hidden': 'true' })) {}
 
-  // `corner` is the height of the sentence if it needs more room than usual.
-  layOut(moment: Moment, style: StageStyle, clients?: Map<number, Place>, corner = 0): void {
+  layOut(
+    moment: Moment, size: Omit<StageSize, 'width' | 'height'>, clients?: Map<number, Place>): void {
     this.surface.fit();
     const { width, height } = this.surface;
-    const room = corner > 0 ? { corner: { width, height: corner } } : {};
-    this.layout = layOutStage(moment.run, { width, height, style, ...room }, clients);
+    this.layout = layOutStage(moment.run, { ...size, width, height }, clients);
   }
 
   // Returns the pen, for drawing more.

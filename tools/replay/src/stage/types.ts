@@ -12,18 +12,29 @@ export interface StageSize {
   width: number;
   height: number;
   style: StageStyle;
-  // The room that the sentence needs in the top left corner. By default, it depends on the style.
-  corner?: { width: number; height: number };
+  top?: number; // the room that the sentence needs. By default, it depends on the style.
+  hidden?: string[]; // the parts that a lesson leaves out, such as "logs"
 }
 
+export interface Span {
+  left: number;
+  width: number; // 0: it isn't shown
+}
+
+// Each server has a row. From left to right, it has the links, the server, its log, and its store.
 export interface StageLayout {
   style: StageStyle;
   width: number;
   height: number;
-  middle: Place; // the center of the ring
-  ring: number; // the ring's radius
+  top: number; // of the rows and their headings
+  pitch: number; // from one row to the next
   radius: number; // of a server
-  servers: Map<number, Place>; // by address, clockwise from the top
+  box: number; // the height of an entry and of a store
+  links: Span;
+  log: Span;
+  columns: number; // the entries of a log that fit
+  store: Span;
+  servers: Map<number, Place>; // by address, from the top
   clients: Map<number, Place>; // where messages of a client start and end
 }
 
@@ -36,7 +47,8 @@ export interface StageOptions {
   selected?: number; // the server that the inspector shows
   acting?: number; // the server at which the current event happens
   hovered?: [number, number]; // the link under the pointer
-  cut?: [Place, Place]; // the line that the user is dragging across the ring
-  groups?: number[][]; // the partition that the user is choosing with the keyboard
+  cut?: [Place, Place]; // the line that the user is dragging
+  groups?: number[][]; // the partition that the user is choosing
+  hidden?: string[]; // the parts that a lesson leaves out, such as "timeouts"
   isStill?: boolean; // reduced motion: each message is a line with its symbol in the middle
 }

@@ -106,14 +106,13 @@ export class Pictures {
     }
   }
 
-  private draw({ conflict, moment, run, surface }: Picture): void {
+  private draw({ conflict, moment, surface }: Picture): void {
     if (!moment) return;
     surface.fit();
     const { canvas, height, width } = surface;
     if (width === 0) return; // its page is hidden
-    const { kind } = run.picture;
     drawThumbnail(new CanvasPen(surface.begin()), this.host.theme, moment,
-      { width, height, kind, ...(conflict ? { conflict } : {}) });
+      { width, height, conflict });
     canvas.classList.add('s-drawn');
   }
 }

@@ -8,7 +8,7 @@ export interface StartRun {
   file: string; // "split_brain.scenario"
   scenario: string;
   seed: string;
-  picture: { time: number; kind: 'ring' | 'logs' }; // time in µs
+  picture: { time: number }; // time in µs
   bug?: string; // the name of the planted bug
 }
 
@@ -16,17 +16,16 @@ export interface RunText {
   title: string;
   text: string;
   time: number; // of the picture (µs)
-  kind?: 'ring' | 'logs';
   bug?: string;
 }
 
 // Returns the run of a scenario, such as "demos/split_brain".
-export function runOf(path: string, { bug, kind = 'ring', text, time, title }: RunText): StartRun {
+export function runOf(path: string, { bug, text, time, title }: RunText): StartRun {
   const id = path.split('/').pop()!;
   const scenario = scenarios[path];
   const [, seed = '1'] = /^seed\s+(\d+)/m.exec(scenario) ?? [];
   return {
-    id, title, text, file: `${id}.scenario`, scenario, seed, picture: { time, kind },
+    id, title, text, file: `${id}.scenario`, scenario, seed, picture: { time },
     ...(bug === undefined ? {} : { bug }),
   };
 }
@@ -67,7 +66,7 @@ export const runs: StartRun[] = [
   }),
   runOf('demos/figure_8', {
     title: 'Figure 8', text: 'Three of five servers have an entry, but it isn’t safe yet.',
-    time: 1_350_000, kind: 'logs',
+    time: 1_350_000,
   }),
   runOf('demos/power_failure', {
     title: 'Power failure', text: 'All five servers crash. Acknowledged writes must survive.',
@@ -79,7 +78,7 @@ export const runs: StartRun[] = [
   }),
   runOf('demos/catching_up', {
     title: 'Catching up', text: 'One server missed 20 entries and needs them all.',
-    time: 1_290_000, kind: 'logs',
+    time: 1_290_000,
   }),
   runOf('demos/one_way_link', {
     title: 'One-way link', text: 'One server hears nobody and keeps asking for votes.',

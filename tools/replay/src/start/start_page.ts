@@ -26,7 +26,7 @@ export class StartPage {
   constructor(private readonly box: HTMLElement, private readonly host: StartHost) {
     this.drawing = new LiveDrawing(host, busy);
     // The button “Start with a healthy cluster” does the same for the keyboard.
-    this.drawing.canvas.addEventListener('click', () => host.open(healthy));
+    this.drawing.picture.addEventListener('click', () => host.open(healthy));
     this.pictures = new Pictures(host, (reason) => this.say(reason));
   }
 

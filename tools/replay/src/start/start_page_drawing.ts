@@ -1,13 +1,9 @@
 // The live drawing at the top of the start page: a healthy cluster that moves slowly.
-import { h, Surface } from '../drawing/dom.js';
-import { CanvasPen } from '../drawing/pen.js';
+import { h } from '../drawing/dom.js';
 import type { Run } from '../engine/run.js';
 import { Clock, isIdle } from '../watch/clock.js';
 import { momentAt } from '../stage/moment.js';
-import { drawStage } from '../stage/draw.js';
-import { layOutStage } from '../stage/layout.js';
-import type { StageLayout } from '../stage/types.js';
-import { centerAt } from '../watch/words/center.js';
+import { Scene } from '../panels/scene.js';
 import { type PictureHost, runUpTo } from './cards_pictures.js';
 import type { StartRun } from './runs.js';
 
@@ -16,16 +12,15 @@ const still = matchMedia('(prefers-reduced-motion: reduce)');
 
 export class LiveDrawing {
   readonly element: HTMLElement;
-  readonly canvas = h('canvas', {
-    role: 'img',
-    'aria-label': 'Five servers in a ring. The leader sends new entries to the others.',
-  });
+  private readonly scene = new Scene();
+  readonly picture = h('div', {
+    class: 's-scene', role: 'img',
+    'aria-label': 'Five servers and their logs. The leader sends new entries to the others.',
+  }, this.scene.element);
   private readonly button = h('button', {
     class: 's-pause', hidden: true, click: () => this.toggle(),
   });
-  private readonly surface = new Surface(this.canvas);
   private run: Run | undefined;
-  private layout!: StageLayout;
   private clock!: Clock;
   private time = 0;
   private lastFrame = 0; // ms; 0: the drawing doesn't move
@@ -33,12 +28,12 @@ export class LiveDrawing {
   private isVisible = false;
 
   constructor(private readonly host: PictureHost, private readonly start: StartRun) {
-    this.element = h('div', { class: 's-live' }, this.canvas, this.button);
-    new ResizeObserver(() => this.layOut()).observe(this.canvas);
+    this.element = h('div', { class: 's-live' }, this.picture, this.button);
+    new ResizeObserver(() => this.layOut()).observe(this.picture);
     new IntersectionObserver(([{ isIntersecting }]) => {
       this.isVisible = isIntersecting;
       this.move();
-    }).observe(this.canvas);
+    }).observe(this.picture);
     still.addEventListener('change', () => this.move());
     new MutationObserver(() => this.draw())
       .observe(document.documentElement, { attributeFilter: ['data-theme'] });
@@ -52,7 +47,7 @@ export class LiveDrawing {
     this.time = this.start.picture.time;
     this.layOut();
     this.move();
-    this.canvas.classList.add('s-drawn');
+    this.picture.classList.add('s-drawn');
   }
 
   // The drawing starts again after two seconds of simulated time, a minute for the viewer.
@@ -91,19 +86,13 @@ export class LiveDrawing {
   }
 
   private layOut(): void {
-    this.surface.fit();
-    const { height, width } = this.surface;
-    if (!this.run || width === 0) return;
-    const corner = { width: 0, height: 0 };
-    this.layout = layOutStage(this.run, { width, height, style: 'embed', corner });
+    if (!this.run || this.picture.clientWidth === 0) return;
+    this.scene.layOut(momentAt(this.run, this.time), { style: 'embed', top: 0 }, new Map());
     this.draw();
   }
 
   private draw(): void {
-    if (!this.run || !this.layout) return;
-    const moment = momentAt(this.run, this.time);
-    const center = centerAt(moment);
-    drawStage(new CanvasPen(this.surface.begin()), this.host.theme, moment, this.layout,
-      { isStill: still.matches, ...(center ? { center } : {}) });
+    if (!this.run || !this.scene.stage.layout) return;
+    this.scene.draw(this.host.theme, momentAt(this.run, this.time), { isStill: still.matches });
   }
 }

@@ -17,14 +17,17 @@ export interface Note extends Field {
 export interface Lesson {
   title: string;
   hidden: string[];
+  offers?: string[]; // the only steps that the reader can add; by default, there is no limit
   notes: Note[]; // the task is the last one
   task?: Note;
   start?: Field; // where the run of the task begins
 }
 
 const taskKeys = ['goal', 'bug', 'hint', 'solution', 'done'];
-const keys = ['lesson', 'hide', 'note', 'point', 'start', 'task', ...taskKeys];
-const parts = ['logs', 'clients', 'counts'];
+const keys = ['lesson', 'hide', 'offer', 'note', 'point', 'start', 'task', ...taskKeys];
+const parts = ['logs', 'stores', 'clients', 'counts', 'timeouts'];
+const steps = ['crash', 'restart', 'pause', 'resume', 'isolate', 'heal', 'clock', 'snapshot',
+  'transfer', 'add', 'remove', 'cut', 'slow', 'drop', 'partition', 'put', 'get', 'cas', 'delete'];
 
 export function isLesson(scenario: string): boolean {
   return /^[^\S\n]*#> ?(lesson|note|task):/m.test(scenario);
@@ -65,16 +68,19 @@ export function readLesson(scenario: string): Lesson {
   return lesson;
 }
 
+function wordsAmong(field: Field, known: string[], participle: string): string[] {
+  if (wordsOf(field).every((word) => known.includes(word))) return wordsOf(field);
+  throw mistake(field, `only these can be ${participle}: ${known.join(' ')}`);
+}
+
 function add(lesson: Lesson, field: Field): void {
   const { key } = field;
   if (key !== 'start' && !field.value) throw mistake(field, `expected text after '${key}:'`);
   if (key === 'lesson') lesson.title = textOf(field);
   else if (key === 'start') lesson.start = field;
-  else if (key === 'hide') {
-    lesson.hidden.push(...wordsOf(field));
-    if (lesson.hidden.some((part) => !parts.includes(part)))
-      throw mistake(field, `only these can be hidden: ${parts.join(' ')}`);
-  } else if (key === 'note' || key === 'task') {
+  else if (key === 'hide') lesson.hidden.push(...wordsAmong(field, parts, 'hidden'));
+  else if (key === 'offer') lesson.offers = wordsAmong(field, steps, 'offered');
+  else if (key === 'note' || key === 'task') {
     if (lesson.task) throw mistake(field, 'the task must be the last note');
     lesson.notes.push({ ...field, fields: [] });
     if (key === 'task') lesson.task = lesson.notes.at(-1);

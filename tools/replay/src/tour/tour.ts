@@ -44,7 +44,9 @@ export class Tour implements Guide {
 
   async begin(): Promise<void> {
     this.host.watch.guide = this;
-    this.box.dataset.lesson = this.lesson.hidden.map((part) => `no-${part}`).join(' ');
+    const { hidden, offers } = this.lesson;
+    this.box.dataset.lesson =
+      [...hidden.map((part) => `no-${part}`), offers ? 'few-offers' : ''].join(' ');
     this.box.querySelector('.w-side')?.append(this.card.element);
     await this.goTo(0);
     this.card.focus();
@@ -60,8 +62,11 @@ export class Tour implements Guide {
   get refusal(): string | undefined {
     return this.mode === 'story' ? 'You can change the run in a lesson’s task.' : undefined;
   }
-  get hidesCounts(): boolean {
-    return this.lesson.hidden.includes('counts');
+  get offers(): string[] | undefined {
+    return this.lesson.offers;
+  }
+  get hidden(): string[] {
+    return this.lesson.hidden;
   }
 
   private get phase(): CardState['phase'] {

@@ -5,7 +5,7 @@ import { operationStep } from '../live/gesture.js';
 
 type Verb = 'put' | 'get' | 'cas' | 'delete';
 
-const verbs: { verb: Verb; name: string; fields: [keyof Values, string][] }[] = [
+export const verbs: { verb: Verb; name: string; fields: [keyof Values, string][] }[] = [
   { verb: 'put', name: 'Put', fields: [['key', 'key'], ['value', 'value']] },
   { verb: 'get', name: 'Get', fields: [['key', 'key']] },
   { verb: 'cas', name: 'Cas',
@@ -19,6 +19,12 @@ interface Values {
   expected: string;
 }
 
+interface FormActions {
+  offers(verb: string): boolean; // true for at least one
+  send(step: string): void;
+  close(): void;
+}
+
 export class ClientForm {
   readonly element: HTMLFormElement;
   // The next form starts with the last command.
@@ -29,8 +35,8 @@ export class ClientForm {
   private readonly via: HTMLSelectElement;
 
   constructor(
-    private readonly client: number, servers: number[], send: (step: string) => void,
-    close: () => void) {
+    private readonly client: number, servers: number[], { close, offers, send }: FormActions) {
+    const offered = verbs.filter(({ verb }) => offers(verb));
     this.via = h('select', { 'aria-label': 'Server' }, h('option', { value: '0' }, 'to the leader'),
       ...servers.map((node) => h('option', { value: node }, `to ${nameOf(node)}`)));
     this.element = h('form', {
@@ -48,13 +54,13 @@ export class ClientForm {
       },
     },
     h('p', { class: 'w-client-name' }, h('b', {}, nameOf(client)), h('i', {}, 'client')),
-    h('div', { class: 'switch', role: 'group', 'aria-label': 'Command' }, ...verbs.map(
+    h('div', { class: 'switch', role: 'group', 'aria-label': 'Command' }, ...offered.map(
       ({ verb, name }) => h('button', {
         type: 'button', 'data-verb': verb, click: () => this.choose(verb),
       }, name))),
     this.fields, h('div', { class: 'w-send' }, this.via, h('button', { class: 'strong' }, 'Send')),
     h('p', { class: 'w-menu-step' }, 'Adds this step', this.preview));
-    this.choose(ClientForm.verb);
+    this.choose(offers(ClientForm.verb) ? ClientForm.verb : offered[0].verb);
   }
 
   focus(): void {

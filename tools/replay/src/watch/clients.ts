@@ -8,10 +8,11 @@ import { ClientForm } from './client_form.js';
 import type { Moment } from '../stage/moment.js';
 import type { Place } from '../stage/types.js';
 
-const mostCards = 6; // three at each side
+const mostCards = 6;
 
 export interface ClientActions {
   send(step: string): void;
+  offers(verb: string): boolean;
   opened(client: number): void; // time stops
   closed(): void;
 }
@@ -36,17 +37,14 @@ export class Clients {
       class: 'w-client', click: () => this.actions.opened(client),
     })]));
     this.shown.clear();
-    const side = (rest: number) => h('div', { class: 'w-client-side' },
-      ...[...this.cards].filter((_, i) => i % 2 === rest).map(([, card]) => card));
-    this.element.replaceChildren(side(0), side(1));
+    this.element.replaceChildren(...this.cards.values());
   }
 
   // Returns where the messages of each client start, in the coordinates of the stage.
   anchors(box: DOMRect): Map<number, Place> {
-    return new Map([...this.cards].map(([client, card], i) => {
+    return new Map([...this.cards].map(([client, card]) => {
       const own = card.getBoundingClientRect();
-      const x = i % 2 === 0 ? own.right - own.width / 4 : own.left + own.width / 4;
-      return [client, { x: x - box.left, y: own.top - box.top }];
+      return [client, { x: own.left + own.width / 2 - box.left, y: own.top - box.top - 2 }];
     }));
   }
 
@@ -71,8 +69,7 @@ export class Clients {
     this.close();
     const card = this.cards.get(client);
     if (!card) return;
-    this.form = new ClientForm(client, run.servers, (step) => this.actions.send(step),
-      () => this.close());
+    this.form = new ClientForm(client, run.servers, { ...this.actions, close: () => this.close() });
     card.hidden = true;
     card.after(this.form.element);
     this.form.focus();

@@ -10,12 +10,14 @@ import {
 } from '../live/gesture.js';
 import { dropOf } from '../live/message_drop.js';
 import { factList, linesBox, messageFacts, progressTable } from '../panels/facts.js';
+import { verbs } from './client_form.js';
 import { Clients } from './clients.js';
 import { Menu, type MenuContent } from './menu.js';
 import type { Moment } from '../stage/moment.js';
 import { Pointer } from './pointer.js';
 import { roleWords, Spots } from './spots.js';
 import type { MessageSpot } from '../stage/hits.js';
+import { middleOfLink } from '../stage/paths.js';
 import type { Place, StageLayout, StageOptions } from '../stage/types.js';
 import { nodeList } from './words/phrases.js';
 
@@ -25,6 +27,7 @@ export interface Actor {
   readonly layout: StageLayout;
   readonly canAct: boolean; // false: the run can't be changed
   readonly messages: MessageSpot[]; // those that people can choose
+  offers(step: string): boolean; // takes a step, or only its first word
   act(step: string): void;
   drop(send: Seq): void;
   prepare(step: string): void; // the user may choose this step next
@@ -46,25 +49,28 @@ export class Gestures {
   private readonly tip = h('div', { class: 'w-tip', hidden: true });
   private focus: Focus | undefined;
   private line: [Place, Place] | undefined;
+  private dragged: number[][] | undefined; // the groups that the line would separate
   private chosen: number[] | undefined; // the servers of a partition that the keyboard selects
 
-  constructor(canvas: HTMLElement, private readonly actor: Actor) {
+  constructor(scene: HTMLElement, private readonly actor: Actor) {
     this.menu = new Menu(this.element, (step) => actor.act(step), () => this.release(),
       (step) => actor.prepare(step));
     this.spots = new Spots({
       chooseServer: (node) => this.chooseServer(node),
-      chooseLink: (link) => this.chooseLink(link, middleOf(actor.layout, link)),
+      chooseLink: (link) => this.chooseLink(link, middleOfLink(actor.layout, link)),
     });
     this.clients = new Clients({
       send: (step) => actor.act(step),
+      offers: (verb) => actor.offers(verb),
       opened: (client) => this.chooseClient(client),
       closed: () => this.release(),
     });
     this.element.append(this.spots.element, this.clients.element, this.tip);
-    this.pointer = new Pointer(canvas, {
+    this.pointer = new Pointer(scene, {
       get layout() { return actor.layout; },
       get moment() { return actor.moment; },
       get canAct() { return actor.canAct; },
+      offers: (step) => actor.offers(step),
       get messages() { return actor.messages; },
       chooseMessage: (message) => this.chooseMessage(message),
       chooseLink: (link, at) => this.chooseLink(link, at),
@@ -80,7 +86,7 @@ export class Gestures {
   get options(): StageOptions {
     return {
       focus: this.focus, hovered: this.hovered, cut: this.line,
-      ...(this.chosen ? { groups: this.groupsOf(this.chosen) } : {}),
+      groups: this.chosen ? this.groupsOf(this.chosen) : this.dragged,
     };
   }
   get isOpen(): boolean {
@@ -94,24 +100,26 @@ export class Gestures {
     if (!place || !this.mayAct()) return;
     this.open({ servers: [node] }, `What should happen to ${nameOf(node)}?`, {
       name: nameOf(node), role: roleWords(run, node, seq), at: place,
-      facts: progressTable(progressOf(run, node, seq)),
-      keepAway: this.actor.layout.radius + 16, items: itemsOf(serverGestures(run, node, seq)),
+      facts: this.actor.offers('drop') && progressTable(progressOf(run, node, seq)),
+      keepAway: this.actor.layout.radius + 16,
+      items: this.itemsOf(serverGestures(run, node, seq)),
     });
   }
 
   chooseLink([a, b]: [number, number], at: Place): void {
-    if (!this.mayAct()) return;
     const { run, seq } = this.actor.moment;
+    const items = this.itemsOf(linkGestures(run, a, b, seq));
+    if (!this.mayAct() || items.length === 0) return;
     const question = `What should happen between ${nameOf(a)} and ${nameOf(b)}?`;
     this.open({ servers: [a, b], link: [a, b] }, question, {
-      name: `${nameOf(a)} – ${nameOf(b)}`, role: '', at, keepAway: 24,
-      items: itemsOf(linkGestures(run, a, b, seq)),
+      name: `${nameOf(a)} – ${nameOf(b)}`, role: '', at, keepAway: 24, items,
     });
   }
 
   // Shows the fields of a message, even if the run can't be changed.
   private chooseMessage({ send, ...at }: MessageSpot): void {
     const { actor } = this;
+    if (!actor.offers('drop')) return;
     const { run } = actor.moment;
     const { node, peer } = run.trace.events;
     const role = `${nameOf(node[send])} to ${nameOf(peer[send])}`;
@@ -135,14 +143,14 @@ export class Gestures {
   }
 
   private choosePartition(at: Place): void {
-    if (!this.mayAct()) return;
+    if (!this.mayAct() || !this.actor.offers('heal')) return;
     this.open({ servers: [...this.actor.layout.servers.keys()] }, 'Heal the network?', {
-      name: 'Partition', role: '', at, keepAway: 24, items: itemsOf([healGesture]),
+      name: 'Partition', role: '', at, keepAway: 24, items: this.itemsOf([healGesture]),
     });
   }
 
   chooseClient(client: number): void {
-    if (!this.mayAct()) return;
+    if (!this.mayAct() || !verbs.some(({ verb }) => this.actor.offers(verb))) return;
     this.close();
     this.hold({ servers: [], client }, `What should ${nameOf(client)} send?`);
     this.clients.open(client, this.actor.moment.run);
@@ -201,6 +209,7 @@ export class Gestures {
       this.hold(undefined, 'Partition the network here?');
     }
     this.line = line;
+    this.dragged = groups;
     this.tip.hidden = !line || !groups;
     if (!line) return this.release();
     if (groups) {
@@ -232,8 +241,9 @@ export class Gestures {
     const word = key.toLowerCase();
     if (word === 'm' && (!this.isOpen || this.focus?.message)) return this.nextMessage();
     if (this.isOpen) return false;
-    if (word === 'b') this.beginChoice();
-    else if (word === 'h' && this.mayAct()) this.actor.act(healGesture.step);
+    if (word === 'b' && this.actor.offers('partition')) this.beginChoice();
+    else if (word === 'h' && this.actor.offers('heal') && this.mayAct())
+      this.actor.act(healGesture.step);
     else if (word === 'a') this.chooseClient(this.actor.moment.run.clients[0] ?? 65);
     else return false;
     return true;
@@ -245,7 +255,7 @@ export class Gestures {
     if (this.chosen) this.toggleChosen(node);
     else if (other !== undefined && other !== node) {
       const link: [number, number] = [Math.min(other, node), Math.max(other, node)];
-      this.chooseLink(link, middleOf(this.actor.layout, link));
+      this.chooseLink(link, middleOfLink(this.actor.layout, link));
     } else this.spots.focus(node);
     return true;
   }
@@ -275,14 +285,10 @@ export class Gestures {
     return [servers.filter((node) => chosen.includes(node)),
       servers.filter((node) => !chosen.includes(node))];
   }
-}
 
-function itemsOf(gestures: Gesture[]): MenuContent['items'] {
-  return gestures.map(({ title, text, key, step }) =>
-    ({ title, explanation: text, key: key.toLowerCase(), step }));
-}
-
-function middleOf(layout: StageLayout, [a, b]: [number, number]): Place {
-  const [from, to] = [layout.servers.get(a)!, layout.servers.get(b)!];
-  return { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
+  private itemsOf(gestures: Gesture[]): MenuContent['items'] {
+    return gestures.filter(({ step }) => this.actor.offers(step))
+      .map(({ title, text, key, step }) =>
+        ({ title, explanation: text, key: key.toLowerCase(), step }));
+  }
 }

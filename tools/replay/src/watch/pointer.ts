@@ -10,6 +10,7 @@ export interface Stage {
   readonly moment: Moment;
   readonly canAct: boolean;
   readonly messages: MessageSpot[];
+  offers(step: string): boolean;
   chooseMessage(message: MessageSpot): void;
   chooseLink(link: [number, number], at: Place): void;
   choosePartition(at: Place): void;
@@ -27,37 +28,37 @@ export class Pointer {
   private isDragging = false;
   private pressed: MessageSpot | undefined; // it moves on until the button is released
 
-  constructor(private readonly canvas: HTMLElement, private readonly stage: Stage) {
-    canvas.addEventListener('pointerdown', (event) => this.press(event));
-    canvas.addEventListener('pointermove', (event) => this.move(event));
-    canvas.addEventListener('pointerup', (event) => this.release(event));
-    canvas.addEventListener('pointercancel', () => this.cancel());
-    canvas.addEventListener('pointerleave', () => !this.start && stage.hoverLink(undefined));
+  constructor(private readonly scene: HTMLElement, private readonly stage: Stage) {
+    scene.addEventListener('pointerdown', (event) => this.press(event));
+    scene.addEventListener('pointermove', (event) => this.move(event));
+    scene.addEventListener('pointerup', (event) => this.release(event));
+    scene.addEventListener('pointercancel', () => this.cancel());
+    scene.addEventListener('pointerleave', () => !this.start && stage.hoverLink(undefined));
   }
 
   private press(event: PointerEvent): void {
     if (event.button !== 0 || !event.isPrimary) return;
-    this.start = placeOf(event);
+    this.start = this.placeOf(event);
     this.pressed = nearest(this.stage.messages, this.start);
     this.isDragging = false;
-    this.canvas.setPointerCapture(event.pointerId);
+    this.scene.setPointerCapture(event.pointerId);
   }
 
   private move(event: PointerEvent): void {
     const { stage, start } = this;
-    const here = placeOf(event);
+    const here = this.placeOf(event);
     if (!start) {
-      const isMessage = nearest(stage.messages, here) !== undefined;
-      this.canvas.style.cursor = isMessage ? 'pointer' : '';
-      const link = stage.canAct && !isMessage ? linkAt(stage.layout, here.x, here.y) : undefined;
-      stage.hoverLink(link);
+      const isMessage = stage.offers('drop') && nearest(stage.messages, here) !== undefined;
+      this.scene.style.cursor = isMessage ? 'pointer' : '';
+      const isFree = stage.canAct && stage.offers('cut') && !isMessage;
+      stage.hoverLink(isFree ? linkAt(stage.layout, here.x, here.y) : undefined);
       return;
     }
-    if (!stage.canAct) return;
+    if (!stage.canAct || !stage.offers('partition')) return;
     this.isDragging ||= Math.hypot(here.x - start.x, here.y - start.y) > dragFrom;
     if (!this.isDragging) return;
     stage.hoverLink(undefined);
-    stage.cut([start, here], partitionThrough(stage.layout, start, here)?.groups);
+    stage.cut([start, here], partitionThrough(stage.layout, start, here));
   }
 
   private release(event: PointerEvent): void {
@@ -65,10 +66,10 @@ export class Pointer {
     this.start = undefined;
     this.isDragging = false;
     if (!start) return;
-    const here = placeOf(event);
+    const here = this.placeOf(event);
     if (!isDragging) return this.click(here);
     stage.cut(undefined, undefined);
-    const groups = partitionThrough(stage.layout, start, here)?.groups;
+    const groups = partitionThrough(stage.layout, start, here);
     if (groups) stage.partition(groups);
   }
 
@@ -76,8 +77,7 @@ export class Pointer {
     const { stage } = this;
     if (this.pressed) return stage.chooseMessage(this.pressed);
     if (!stage.canAct) return stage.chooseNothing();
-    if (partitionAt(stage.moment, stage.layout, here.x, here.y))
-      return stage.choosePartition(here);
+    if (partitionAt(stage.moment, stage.layout, here.y)) return stage.choosePartition(here);
     const link = linkAt(stage.layout, here.x, here.y);
     if (link) stage.chooseLink(link, here);
     else stage.chooseNothing();
@@ -91,8 +91,9 @@ export class Pointer {
     this.stage.cut(undefined, undefined);
     return wasDragging;
   }
-}
 
-function placeOf(event: PointerEvent): Place {
-  return { x: event.offsetX, y: event.offsetY };
+  private placeOf({ clientX, clientY }: PointerEvent): Place {
+    const { left, top } = this.scene.getBoundingClientRect();
+    return { x: clientX - left, y: clientY - top };
+  }
 }

@@ -6,7 +6,7 @@ import type { Bar, Mark } from '../panels/time_bar.js';
 import type { Caption, Conflict, StepRow } from '../stage/facts.js';
 import { captionsOf } from './words/captions.js';
 import { conflictOf, howItHappened, violationCaptions } from './words/conflict.js';
-import { stepsOf } from './words/steps.js';
+import { endOfSteps, stepsOf } from './words/steps.js';
 
 // The kinds of events after which the picture differs.
 const visible = [
@@ -21,6 +21,7 @@ export class RunFacts {
   readonly conflict: Conflict | undefined;
   readonly causes: StepRow[];
   readonly bar: Bar;
+  readonly lastOfSteps = endOfSteps(this.run) - 1; // the last event before the liveness phase
   private cachedTimes: Float64Array | undefined;
 
   constructor(readonly run: Run, readonly report: Report) {

@@ -2,7 +2,9 @@
 // them.
 import { h } from '../drawing/dom.js';
 import { nameOf } from '../engine/names.js';
+import { reachOf } from '../stage/layout.js';
 import type { Moment } from '../stage/moment.js';
+import { middleOfLink } from '../stage/paths.js';
 import type { StageLayout } from '../stage/types.js';
 
 export interface SpotActions {
@@ -19,7 +21,7 @@ export class Spots {
   constructor(private readonly actions: SpotActions) {}
 
   place(layout: StageLayout): void {
-    const size = Math.max(44, 2 * layout.radius + 16);
+    const size = Math.min(layout.pitch, Math.max(44, 2.2 * reachOf(layout.radius)));
     this.servers = new Map([...layout.servers].map(([node, { x, y }]) => {
       const button = h('button', {
         class: 'w-spot', 'aria-haspopup': 'menu', 'data-node': node,
@@ -31,13 +33,13 @@ export class Spots {
     const nodes = [...layout.servers.keys()];
     const links = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b): [number, number] => [a, b]));
     const linkButtons = links.map(([a, b]) => {
-      const [from, to] = [layout.servers.get(a)!, layout.servers.get(b)!];
+      const { x, y } = middleOfLink(layout, [a, b]);
       const button = h('button', {
         class: 'w-spot w-link-spot', 'aria-haspopup': 'menu',
         'aria-label': `Link between ${nameOf(a)} and ${nameOf(b)}`,
         click: () => this.actions.chooseLink([a, b]),
       });
-      position(button, (from.x + to.x) / 2, (from.y + to.y) / 2, 28);
+      position(button, x, y, 28);
       return button;
     });
     this.element.replaceChildren(...this.servers.values(), ...linkButtons);

@@ -13,13 +13,13 @@ import { BugChip, bugIn } from './bug_chip.js';
 import { Gestures } from './gestures.js';
 import { legendItems } from './legend.js';
 import { type Moment, momentAt } from '../stage/moment.js';
-import { LogsPanel } from '../panels/logs_panel.js';
+import { Scene } from '../panels/scene.js';
 import { Transport } from '../panels/transport.js';
 import { Playback } from './playback.js';
 import { RunFacts } from './run_facts.js';
 import { Sentence } from './sentence.js';
 import { type MessageSpot, messageSpots } from '../stage/hits.js';
-import { StageView } from '../stage/stage_view.js';
+import type { StageStyle } from '../stage/types.js';
 import { StepsPanel } from './steps_panel.js';
 import { centerAt } from './words/center.js';
 import { Narrator } from './words/narrator.js';
@@ -39,7 +39,8 @@ export interface WatchHost {
 // A lesson that leads through the run.
 export interface Guide {
   readonly refusal: string | undefined; // why the reader can't change the run now
-  readonly hidesCounts: boolean; // of votes and copies, in the middle of the ring
+  readonly hidden: string[]; // the parts of the picture that it leaves out
+  readonly offers: string[] | undefined; // the only steps that the reader can add
   key(event: KeyboardEvent): boolean; // returns false if the key means nothing to it
   show(): void; // follows each picture
 }
@@ -49,7 +50,7 @@ const isNarrow = matchMedia('(max-width: 700px), (max-width: 900px) and (min-hei
 const isLow = matchMedia('(max-height: 480px) and (min-width: 701px)');
 const click = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click';
 const clickHint = `${click} a server, a link, a message, or a client to change the run. ` +
-  'Drag across the ring to partition the network.';
+  'Drag a line between two rows to partition the network.';
 const pastHint = 'If you change something here, the later steps are removed. Undo restores them.';
 const conflictHint = 'The run pauses at the first violated property. Press Play to continue.';
 
@@ -65,11 +66,10 @@ export class Watch {
   private readonly legend = h('ul', { class: 'w-symbols', 'aria-label': 'Symbols' });
   private isShowingSteps = false; // the steps, although the run stops at a violation
   private stopListening = () => {};
-  private readonly stage = new StageView();
+  private readonly scene = new Scene();
+  private readonly stage = this.scene.stage;
   private readonly section = h('section', { class: 'w-stage', 'aria-label': 'Cluster' });
   private readonly sentence: Sentence;
-  private readonly logs = new LogsPanel();
-  private readonly logsOptions = { columns: this.host.isEmbedded ? 4 : 5 };
   private readonly transport: Transport;
   private readonly answer: Answer;
   private readonly chips: BugChip[]; // on the stage, and on phones among the steps
@@ -83,8 +83,7 @@ export class Watch {
       backToEnd: () => this.goTo(this.session.end),
       explain: () => host.explain(), withoutBug: removeBug,
     }, host.isEmbedded ? 1 : 2);
-    this.gestures = new Gestures(this.stage.canvas, this);
-    this.logs.element.classList.toggle('w-compact', host.isEmbedded);
+    this.gestures = new Gestures(this.scene.element, this);
     const goTo = (seq: Seq) => this.goTo(this.session.run.trace.events.time[seq]);
     this.steps = new StepsPanel({
       goTo,
@@ -109,12 +108,13 @@ export class Watch {
       ...(host.isEmbedded ? { open: () => host.explain() } : {}),
     });
     this.answer = new Answer(() => host.addBug());
-    this.section.append(this.stage.canvas, this.sentence.element, this.legend,
-      this.gestures.element, this.chips[0].element);
+    this.section.append(this.scene.element, this.sentence.element, this.gestures.element,
+      this.chips[0].element);
     box.append(this.section,
-      h('aside', { class: 'w-side' }, this.logs.element,
+      h('aside', { class: 'w-side' },
         h('div', { class: 'w-story', id: 'story', popover: 'auto' },
-          this.steps.element, this.chips[1].element, this.answer.element)),
+          this.steps.element, this.chips[1].element, this.answer.element,
+          h('div', { class: 'w-keys' }, this.legend, this.scene.logs.key))),
       h('footer', { class: 'w-footer' }, this.transport.element));
     new ResizeObserver(() => this.layOut()).observe(this.section);
   }
@@ -189,13 +189,22 @@ export class Watch {
   get moment(): Moment {
     const { stop, time } = this.playback;
     const { run } = this.session;
-    return stop?.time === time ? { run, ...stop } : momentAt(run, time);
+    if (stop?.time === time) return { run, ...stop };
+    const moment = momentAt(run, time);
+    // A stale read may be the last step. The liveness phase then heals the partition and starts the
+    // final write in the same microsecond, which would hide why the read was stale.
+    const { conflict, lastOfSteps } = this.facts;
+    const isAtEnd = conflict?.time === time && conflict.seq <= lastOfSteps;
+    return isAtEnd ? { ...moment, seq: Math.min(moment.seq, lastOfSteps) } : moment;
   }
   get layout() {
     return this.stage.layout;
   }
   get canAct(): boolean {
     return !this.host.isEmbedded && this.refusal === undefined;
+  }
+  offers(step: string): boolean {
+    return this.guide?.offers?.includes(step.split(' ')[0]) ?? true;
   }
   private get refusal(): string | undefined {
     return this.guide?.refusal ?? this.session.readOnlyReason;
@@ -274,12 +283,20 @@ export class Watch {
     const style = isSmall ? 'embed' : isNarrow.matches || isLow.matches ? 'phone' : 'wide';
     const clients = isSmall ? undefined // there are no cards
       : this.gestures.clients.anchors(this.section.getBoundingClientRect());
-    // On a phone, the buttons at a violation need room. A lesson shows no sentence there.
-    const needsRoom = this.hasConflict && style === 'phone';
-    const height = needsRoom ? this.sentence.element.offsetHeight + 18 : 0;
-    this.stage.layOut(this.moment, style, clients, this.guide && style === 'phone' ? 1 : height);
+    const hidden = this.guide?.hidden;
+    this.scene.layOut(this.moment, { style, top: this.roomAbove(style), hidden }, clients);
     this.gestures.spots.place(this.stage.layout);
     this.draw();
+  }
+
+  // Returns the room above the rows, if it isn't the usual one. A lesson shows less there, and on a
+  // phone no sentence at all. The words and buttons at a violation need more.
+  private roomAbove(style: StageStyle): number | undefined {
+    const { offsetHeight, offsetTop } = this.sentence.element;
+    if (!this.guide) return this.hasConflict ? offsetTop + offsetHeight + 8 : undefined;
+    const hasCounts = !this.guide.hidden.includes('counts');
+    if (style === 'phone') return hasCounts ? 22 : 4;
+    return hasCounts ? undefined : 76;
   }
 
   draw(): void {
@@ -292,9 +309,10 @@ export class Watch {
     const { moment } = this;
     const conflict = playback.isAtConflict ? facts.conflict : undefined;
     const isPast = playback.time < session.end - 1;
-    const center = this.guide?.hidesCounts ? undefined : centerAt(moment);
-    this.stage.draw(this.host.theme, moment,
-      { ...gestures.options, center, conflict, isStill: playback.isStill });
+    const hidden = this.guide?.hidden;
+    const center = hidden?.includes('counts') ? undefined : centerAt(moment);
+    this.scene.draw(this.host.theme, moment,
+      { ...gestures.options, center, conflict, hidden, isStill: playback.isStill });
     const speed = playback.isPlaying ? playback.clock.rate : 0;
     const bug = bugIn(session.text);
     const caption = this.narrator.at(playback.time, now, speed);
@@ -316,7 +334,6 @@ export class Watch {
     }
     gestures.clients.show(moment, conflict?.parties ?? []);
     gestures.spots.describe(moment);
-    this.logs.show(moment, this.logsOptions);
     this.guide?.show();
     this.showSteps(moment, isPast, conflict !== undefined);
     const leader = latestLeader(moment.run, moment.seq);

@@ -1,5 +1,5 @@
-// Finds what the center of the ring shows: the votes of an election, the copies of an entry, or who
-// leads.
+// Finds what is counted above the rows: the votes of an election, or the copies of an entry. If
+// there are none, it says who leads.
 import type { Configuration } from '../../engine/configurations.js';
 import { votesFor } from '../../engine/evidence.js';
 import { nameOf } from '../../engine/names.js';
@@ -23,8 +23,8 @@ const planOf = oncePer((run: Run): Plan => {
   return { stretches, starts: stretches.map(({ from }) => from) };
 });
 
-// Returns undefined during a partition, whose line crosses the center. Returns the same object
-// until something changes, so it may be called for each frame.
+// Returns undefined during a partition, because each side has its own count. Returns the same
+// object until something changes, so it may be called for each frame.
 export function centerAt({ run, seq, time }: Moment): Center | undefined {
   const plan = planOf(run);
   const latest = plan.stretches[countUpTo(plan.starts, time) - 1];

@@ -1,4 +1,4 @@
-// Plans what the center of the ring shows over a whole run, so that it doesn't change with every
+// Plans what is counted above the rows over a whole run, so that it doesn't change with every
 // event: an election, an entry, or neither.
 import { countUpTo } from '../../engine/rows.js';
 import type { Run } from '../../engine/run.js';
