@@ -14,7 +14,7 @@ const pictures = [
   ['healthy_election', {}], ['stranded_leader', { hash: 'e=350&tab=timeline' }], ['two_leaders', {}],
   ['lost_write', { scheme: 'dark' }], ['stale_read', {}], ['crashed_leader', { scheme: 'dark', hash: 'e=200&tab=node&node=2&panel=table' }],
   ['power_cut', { hash: 'e=6000&tab=why' }], ['weather', { width: 1100, height: 760, scheme: 'dark' }],
-  ['double_vote', { hash: 'view=watch&t=422591' }], // tools/docs/two-leaders.webp shows it at full size
+  ['double_vote', { hash: 'view=watch&t=422591' }],
 ];
 
 let chrome;
