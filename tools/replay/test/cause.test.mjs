@@ -44,8 +44,8 @@ test('the wrong decision and its moment are in view without scrolling, also on a
       const { page, close } = await open(chrome, file, { hash: null, width, height });
       await settled(page);
       const { text, time } = await page.evaluate(() => {
-        const { report: { cause, explanation }, run } = window.whitewater.app.model;
-        return { ...explanation.find(({ events }) => events[0] === cause), time: run.trace.events.time[cause] };
+        const { report: { cause, opening }, run } = window.whitewater.app.model;
+        return { text: opening.gist, time: run.trace.events.time[cause] };
       });
       const step = page.locator('.w-step[aria-current]');
       for (const words of [text, formatTime(time)])
@@ -108,6 +108,15 @@ test('no event shows a token or the name of the final write', async () => {
 });
 
 const hashicorp = readFileSync(join(root, 'tools/replay/hashicorp_stale_read.trace'));
+
+test('a failure opens with one sentence and its evidence, and folds the rest away', async () => {
+  const { page, close } = await open(chrome, pageAround(hashicorp, 'opening'), { hash: null });
+  assert.match(await page.textContent('.w-step[aria-current]'), /The wrong decision.*, and a learner has no vote\.$/);
+  assert.match(await page.textContent('.chain'), /n2 becomes leader.*n1 serves/);
+  assert.equal(await page.locator('.in-detail:not([open])').count(), 1);
+  assert.match(await page.textContent('.in-detail'), /Replies from n4 don't count/);
+  await close();
+});
 
 test('a failure’s page has the failure as its title', async () => {
   const stall = join(out, 'stall.scenario');

@@ -222,7 +222,7 @@ test('times show all digits, and durations are rounded', () => {
 
 test('a long verdict is cut between words, and the details list all of it', () => {
   const finding = (name, sentence, summary = sentence) => ({ name, sentence, summary });
-  const verdictOf = (...words) => verdictText([finding('linearizability', ...words)]);
+  const verdictOf = (...words) => verdictText({ findings: [finding('linearizability', ...words)] });
   assert.deepEqual(verdictOf('short [more]', 'short'), { summary: 'short', details: ['short [more]'] });
   assert.deepEqual(verdictOf('short'), { summary: 'short', details: [] });
   const long = Array.from({ length: 40 }, (_, i) => `phrase number ${i}`).join(', ');
@@ -230,7 +230,7 @@ test('a long verdict is cut between words, and the details list all of it', () =
   assert.match(summary, /^phrase number 0, .* (phrase|number|\d+,) …$/);
   assert.ok(summary.length > 200 && summary.length < 270);
   assert.deepEqual(details, [long]);
-  const two = verdictText([finding('durability', 'a'), finding('unobserved_violation', 'b')]);
+  const two = verdictText({ findings: [finding('durability', 'a'), finding('unobserved_violation', 'b')] });
   assert.deepEqual(two, { summary: 'a', details: ['also unobserved violation: b'] });
 });
 

@@ -293,6 +293,7 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
     const tour = await page.evaluate(() => window.whitewater.app.model.report.explanation);
     assert.ok(tour.length >= 3 && tour.length <= 30);
     for (const { text, events } of tour) assert.ok(said.includes(`event ${events[0]} ${flat(text)}`), text);
+    assert.ok(said.includes(await page.evaluate(() => window.whitewater.app.model.report.opening?.gist ?? '')));
     assert.equal(printed.stderr.includes('a bug in Whitewater'), false);
     for (const [i, { text, events }] of tour.entries()) {
       await page.keyboard.press('y');
@@ -301,7 +302,8 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
       const late = /restarted .* a log of 1 entry/.test(text) ? 1 : 0;
       assert.equal(await seqOf(page), events[0] + late, text);
       assert.match(await page.textContent('#inspector-body'), new RegExp(`step ${i + 1} of ${tour.length}`));
-      assert.ok(flat(await page.textContent('.w-step[aria-current]')).includes(flat(text)));
+      const shown = await page.locator('.w-step[aria-current], .in-detail').allTextContents();
+      assert.ok(flat(shown.join(' ')).includes(flat(text)));
     }
     assert.deepEqual(problems, { requests: [], errors: [] });
     await close();

@@ -196,9 +196,9 @@ test('two leaders: who voted twice, and how it happened', () => {
   const rows = howItHappened(run, report, conflict);
   const told = report.explanation.slice(0, -1); // the last step is about the end of the run
   assert.deepEqual(rows.map(({ seq, words, detail }) => [seq, detail || words]),
-    told.map(({ events, text }) => [events[0], text]));
+    told.map(({ events, text }) => [events[0], events[0] === report.cause ? report.opening.gist : text]));
   assert.deepEqual(rows.filter(({ icon }) => icon === 'violation').map(({ words }) => words),
-    ['A server promises what isn\'t on its disk', 'Two leaders in one term']);
+    ['The wrong decision', 'Two leaders in one term']);
   assert.equal(rows.filter(({ icon }) => icon === 'leader').length, 1); // the second one is the violation
 });
 

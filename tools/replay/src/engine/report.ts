@@ -30,6 +30,15 @@ export interface TourStep {
   log?: string[]; // what another Raft logged at this step
 }
 
+// The words with which the report and the terminal begin, too.
+export interface Opening {
+  loss: string;
+  heading: string; // of the gist, in lowercase
+  gist: string; // one sentence about the cause, or ''
+  evidence: Seq[];
+  complaint: string; // a warning that a stalled Raft keeps logging, or ''
+}
+
 // tools/whitewater/report/replay_report.hpp describes its JSON form.
 export interface Report {
   verdict: string;
@@ -37,7 +46,15 @@ export interface Report {
   findings: Finding[];
   explanation: TourStep[];
   cause: Seq; // the first wrong decision; 0: unknown
+  opening?: Opening; // only of a failure
   reproduction: string;
+}
+
+// Returns the opening if it sums up this step.
+export function openingOf(report: Report, step: TourStep): Opening | undefined {
+  const { opening, explanation, cause } = report;
+  const isCause = step === explanation.find(({ events }) => events[0] === cause);
+  return isCause && opening?.gist ? opening : undefined;
 }
 
 // Parses the report and drops steps that name events outside of this run.
@@ -60,6 +77,7 @@ export function parseReport(text: string, run: Run): Report {
     findings: raw.findings ?? [],
     explanation,
     cause: cause ?? 0,
+    opening: raw.opening && { ...raw.opening, evidence: raw.opening.evidence.filter(isEvent) },
     reproduction: raw.reproduction ?? '',
   };
 }

@@ -1,5 +1,5 @@
 // Shortens the findings for the title and the bar at the top of the page.
-import type { Finding, Report } from './report.js';
+import type { Report } from './report.js';
 
 export interface VerdictText {
   summary: string;
@@ -20,10 +20,11 @@ export function failureTitle({ exit, findings: [first] }: Report): string {
 }
 
 // The details have whatever the summary leaves out.
-export function verdictText(findings: Finding[]): VerdictText {
+export function verdictText({ findings, opening }: Report): VerdictText {
   if (findings.length === 0) return { summary: '', details: [] };
   const [first, ...others] = findings;
-  const summary = cutAtWord(first.summary);
+  const loss = cutAtWord(opening?.loss ?? first.summary);
+  const summary = opening?.complaint ? `${loss} · ${cutAtWord(opening.complaint)}` : loss;
   const details = [...(summary === first.sentence ? [] : [first.sentence]),
     ...others.map((other) => `also ${other.name.replaceAll('_', ' ')}: ${other.sentence}`)];
   return { summary, details };

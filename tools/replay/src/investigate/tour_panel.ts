@@ -1,6 +1,6 @@
 // The Explain tab: a guided tour through the steps of the explanation.
 import { formatCount, h } from '../drawing/dom.js';
-import type { EntryName, TourStep } from '../engine/report.js';
+import { openingOf, type EntryName, type TourStep } from '../engine/report.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { explanationRow } from '../panels/explanation.js';
@@ -57,7 +57,7 @@ export class TourPanel implements Steps {
   }
 
   row(index: number): StepRow {
-    return explanationRow(this.model.run, this.steps[index]);
+    return explanationRow(this.model.run, this.model.report, this.steps[index]);
   }
 
   go(index: number): void {
@@ -84,8 +84,15 @@ export class TourPanel implements Steps {
     const current = this.current();
     this.where.textContent = current < 0 ? `${formatCount(steps.length, 'step')}, press Y to start`
       : `step ${current + 1} of ${steps.length}${this.isWaiting ? ', the cause' : ''}`;
-    const further = steps[current]?.events.slice(1).map((seq) => eventLink(model, seq)) ?? [];
-    list.marker.replaceChildren(h('ol', { class: 'chain' }, ...further));
+    const step: TourStep | undefined = steps[current];
+    const opening = step && openingOf(model.report, step);
+    const events = opening?.evidence ?? step?.events.slice(1) ?? [];
+    const links = events.map((seq) => eventLink(model, seq));
+    list.marker.replaceChildren(h('ol', { class: 'chain' }, ...links));
+    if (opening) {
+      list.marker.append(
+        h('details', { class: 'in-detail' }, h('summary', {}, 'In detail'), step.text));
+    }
     if (list.show(this, steps.length, current)) list.reveal();
   }
 }

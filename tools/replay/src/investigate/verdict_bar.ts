@@ -16,7 +16,7 @@ export function showVerdict(model: Model): void {
   const isNamed = finding && !isGood && finding.name !== 'linearizability';
   byId('verdict-word').textContent = isEmpty ? 'empty'
     : isNamed ? `${report.verdict}: ${finding.name.replaceAll('_', ' ')}` : report.verdict;
-  const { summary, details } = verdictText(report.findings);
+  const { summary, details } = verdictText(report);
   byId('verdict-sentence').textContent = isEmpty
     ? 'The trace has no events, so nothing was checked.'
     : summary || (isGood ? totals(model) : '');

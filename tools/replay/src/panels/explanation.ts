@@ -1,10 +1,12 @@
 // Turns the steps of a failure's explanation into rows of a list.
-import type { TourStep } from '../engine/report.js';
+import { openingOf, type Report, type TourStep } from '../engine/report.js';
 import type { Run } from '../engine/run.js';
 import type { StepRow } from '../stage/facts.js';
 
-export function explanationRow(run: Run, { events: [seq], log, text, title }: TourStep): StepRow {
-  return {
+export function explanationRow(run: Run, report: Report, step: TourStep): StepRow {
+  const { events: [seq], log, text, title } = step;
+  const opening = openingOf(report, step);
+  const row: StepRow = {
     seq,
     time: run.trace.events.time[seq],
     icon: title ? 'violation' : run.isElection(seq) ? 'leader' : 'event',
@@ -12,4 +14,7 @@ export function explanationRow(run: Run, { events: [seq], log, text, title }: To
     detail: title ? text : '',
     log,
   };
+  if (!opening) return row;
+  const heading = opening.heading.replace(/^./, (first) => first.toUpperCase());
+  return { ...row, words: heading, detail: opening.gist };
 }

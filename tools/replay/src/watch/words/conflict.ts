@@ -43,7 +43,7 @@ export function violationCaptions(run: Run, report: Report): Caption[] {
 
 // Returns the steps of the explanation up to the conflict.
 export function howItHappened(run: Run, report: Report, conflict: Conflict): StepRow[] {
-  return stepsUntil(run, report, conflict.time).map((step) => explanationRow(run, step));
+  return stepsUntil(run, report, conflict.time).map((step) => explanationRow(run, report, step));
 }
 
 // A failure of liveness counts if it is what the scenario wants to show.
