@@ -383,6 +383,23 @@ TEST(Explore, WarnsAboutAKnownFindingThatNoRunHad) {
     EXPECT_NE(result.err.find("no run had the known failure 'election_safty'"), std::string::npos);
 }
 
+TEST(Replay, AndShrinkKeepAHazardBeforeTheAuditsAdvice) {
+    const std::string file =
+        file_of("scenario",
+                "nodes 3\nraft audit on\nliveness off\nmutation read_local_leader\n"
+                "elect n1\nc1 get x via n1 -> none\nclock n1 freezes\n"
+                "partition n1 | rest\nelect n2\nc1 put x 1 via n2 -> ok\n"
+                "c1 get y via n1\nwait 10ms\n");
+    const std::string id = "id: read_covers_writes.stale_index";
+    const std::string out = new_folder();
+    ASSERT_EQ(explore({file, "--seed", "1", "--no-shrink", "--out", out}).code, 1);
+    const std::string folder = fs::directory_iterator(out + "/failures")->path();
+    const CommandResult replayed = result_of(replay_command, {folder});
+    expect_result(replayed, 1, id);
+    EXPECT_EQ(replayed.out.find("is gone"), std::string::npos) << replayed.out;
+    expect_result(result_of(shrink_command, {file}), 0, "shrunk read_covers_writes.stale_index");
+}
+
 TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
     const std::string folder = found_failure();
     const auto repair = [&folder](const char* name) {

@@ -24,7 +24,6 @@ RunResult result_alone(const Scenario& scenario, const SimulationOptions& option
     const Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
     RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
     result.raft = options.raft();
-    judge_for(run_options(options)).conclude(result);  // also if the worker died
     return result;
 }
 
@@ -60,10 +59,11 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result)) return;
         result.seed = scenarios[outcome->seed].setup.seed;
-        if (outcome->death)
+        if (outcome->death) {
             judge_death(scenarios[outcome->seed], task.options,
                         {0, result.seed, options_.is_interrupted}, result);
-        judge_for(task.options).conclude(result);  // also if the worker died
+            judge_for(task.options).conclude(result);
+        }
         count(result);
         if (!next(result) || is_interrupted()) return;
         report_();

@@ -55,8 +55,7 @@ scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
 void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
              const Assignment& assignment, RunResult& result) {
     if (was_interrupted(result)) return;
-    RunResult alone = run_alone(scenarios, task, assignment).result;
-    judge_for(task.options).conclude(alone);
+    const RunResult alone = run_alone(scenarios, task, assignment).result;
     if (was_interrupted(alone)) return;
     const bool ends_the_same = ending_of(alone) == ending_of(result);
     if (alone.fingerprint == result.fingerprint && ends_the_same) return;

@@ -173,8 +173,10 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
                          const Assignment& assignment) {
     const Outcome outcome = outcome_alone(task_of(scenarios, task), assignment);
     ScenarioAnswer answer = answer_of(outcome);
-    if (outcome.death)
-        judge_death(scenarios[assignment.scenario], task.options, assignment, answer.result);
+    // A worker that lives has concluded. A second ranking would put the audit before a hazard.
+    if (!outcome.death) return answer;
+    judge_death(scenarios[assignment.scenario], task.options, assignment, answer.result);
+    judge_for(task.options).conclude(answer.result);
     return answer;
 }
 
