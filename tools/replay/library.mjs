@@ -61,9 +61,19 @@ function contents() {
       throw new Error(`scenarios/library/bug_demos/${name}.scenario is missing`);
   }
   planted.sort((a, b) => a.place - b.place);
+  for (const bug of planted) delete bug.place; // the order has it now
   const lessonFiles = filesIn('../lessons', '.scenario');
   const recording = readFileSync(new URL('hashicorp_stale_read.trace', import.meta.url), 'base64');
   return JSON.stringify({ scenarios, rooms, planted, lessonFiles, recording });
+}
+
+// Scenarios and code are aligned with spaces, which would take 13 KB of every page. So a run of them
+// becomes ^ and a character that tells its length.
+function packed(json) {
+  if (json.includes('^')) throw new Error('the library has a ^, which stands for spaces');
+  const short = json.replace(/ {3,30}/g, (run) => `^${String.fromCharCode(58 + run.length)}`);
+  return `export const { scenarios, rooms, planted, lessonFiles, recording } = JSON.parse(
+    JSON.stringify(${short}).replace(/\\^(.)/g, (_, c) => ' '.repeat(c.charCodeAt(0) - 58)));`;
 }
 
 export const scenarioLibrary = {
@@ -71,6 +81,6 @@ export const scenarioLibrary = {
   setup(build) {
     build.onResolve({ filter: /^scenario-library$/ }, ({ path }) => ({ path, namespace: path }));
     build.onLoad({ filter: /./, namespace: 'scenario-library' },
-      () => ({ contents: contents(), loader: 'json' }));
+      () => ({ contents: packed(contents()), loader: 'js' }));
   },
 };
