@@ -42,15 +42,6 @@ std::string section(std::string_view heading, const std::string& body) {
     return body.empty() ? "" : fmt::format("\n## {}\n\n{}", heading, body);
 }
 
-// Returns what the sentence says beyond its point, or all of it if that isn't a clause of its own.
-std::string rest_after(std::string_view point, std::string_view sentence) {
-    point.remove_suffix(1);  // its period
-    if (!sentence.starts_with(point)) return std::string(sentence);
-    sentence.remove_prefix(std::min(sentence.size(), point.size() + 2));
-    if (sentence.starts_with("and ")) sentence.remove_prefix(4);
-    return std::string(sentence);
-}
-
 // Returns the findings with which the report begins: the harm, and a client's wrong answer. A
 // broken rule sets the verdict of a run with a stale read, but the reader cares about the read.
 std::vector<const Finding*> leading_findings(const RunResult& result, const std::string& harm_id) {
@@ -122,13 +113,16 @@ class ReportText {
         for (const Finding* each : leading_) {
             const std::string words =
                 without_line_numbers(each->summary.empty() ? each->sentence : each->summary);
-            const std::string rest = rest_after(loss_of(*each), words);
-            if (!rest.empty() && !has_any(run_.explanation.decision, {words}))
-                text += "- " + prose(capitalized(rest)) + "\n";
+            const std::size_t states = words.rfind(": n1 ");  // with which a stall ends
+            if (each->verdict == Verdict::liveness && states != std::string::npos)
+                text += "- The servers" + prose(words.substr(states)) + "\n";
+            else if (!has_any(loss_of(*each) + run_.explanation.decision, {words}))
+                text += "- " + prose(capitalized(words)) + "\n";
         }
+        const std::string above = loss_of(worst()) + run_.explanation.gist;
         for (std::string_view rest = run_.explanation.decision; !rest.empty();) {
             const std::string sentence = kv::first_sentence_of(rest);
-            text += "- " + prose(sentence) + "\n";
+            if (!has_any(above, {sentence})) text += "- " + prose(sentence) + "\n";
             rest.remove_prefix(std::min(rest.size(), sentence.size() + 1));
         }
         text += rule();
