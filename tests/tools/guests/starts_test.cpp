@@ -28,9 +28,9 @@ TEST(Program, StaysAliveWhileAFailureIsShrunk) {
     std::filesystem::remove_all(out);
     const std::size_t without = starts_of(
         explore_command, {failing, "--seeds=1..5", "-j1", "--out", out + "/1", "--no-shrink"}, 5);
-    // Fresh programs try the plain steps, and confirm and record the shrunk run.
+    // Fresh programs confirm and record the shrunk run.
     EXPECT_EQ(starts_of(explore_command, {failing, "--seeds=1..5", "-j1", "--out", out + "/2"}, 5),
-              without + 3);
+              without + 2);
 }
 
 }  // namespace
