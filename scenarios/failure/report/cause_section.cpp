@@ -11,7 +11,7 @@ namespace whitewater::scenarios {
 namespace {
 
 constexpr std::size_t most_log_lines = 3;
-constexpr std::size_t longest_line = 200;
+constexpr std::size_t longest_quote = 200;
 
 std::string evidence_table(const RecordedRun& run) {
     const kv::Explanation& explanation = run.explanation;
@@ -21,7 +21,7 @@ std::string evidence_table(const RecordedRun& run) {
     for (const sim::Seq seq : explanation.evidence) {
         const sim::Record& event = run.trace.records[seq - 1];
         table += fmt::format("|{0}|{1}|{3}{2}{3}|\n", full_time(event.time), seq,
-                             prose(cut_to(formatter.describe(event), longest_line)),
+                             prose(cut_to(formatter.describe(event), longest_quote)),
                              seq == explanation.cause ? "**" : "");
     }
     return table;
@@ -32,9 +32,9 @@ std::string quoted_lines(const RecordedRun& run) {
     std::string lines;
     if (const kv::Sentence* cause = sentence_of_cause(run))
         for (std::size_t i = 0; i < std::min(cause->log.size(), most_log_lines); ++i)
-            lines += fmt::format("log: {}\n", cut_to(cause->log[i], longest_line));
+            lines += fmt::format("log: {}\n", cut_to(cause->log[i], longest_quote));
     if (!run.explanation.complaint.empty())
-        lines += cut_to(run.explanation.complaint, 2 * longest_line) + "\n";
+        lines += cut_to(run.explanation.complaint, 2 * longest_quote) + "\n";
     return lines.empty() ? "" : "\n" + fenced("text", lines, 2 * lines.size());
 }
 

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 
@@ -43,15 +42,6 @@ std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles
     if (rank == RunFiles::Rank::the_only_one) return {};
     return fmt::format("seed {} of {}, the first run that {}; ", result.seed, scenario.source.file,
                        rank == RunFiles::Rank::failed ? "failed" : "shows the bug");
-}
-
-// Makes it a step of the tour, which is in the order of time.
-void add_first_difference(const FirstDifference& difference, ReplayReport& report) {
-    std::vector<kv::Sentence>& steps = report.explanation;
-    const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& each) {
-        return !each.events.empty() && each.events.front() > difference.event;
-    });
-    steps.insert(later, {difference.sentence, {difference.event}});
 }
 
 }  // namespace
@@ -105,10 +95,8 @@ std::string RunFiles::unwritten() const {
 }
 
 std::string page_of_run(const Bytes& binary, const RunResult& result,
-                        const kv::Explanation& explanation, const std::string& reproduction,
-                        const std::optional<FirstDifference>& difference) {
+                        const kv::Explanation& explanation, const std::string& reproduction) {
     ReplayReport report = report_of(result.findings, explanation);
-    if (difference) add_first_difference(*difference, report);
     report.verdict = result.verdict;
     report.reproduction = reproduction;
     return replay_page(binary, report);

@@ -8,7 +8,6 @@
 #include "kv/explanation/explanation.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/runner/tally.hpp"
-#include "tools/whitewater/campaign/base/first_difference.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 
 namespace whitewater::tools {
@@ -64,8 +63,7 @@ class RunFiles {
 
 // Returns the replay page for a run and its binary trace.
 std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
-                        const kv::Explanation& explanation, const std::string& reproduction,
-                        const std::optional<FirstDifference>& difference = {});
+                        const kv::Explanation& explanation, const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);

@@ -1,6 +1,7 @@
 // Shrinks a failure and searches for its harm, each with a limited number of runs.
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 #include "scenarios/cause/signs.hpp"
@@ -58,6 +59,14 @@ scenarios::Finder finder_of(const SimulationOptions& options) {
     scenarios::Finder finder{saved, options.raft(), options.guest->source(), options.terms.flags()};
     finder.defaults = defaults_of(&options.guest->raft());
     return finder;
+}
+
+// Makes it a step of the tour, which is in the order of time.
+void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
+    const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& each) {
+        return !each.events.empty() && each.events.front() > difference.event;
+    });
+    steps.insert(later, {difference.sentence, {difference.event}});
 }
 
 }  // namespace
@@ -144,7 +153,9 @@ void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                                         const std::string& command) {
     report_refuted_steps(run.explanation);
-    return page_of_run(trace, run.result, run.explanation, command, difference_);
+    kv::Explanation explanation = run.explanation;
+    if (difference_) add_first_difference(*difference_, explanation.sentences);
+    return page_of_run(trace, run.result, explanation, command);
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
