@@ -31,17 +31,14 @@ bool may_have_lines(const Record& event) {
 
 std::string GuestLog::repeated_complaint() const {
     constexpr std::size_t repetitions = 3;
-    std::map<std::pair<NodeId, std::string>, std::size_t>
-        counts;  // by the line without its numbers
+    std::map<std::pair<NodeId, std::string>, std::size_t> counts;
     std::size_t most = repetitions - 1;
     std::string complaint;
     for (const Record& event : trace_.records) {
         if (event.time.us < trace_.records.back().time.us / 2 || !may_have_lines(event)) continue;
         for (const std::string_view line : lines_of(trace_.text_of(event.seq))) {
             if (!has_any(line, {"WARN", "warn", "ERRO", "error", "failed"})) continue;
-            std::string form(line);
-            std::erase_if(form, [](char c) { return c >= '0' && c <= '9'; });
-            const std::size_t count = ++counts[{event.node, form}];
+            const std::size_t count = ++counts[{event.node, without_digits(line)}];
             if (count <= most) continue;
             most = count;
             complaint = fmt::format("{} logged this at least {} times: {}", name_of(event.node),

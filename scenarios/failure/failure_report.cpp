@@ -113,7 +113,7 @@ class ReportText {
         for (const Finding* each : leading_) {
             const std::string words =
                 without_line_numbers(each->summary.empty() ? each->sentence : each->summary);
-            const std::size_t states = words.rfind(": n1 ");  // with which a stall ends
+            const std::size_t states = start_of_states(words);
             if (each->verdict == Verdict::liveness && states != std::string::npos)
                 text += "- The servers" + prose(words.substr(states)) + "\n";
             else if (!has_any(loss_of(*each) + run_.explanation.decision, {words}))
@@ -122,7 +122,7 @@ class ReportText {
         const std::string above = loss_of(worst()) + run_.explanation.gist;
         for (std::string_view rest = run_.explanation.decision; !rest.empty();) {
             const std::string sentence = kv::first_sentence_of(rest);
-            if (!has_any(above, {sentence})) text += "- " + prose(sentence) + "\n";
+            if (!has_any(above, {sentence})) text += "- " + prose(capitalized(sentence)) + "\n";
             rest.remove_prefix(std::min(rest.size(), sentence.size() + 1));
         }
         text += rule();

@@ -18,11 +18,14 @@ std::string cut_at_word(const std::string& text, std::size_t room) {
            "...";
 }
 
+std::size_t start_of_states(std::string_view stall) {
+    return stall.rfind(": n1 ");
+}
+
 std::string point_of(const Finding& finding) {
-    constexpr std::size_t line = 71;
+    constexpr std::size_t line = 71;  // columns, beside the labels of the terminal's summary
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
-    // A stall ends with the state of each server: "had not elected a leader: n1 down; n2 ...".
-    if (finding.verdict == Verdict::liveness) text = text.substr(0, text.rfind(": n1 "));
+    if (finding.verdict == Verdict::liveness) text = text.substr(0, start_of_states(text));
     for (const std::size_t room : {2 * line, 3 * line}) {
         if (text.size() <= room) return text;
         for (const char* joint : {". ", "; ", ", and nothing "})

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -16,6 +17,14 @@ inline std::vector<std::string_view> lines_of(std::string_view text) {
         text.remove_prefix(std::min(lines.back().size() + 1, text.size()));
     }
     return lines;
+}
+
+// Returns the line without its digits. A library that retries logs the same line again and again,
+// and only its times and counters differ.
+inline std::string without_digits(std::string_view line) {
+    std::string form(line);
+    std::erase_if(form, [](char c) { return c >= '0' && c <= '9'; });
+    return form;
 }
 
 inline bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {

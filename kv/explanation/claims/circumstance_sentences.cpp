@@ -49,7 +49,7 @@ std::string confirmations(const RepliesClaim& claim) {
         text += ". ";
     }
     if (!claim.silent.is_empty())
-        text += fmt::format("{} had received none from {} in term {}. ", leader,
+        text += fmt::format("{} had received no acknowledgment from {} in term {}. ", leader,
                             list_of(claim.silent), claim.term.value);
     if (!text.empty()) text.pop_back();
     return text;

@@ -59,9 +59,11 @@ std::string share_of(NodeSet nodes, const raft::Configuration& members) {
     if (const NodeSet old = members.old_voters(); members.is_joint())
         return fmt::format("({} of {} old voters and {} new ones; each needs a majority)",
                            (nodes & old).size(), old.size(), share);
-    const bool are_all_voters = members.learners().is_empty() && (nodes - voters).is_empty();
-    return fmt::format("({} {}; a majority is {})", share,
+    const NodeSet others = nodes - voters;
+    const bool are_all_voters = members.learners().is_empty() && others.is_empty();
+    return fmt::format("({} {}{}; a majority is {})", share,
                        plural(are_all_voters ? "server" : "voter", voters.size()),
+                       others.is_empty() ? "" : ", not counting " + list_of(others),
                        raft::majority_of(voters));
 }
 

@@ -13,6 +13,7 @@
 #include "scenarios/failure/guest_words.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -152,7 +153,7 @@ class CallList {
         if (part.kind == CallPart::Kind::remark) {
             item.actions.push_back("log: " +
                                    line_of(text.substr(0, text.find_last_not_of('\n') + 1)));
-            std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });  // times and counters
+            text = without_digits(text);
         } else if (part.kind != CallPart::Kind::call) {
             item.actions.push_back(line_of(text));
         }

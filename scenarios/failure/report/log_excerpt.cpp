@@ -8,6 +8,7 @@
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -46,8 +47,7 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
     std::set<std::string> forms;  // of the chosen lines, since a retry differs only in its numbers
     const auto choose_last = [&](int count, const auto& fits) {
         for (std::size_t i = lines.size(); count > 0 && i-- > 0;) {
-            std::string form = lines[i]->text;
-            std::erase_if(form, [](char c) { return c >= '0' && c <= '9'; });
+            const std::string form = without_digits(lines[i]->text);
             if (fits(*lines[i]) && forms.insert(form).second && chosen.insert(i).second) --count;
         }
     };
