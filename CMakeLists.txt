@@ -68,11 +68,12 @@ target_include_directories(whitewater_trace PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS whitewater::base)
 whitewater_layer(scenarios FOLDER scenarios/runner scenarios/judge
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
-whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
-set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
+whitewater_layer(shrink FOLDER scenarios/search/shrink LINKS whitewater::scenarios)
+set(openings ${PROJECT_BINARY_DIR}/scenarios/search/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
-whitewater_layer(swarm FOLDER scenarios/swarm GENERATED ${openings} LINKS whitewater::language)
-whitewater_layer(budgets FOLDER scenarios/budgets LINKS whitewater::scenarios)
+whitewater_layer(swarm FOLDER scenarios/search/swarm GENERATED ${openings}
+  LINKS whitewater::language)
+whitewater_layer(budgets FOLDER scenarios/search/budgets LINKS whitewater::scenarios)
 whitewater_layer(failure FOLDER scenarios/failure scenarios/cause scenarios/project
   WITHOUT scenarios/project/toml
   LINKS whitewater::shrink whitewater::swarm whitewater::trace)

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "raft/judge/follows.hpp"
-#include "scenarios/shrink/draft.hpp"
+#include "scenarios/search/shrink/draft.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

@@ -17,7 +17,7 @@
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/judge/loss.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/search/shrink/convincing.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 

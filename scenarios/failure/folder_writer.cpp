@@ -12,7 +12,7 @@
 #include "scenarios/failure/words.hpp"
 #include "scenarios/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/shrink/shrunk_text.hpp"
+#include "scenarios/search/shrink/shrunk_text.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

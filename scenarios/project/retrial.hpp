@@ -8,7 +8,7 @@
 
 #include "scenarios/cause/failed_runs.hpp"
 #include "scenarios/project/kept_failure.hpp"
-#include "scenarios/shrink/shrinker.hpp"
+#include "scenarios/search/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,7 +7,7 @@
 #include "scenarios/failure/files.hpp"
 #include "scenarios/project/retrial.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 
 namespace whitewater::testing {

@@ -17,7 +17,7 @@
 
 #include <iostream>
 
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 #ifdef GTEST_TEST
 #include "scenarios/testing/test_name.hpp"

@@ -11,7 +11,7 @@
 #include "raft/guest/whitewater.h"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 
 namespace whitewater::testing {
 

@@ -215,7 +215,7 @@ struct FaultRow {
         is_manual,   // like is_instant, but chaos has no such clause
     };
     // The swarm adds this chaos clause to one of `rarity` phases. `key` names its random draws.
-    // scenarios/swarm/random_steps.cpp fills in the braces.
+    // scenarios/search/swarm/random_steps.cpp fills in the braces.
     struct Swarm {
         std::string_view key{};
         std::uint64_t rarity = 0;  // 0: never

@@ -9,11 +9,11 @@
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/budgets/run_meter.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/tally.hpp"
-#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/search/budgets/run_meter.hpp"
+#include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 #include "tests/dialects/adapter.hpp"
 #include "tests/dialects/spoken.hpp"

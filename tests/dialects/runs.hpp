@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/budgets/counts.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
+#include "scenarios/search/budgets/counts.hpp"
 #include "tests/dialects/dialect.hpp"
 
 namespace whitewater::dialects {

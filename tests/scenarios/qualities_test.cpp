@@ -2,8 +2,8 @@
 // them.
 #include <gtest/gtest.h>
 
-#include "scenarios/shrink/draft.hpp"
-#include "scenarios/shrink/plain_steps.hpp"
+#include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/search/shrink/plain_steps.hpp"
 #include "tests/scenarios/play.hpp"
 
 namespace whitewater::scenarios::qualities_test {

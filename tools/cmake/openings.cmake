@@ -1,4 +1,4 @@
-# Puts scenarios of the library into the swarm, which varies them (scenarios/swarm/openings.hpp).
+# Puts scenarios of the library into the swarm, which varies them (see its openings.hpp).
 # Writes them to the source file OUTPUT.
 function(whitewater_write_openings output)
   set(library ${PROJECT_SOURCE_DIR}/scenarios/library)
@@ -13,7 +13,7 @@ function(whitewater_write_openings output)
   endforeach()
   file(CONFIGURE OUTPUT ${output} @ONLY CONTENT
 "// Made by tools/cmake/openings.cmake.
-#include \"scenarios/swarm/openings.hpp\"
+#include \"scenarios/search/swarm/openings.hpp\"
 
 std::span<const whitewater::scenarios::Opening> whitewater::scenarios::openings() {
     static constexpr Opening all[] = {

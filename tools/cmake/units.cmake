@@ -28,7 +28,8 @@ function(whitewater_group_of path group)
     set(name tools_commands)
   else()
     # These folders are groups of their own. Any other source belongs to its top folder.
-    string(JOIN "|" apart sim/trace kv/explanation kv/linearizability scenarios/[a-z]+)
+    string(JOIN "|" apart sim/trace kv/explanation kv/linearizability scenarios/search/[a-z]+
+      scenarios/[a-z]+)
     string(REGEX MATCH "^(${apart}|[a-z]+)/" folder ${path})
     string(REPLACE / _ name ${CMAKE_MATCH_1})
   endif()

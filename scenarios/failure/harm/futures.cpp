@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "scenarios/failure/harm/past.hpp"
-#include "scenarios/swarm/opponent/opponent.hpp"
+#include "scenarios/search/swarm/opponent/opponent.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

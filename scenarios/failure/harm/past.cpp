@@ -7,9 +7,9 @@
 #include "kv/observe/membership.hpp"
 #include "kv/observe/offline.hpp"
 #include "kv/trace_schema.hpp"
-#include "scenarios/shrink/liveness_steps.hpp"
-#include "scenarios/shrink/plain_steps.hpp"
-#include "scenarios/swarm/opponent/opponent.hpp"
+#include "scenarios/search/shrink/liveness_steps.hpp"
+#include "scenarios/search/shrink/plain_steps.hpp"
+#include "scenarios/search/swarm/opponent/opponent.hpp"
 
 namespace whitewater::scenarios {
 

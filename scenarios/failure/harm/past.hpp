@@ -5,7 +5,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/verdict.hpp"
-#include "scenarios/swarm/opponent/script.hpp"
+#include "scenarios/search/swarm/opponent/script.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {

@@ -9,9 +9,9 @@
 #include "scenarios/failure/harm/past.hpp"
 #include "scenarios/language/features.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
-#include "scenarios/shrink/convincing.hpp"
-#include "scenarios/swarm/opponent/opponent.hpp"
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/shrink/convincing.hpp"
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

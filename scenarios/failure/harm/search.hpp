@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "scenarios/language/feature_table.hpp"
-#include "scenarios/shrink/shrinker.hpp"
+#include "scenarios/search/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,7 +3,7 @@
 
 #include "kv/observe/offline.hpp"
 #include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "tests/scenarios/adapters/toy_server.hpp"
 
 namespace whitewater::scenarios {

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
 

@@ -1,5 +1,5 @@
 // Each budget holds for our Raft, and is exceeded by one that does less than its settings promise.
-#include "scenarios/budgets/cost_meter.hpp"
+#include "scenarios/search/budgets/cost_meter.hpp"
 
 #include <gtest/gtest.h>
 

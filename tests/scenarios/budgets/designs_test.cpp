@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/budgets/run_meter.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/search/budgets/run_meter.hpp"
 
 namespace whitewater::scenarios::designs_test {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <variant>
 
-#include "scenarios/budgets/run_meter.hpp"
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/budgets/run_meter.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "tests/scenarios/judge/altered_raft.hpp"
 
 namespace whitewater::scenarios::duties_test {

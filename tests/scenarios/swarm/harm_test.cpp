@@ -6,7 +6,7 @@
 
 #include "scenarios/failure/harm/past.hpp"
 #include "scenarios/failure/harm/search.hpp"
-#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/search/shrink/local_executor.hpp"
 
 namespace whitewater::scenarios::harm_test {
 namespace {

@@ -8,7 +8,7 @@
 #include "scenarios/cause/grouping.hpp"
 #include "scenarios/cause/separation.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/search/shrink/local_executor.hpp"
 
 namespace whitewater::scenarios::cause_test {
 namespace {

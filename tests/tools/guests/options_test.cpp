@@ -1,7 +1,7 @@
 // Tests how an adapter's options get from scenarios and commands to its servers.
 #include <filesystem>
 
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "tests/tools/guests/support.hpp"
 
 namespace whitewater::tools::options_test {

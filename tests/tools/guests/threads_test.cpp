@@ -1,5 +1,5 @@
 // Tests the settings, stalls, and stacks of a guest with threads.
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "tests/tools/guests/support.hpp"
 
 namespace whitewater::tools::threads_test {

@@ -1,7 +1,7 @@
 // Gives failures their folders, fills those, and ends a command.
 #include "tools/whitewater/campaign/pipeline.hpp"
 
-#include "scenarios/shrink/shrunk_text.hpp"
+#include "scenarios/search/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "scenarios/budgets/run_meter.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/project/retrial.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
+#include "scenarios/search/budgets/run_meter.hpp"
 #include "tools/whitewater/campaign/page/feature_meter.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/support/files.hpp"

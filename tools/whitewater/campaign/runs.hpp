@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/budgets/counts.hpp"
 #include "scenarios/judge/judge.hpp"
-#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/search/shrink/convincing.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -7,7 +7,7 @@
 
 #include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/search/shrink/local_executor.hpp"
 #include "tools/whitewater/campaign/failure/replay.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "scenarios/failure/recorded_run.hpp"
-#include "scenarios/shrink/shrinker.hpp"
+#include "scenarios/search/shrink/shrinker.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 

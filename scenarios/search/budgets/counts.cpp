@@ -1,0 +1,48 @@
+// Lists all budgets, and judges their sums.
+#include "scenarios/search/budgets/counts.hpp"
+
+#include <algorithm>
+
+#include "scenarios/search/budgets/duties/table.hpp"
+
+namespace whitewater::scenarios {
+
+std::span<const Budget> all_budgets() {
+    static constexpr auto all = [] {
+        std::array<Budget, budgets.size() + duties::table.size()> both{};
+        std::copy(duties::table.begin(), duties::table.end(),
+                  std::copy(budgets.begin(), budgets.end(), both.begin()));
+        return both;
+    }();
+    return all;
+}
+
+bool BudgetSum::add(const Count& of_run) {
+    ++runs;
+    if (of_run.cost.needless > 0) ++bad_runs;
+    total.needless += of_run.cost.needless;
+    total.all += of_run.cost.all;
+    if (of_run.cost.needless <= worst.cost.needless) return false;
+    worst = of_run;
+    return true;
+}
+
+bool BudgetSum::can_judge(const Budget& budget) const {
+    return is_significant(total) || is_over(budget);
+}
+
+// A single run must not decide. Even a budget of 0% allows a few, because a long campaign meets
+// every coincidence.
+bool BudgetSum::is_over(const Budget& budget) const {
+    if (budget.percent == 0) return bad_runs > 3 + runs / 1'000;
+    return exceeds({total.needless - worst.cost.needless, total.all}, budget);
+}
+
+bool BudgetSum::is_far_over(const Budget& budget) const {
+    BudgetSum half = *this;
+    half.bad_runs /= 2;
+    half.total.needless -= (total.needless - worst.cost.needless) / 2;
+    return half.bad_runs > 3 && half.is_over(budget);
+}
+
+}  // namespace whitewater::scenarios

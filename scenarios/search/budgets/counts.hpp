@@ -1,0 +1,41 @@
+// The counts of all budgets, for one run and for many.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "scenarios/search/budgets/budgets.hpp"
+#include "sim/base/ids.hpp"
+#include "sim/base/time.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns `budgets`, and then those of duties/table.hpp.
+std::span<const Budget> all_budgets();
+
+struct Count {
+    Cost cost;
+    NodeId server{};  // of the first bad case; nobody: unknown
+    Time at{};
+};
+using Counts = std::vector<Count>;  // in the order of all_budgets(); empty: not measured
+
+// The sum of one budget over many runs. Their order doesn't matter.
+struct BudgetSum {
+    Cost total;
+    Count worst;             // of one run
+    std::uint64_t runs = 0;  // that were measured
+    std::uint64_t bad_runs = 0;
+
+    // Returns true if no earlier run was as bad.
+    bool add(const Count& of_run);
+    // Returns whether there are enough cases to judge.
+    bool can_judge(const Budget& budget) const;
+
+    // Returns whether the budget is exceeded by more than bad luck explains.
+    bool is_over(const Budget& budget) const;
+    // Returns whether it is exceeded so clearly that more runs would hardly change that.
+    bool is_far_over(const Budget& budget) const;
+};
+
+}  // namespace whitewater::scenarios

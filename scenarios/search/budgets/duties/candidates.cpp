@@ -1,0 +1,98 @@
+// The duties of candidates: when to begin an election, and when to go on with it.
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+bool may_have_been_called(const Server& s) {
+    return s.candidacy.called_in != 0 && s.candidacy.called_in >= s.term_before;
+}
+
+void on_timeout(Model& at, Server& s) {
+    Candidacy& own = s.candidacy;
+    at.count("late_elections", s);
+    if (!may_have_been_called(s))
+        at.count("needless_votes", s,
+                 {s.heeded_leader < at.now() && at.is_recent(s, s.heeded_leader)});
+    // A server that is no voter may be the only one whose log can win (§4.2.2).
+    at.count("non_voter_elections", s,
+             {!s.is_voter() && s.committed >= std::max(s.members_index, s.last_change) &&
+              !own.blocks_another});
+    const Duration pause = at.now() - own.began;
+    if (own.attempts >= 2 && at.raft.election.max - at.raft.election.min >= milliseconds(100) &&
+        at.time_since(s, own.began - own.pause) > pause)
+        at.count("same_timeouts", s, {pause == own.pause});
+    own.pause = pause;
+    own.began = s.quiet_since = at.now();
+    own.support = NodeSet::of(s.id);
+    if (at.is_free(s) && s.synced < at.now()) own.blocks_another = false;
+    ++own.attempts;
+}
+
+void on_own_vote(Model& at, const Event& event) {
+    Server& s = event.server;
+    Candidacy& own = s.candidacy;
+    const Message* cause = s.cause_of(event.record);
+    if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == s.term_before)
+        own.transfer_term = s.term;
+    // In one step, n1 may apply the change that makes it the only voter, and win its pre-vote.
+    if (at.raft.pre_vote && at.has(Feature::majorities) && !may_have_been_called(s) &&
+        s.members_index >= s.last_change)
+        at.count("ignored_pre_vote", s,
+                 {!s.members.is_met_by(own.may_support | NodeSet::of(s.id))});
+    if (!own.is_pre_vote) on_timeout(at, s);
+    own.is_pre_vote = false;
+    own.may_support = own.support = NodeSet::of(s.id);
+}
+
+void on_support(Model& at, const Event& event) {
+    Server& s = event.server;
+    Candidacy& own = s.candidacy;
+    const Message& m = *event.message;
+    const bool is_pre_vote = m.kind == MessageKind::pre_vote_reply;
+    if (s.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
+    if (m.term != s.term + (is_pre_vote ? 1 : 0) || m.sent <= own.began) return;
+    if (is_pre_vote && (m.request == nullptr || m.request->sent < own.began)) return;
+    // The call may have timed out, also because the clock has jumped.
+    if (at.now() - own.began > at.raft.election.min / 2 || s.clock.hurried >= own.began) return;
+    own.support.insert(event.record.peer);
+    if (at.has(Feature::majorities) && s.members.is_met_by(own.support))
+        at.expect_in_role("ignored_votes", s, at.at_once, [] { return false; });
+}
+
+void on_message_to_candidate(Model& at, const Event& event) {
+    Server& s = event.server;
+    Candidacy& own = s.candidacy;
+    const Message& m = *event.message;
+    const bool is_unknown = m.kind == MessageKind::other;
+    if (m.kind == MessageKind::timeout_now || (is_unknown && at.has(Feature::transfers)))
+        own.called_in = std::max({own.called_in, m.term, m.term == 0 ? s.term : 0});
+    if (is_unknown || (m.kind == MessageKind::pre_vote_reply && m.answer != Message::Answer::no))
+        own.may_support.insert(event.record.peer);
+    if (!event.is_prompt) return;
+    if (m.answers_vote() && m.answer == Message::Answer::yes) on_support(at, event);
+    // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
+    const bool is_only_successor = at[event.record.peer].office.called == NodeSet::of(s.id);
+    if (m.kind == MessageKind::timeout_now && m.term == s.term && s.is_voter() &&
+        is_only_successor && !s.is_replacement && s.role == Role::follower &&
+        s.members_index >= s.last_change)
+        at.expect_in_role("late_transfers", s, at.at_once, [] { return false; });
+}
+
+}  // namespace
+
+void watch_candidates(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.what == What::changes_role || event.what == What::changes_term)
+        if (!s.leads()) look_at_election_timer(at, s);
+    if (event.what == What::gets) return on_message_to_candidate(at, event);
+    if (event.what == What::votes && event.record.peer == s.id) return on_own_vote(at, event);
+    if (event.what != What::sends || event.message->kind != MessageKind::pre_vote) return;
+    if (s.candidacy.began == at.now()) return;
+    if (!at.raft.pre_vote && at.has(Feature::no_pre_vote)) at.count("ignored_pre_vote", s, {true});
+    on_timeout(at, s);
+    s.candidacy.is_pre_vote = true;
+}
+
+}  // namespace whitewater::scenarios::duties

@@ -1,0 +1,162 @@
+// The duties towards clients: redirects (§6.2), reads (§6.4), and leases (§6.4.1).
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+auto answer_test(const Model& at, NodeId client) {
+    return [&at, client, seq = at.seq()] { return at.answer_to(client) > seq; };
+}
+
+// A round may have begun a heartbeat before the message that a follower has answered.
+bool deserves_lease(const Model& at, const Server& s) {
+    if (s.office.lease_end > at.now() + at.at_once && s.clock.changed < s.role_began) return true;
+    if (s.office.asked_to_transfer != long_ago || s.members.voters().size() < 2) return false;
+    const Time began = s.of_quorum(&Peer::confirmed, at.now()) - at.raft.heartbeat * 11 / 10;
+    const Duration timeout = at.raft.election.min;
+    const Duration length = timeout - timeout * at.raft.drift_bound.ppm / Ratio::one;
+    return began > std::max({s.role_began, s.members_began, s.disturbed, s.slow_sync_ended}) &&
+           at.now() - began < length * 3 / 4;
+}
+
+Time last_addition(const Server& s) {
+    Time last = long_ago;
+    for (const Peer& peer : s.office.peers) last = std::max(last, peer.added);
+    return last;
+}
+
+void on_read(Model& at, const Event& event) {
+    Server& s = event.server;
+    Office& office = s.office;
+    const NodeId client = event.record.peer;
+    const bool is_ready = event.is_prompt && s.is_settled() && at.has(Feature::majorities);
+    if (is_ready && at.raft.reads == ReadMode::lease && deserves_lease(at, s))
+        at.expect_in_role("unused_leases", s, at.at_once, answer_test(at, client));
+    // It may wait for the end of an earlier round, or of a lost call.
+    const bool is_first =
+        is_ready && at.raft.reads == ReadMode::index && office.reads.empty() &&
+        (!at.makes_calls() || at.is_faultless()) &&
+        s.of_quorum(&Peer::confirmed, at.now()) > std::max(office.had_reads, last_addition(s));
+    if (is_first)
+        at.expect_in_role("late_reads", s, at.at_once,
+                          [&s, seq = at.seq()] { return s.sent > seq; });
+    office.reads.push_back(
+        {client, event.record.op, at.now(), is_first ? at.now() : at.now() + at.in_time});
+}
+
+void on_confirmation(Model& at, Server& s) {
+    Office::Read& read = s.office.reads.front();
+    if (!s.is_settled() || !at.has(Feature::majorities) || !at.is_free(s) ||
+        s.of_quorum(&Peer::confirmed, at.now()) < read.round)
+        return;
+    if (std::max({s.disturbed, s.slow_sync_ended, s.members_began}) < read.arrived)
+        at.expect_in_role("late_reads", s, at.at_once, answer_test(at, read.client));
+    read.round = Time::never();
+}
+
+void on_read_at_follower(Model& at, Server& s) {
+    const Server& leader = at[s.heard_from];
+    if (!at.raft.follower_reads || !at.has(Feature::follower_reads)) return;
+    s.readers.push_back(s.got_from);
+    if (!at.is_faultless() || !leader.leads() || !leader.is_settled() ||
+        !leader.others().contains(s.id))
+        return;
+    at.expect_in_role("unused_follower_reads", s, at.in_time + at.longest_round * 4,
+                      [&at, &s, &leader, seq = at.seq()] {
+                          return s.served > seq || !at.is_faultless() ||
+                                 leader.duties_began > seq || s.committed < leader.committed;
+                      });
+}
+
+void on_request(Model& at, const Event& event) {
+    Server& s = event.server;
+    s.got = nullptr;
+    s.got_at = event.is_prompt ? at.seq() : 0;
+    s.got_from = event.record.peer;
+    const bool is_read = at.read_of(s.got_from) == event.record.op;
+    if (s.leads()) {
+        at.count("refused_requests", s);
+        if (is_read) on_read(at, event);
+        if (at.has(Feature::own_raft) && s.last() >= s.committed + at.raft.uncommitted)
+            at.expect_in_role("ignored_overload", s, {},
+                              [&s, last = s.last(), commit = s.committed] {
+                                  return s.last() == last || s.committed > commit;
+                              });
+        // It is unknown what an operation was that its client has given up.
+        if (!at.is_current(s.got_from, event.record.op)) s.office.had_reads = Time::never();
+    } else if (event.is_prompt && s.heard_from != nobody && at.is_recent(s, s.heard_leader)) {
+        if (is_read) on_read_at_follower(at, s);
+        at.expect_in_role("ignored_requests", s, at.at_once,
+                          [&s, seq = at.seq()] { return s.sent > seq; });
+    }
+}
+
+// Only our own Raft obeys `uncommitted`. Another one may have any limit on pending requests.
+bool has_room(const Model& at, const Server& s) {
+    if (at.has(Feature::own_raft)) return s.last() - s.committed < at.raft.uncommitted;
+    return s.last() == s.committed && s.office.reads.empty();
+}
+
+void on_answer_to_client(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.message->answer == Message::Answer::yes) s.served = at.seq();
+    std::erase(s.readers, event.record.peer);
+    std::vector<Office::Read>& reads = s.office.reads;
+    const auto read = std::find_if(reads.begin(), reads.end(),
+                                   [&](const auto& each) { return each.op == event.record.op; });
+    if (read != reads.end()) {
+        // Only a lease lets it answer at once.
+        if (event.record.cause == s.got_at && event.record.peer == s.got_from &&
+            event.message->answer == Message::Answer::yes && at.raft.reads == ReadMode::lease &&
+            s.members.voters().size() > 1 &&
+            s.of_quorum(&Peer::may_have_heard, at.now()) < at.now() - at.at_once)
+            at.count("wrong_status", s, {s.office.lease_end == Time{}});
+        reads.erase(read);
+        s.office.had_reads = std::max(s.office.had_reads, at.now());
+    }
+    if (event.message->answer != Message::Answer::no || event.record.cause != s.got_at ||
+        event.record.peer != s.got_from || s.highest_term_heard > s.term)
+        return;
+    if (!s.leads()) {
+        if (s.heard_from != nobody && at.is_recent(s, s.heard_leader) &&
+            s.candidacy.called_in < s.term)
+            at.count("wrong_redirects", s, {event.message->leader != s.heard_from});
+    } else if (s.is_settled() && s.is_voter() && !at.may_be_transferring(s) && has_room(at, s)) {
+        at.count("refused_requests", s, {true});
+    }
+}
+
+// Once the leader may have answered, a read only waits for the follower's log.
+void watch_readers(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.what == What::gets && event.message->kind == MessageKind::other) s.readers.clear();
+    const bool has_other_leader = event.what == What::changes_role && event.record.peer != s.leader;
+    if (!has_other_leader && event.what != What::changes_term) return;
+    for (const NodeId client : s.readers)
+        at.expect("abandoned_reads", s, at.in_time,
+                  [&s, leader = s.leader, is_answered = answer_test(at, client)] {
+                      return is_answered() || s.leader == leader;
+                  });
+    s.readers.clear();
+}
+
+}  // namespace
+
+void watch_clients(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.what == What::gets_request) return on_request(at, event);
+    if (event.what == What::answers_client) return on_answer_to_client(at, event);
+    if (!s.readers.empty()) watch_readers(at, event);
+    // A follower may have forwarded a read.
+    if (event.what == What::gets && event.message->kind == MessageKind::other)
+        s.office.had_reads = Time::never();
+    if (!s.leads() || s.office.reads.empty()) return;
+    if (event.what == What::gets && s.peer(event.record.peer).heard == at.now())
+        on_confirmation(at, s);
+    if (event.what != What::changes_role || Role{event.record.label} == Role::leader) return;
+    for (const Office::Read& read : s.office.reads)
+        at.expect("abandoned_reads", s, at.in_time, answer_test(at, read.client));
+}
+
+}  // namespace whitewater::scenarios::duties

@@ -1,0 +1,81 @@
+// Decides how much time a server has had, and judges what was expected of it.
+#include <utility>
+
+#include "scenarios/search/budgets/duties/model.hpp"
+
+namespace whitewater::scenarios::duties {
+
+Time Clock::true_time(LocalTime reading) const {
+    const std::int64_t rate = Ratio::one + drift_ppm;
+    if (rate <= 0) return changed;
+    const std::int64_t passed = reading.us - (changed + offset).us - (drift_ppm == 0 ? 0 : 2);
+    return changed + Duration{passed / rate * Ratio::one + passed % rate * Ratio::one / rate};
+}
+
+// A Raft that counts ticks may be early by one of them.
+bool Model::is_recent(const Server& s, Time since) const {
+    return s.clock.is_accurate() && s.clock.hurried < since &&
+           now_ - since < raft.election.min * 97 / 100 - raft.heartbeat;
+}
+
+Duration Model::time_since(const Server& s, Time since) const {
+    if (!s.is_up || s.is_paused || !s.clock.is_accurate()) return {};
+    return (now_ - std::max(since, s.disturbed)) * 97 / 100;
+}
+
+Duration Model::free_time_since(const Server& s, Time since) const {
+    return s.syncs > 0 ? Duration{} : time_since(s, std::max(since, s.synced));
+}
+
+bool Model::is_steady(const Server& s, NodeId other) const {
+    const Server& peer = servers_[other.value];
+    const Time trouble = std::max({s.links[other.value].had_gap, peer.links[s.id.value].had_gap,
+                                   s.restarted, peer.restarted});
+    // n1's call with entry 5 is lost, and its later calls on that connection wait behind it. Only
+    // the transport knows for how long, but the next leader has new connections.
+    if (makes_calls() && trouble >= (s.leads() ? s : peer).role_began) return false;
+    return now_ - trouble > raft.election.max * 2;
+}
+
+// §3.10: a leader gives up after about an election timeout.
+bool Model::may_be_transferring(const Server& s) const {
+    const Time asked = s.office.asked_to_transfer;
+    return asked != long_ago &&
+           time_since(s, std::max(asked, s.slow_sync_ended)) < raft.election.max * 2 + in_time;
+}
+
+void Model::count(Duty duty, const Server& s, Case one) {
+    count_at(duty, s.id, now_, one);
+}
+
+void Model::count_at(Duty duty, NodeId server, Time time, Case one) {
+    Count& sum = counts_[duty.row];
+    ++sum.cost.all;
+    if (one.is_bad && sum.cost.needless++ == 0) sum = {sum.cost, server, time};
+}
+
+void Model::expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done) {
+    fresh_.push_back({duty, &s, now_, within, std::move(is_done)});
+}
+
+void Model::advance_to(Time time) {
+    now_ = time;
+    disturb_slow_servers();
+    for (Expectation& each : fresh_) judge(each);
+    fresh_.clear();
+    while (!open_.empty() && open_.begin()->first < now_)
+        judge(open_.extract(open_.begin()).mapped());
+}
+
+void Model::judge(Expectation& open) {
+    const Server& s = *open.server;
+    if (s.disturbed >= open.began || !s.is_up || s.is_paused || !s.clock.is_accurate()) return;
+    const Time due = (s.syncs > 0 ? now_ : std::max(open.began, s.synced)) + open.within;
+    const bool is_done = open.is_done();
+    if (is_done || due < now_)
+        count_at(open.duty, s.id, open.began, {!is_done});
+    else if (now_ - open.began < raft.election.max + open.within)
+        open_.emplace(due, std::move(open));
+}
+
+}  // namespace whitewater::scenarios::duties

@@ -1,0 +1,60 @@
+// The duties of followers: to answer, to accept what matches, and to commit.
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+void on_replication(Model& at, const Event& event) {
+    const Server& s = event.server;
+    const Message& m = *event.message;
+    const Link& link = s.links[event.record.peer.value];
+    const sim::Seq seq = at.seq();
+    if (m.kind == MessageKind::append_entries && !at.is_steady(s, event.record.peer)) return;
+    at.expect("unanswered_appends", s, at.at_once,
+              [&s, &link, &m, seq] { return link.answered > seq || s.term > m.term; });
+    const bool is_append = m.kind == MessageKind::append_entries;
+    const Number term = is_append ? m.prev_term : m.last_term;
+    if (term == 0 || s.term_at(is_append ? m.prev : m.index) != term || m.term != s.term) return;
+    const Number needed = m.index > m.prev ? m.index : 0;
+    if (is_append)
+        at.expect_in_role("refused_appends", s, at.at_once, [&link, seq, needed] {
+            return link.agreed > seq && link.acknowledged >= needed;
+        });
+    // A follower may commit only what it has saved. Nobody reports the commit of a bootstrap entry.
+    const Number commit = std::min(m.commit, m.prev);
+    if (commit > std::max<Number>(s.committed, 1) && at.is_told(raft::Evidence::commits))
+        at.expect_in_role("late_commits", s, at.at_once,
+                          [&s, commit] { return s.committed >= commit; });
+}
+
+// Notes in the rejection where the leader should go on (§3.5).
+void compare_logs(const Server& follower, const Server& leader, Message& rejection) {
+    const Number prev = rejection.request->prev;
+    if (!leader.leads() || leader.term != rejection.term) return;
+    Number common = std::min(prev, follower.last());
+    while (common > follower.committed && follower.term_at(common) != leader.term_at(common))
+        --common;
+    if (common <= leader.snapshot || common == prev) return;
+    Number worth = std::min(prev, follower.last());
+    while (worth > common && follower.term_at(worth) == follower.term_at(prev)) --worth;
+    rejection.common = common;
+    rejection.worth = worth;
+}
+
+}  // namespace
+
+void watch_followers(Model& at, const Event& event) {
+    const Server& s = event.server;
+    Message* m = event.message;
+    if (event.what == What::gets && event.is_prompt && m->replicates() && m->term >= s.term)
+        on_replication(at, event);
+    if (event.what == What::sends && m->answer == Message::Answer::no && m->request != nullptr &&
+        m->request->prev != 0 && m->request->term == m->term)
+        compare_logs(s, at[event.record.peer], *m);
+    if (event.what == What::writes)
+        at.expect("unsynced_writes", s, at.at_once,
+                  [&s, file = event.record.label] { return !s.is_dirty.at(file); });
+}
+
+}  // namespace whitewater::scenarios::duties

@@ -1,0 +1,83 @@
+// Compares what a Raft reports with what it does. A wrong report blinds the checks.
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+bool contradicts_log(const Server& s, Number index, Number term) {
+    return s.term_at(index) != 0 && s.term_at(index) != term;
+}
+
+// A message may leave before the state that it is about is saved, or long after that has changed.
+bool is_mislabeled(const Server& s, const Message& m) {
+    if (m.replicates()) {
+        if (!s.leads() || m.term != s.term || !m.has_details) return false;
+        if (m.index > m.prev && contradicts_log(s, m.index, m.last_term)) return true;
+        if (m.kind == MessageKind::install_snapshot)
+            return m.offset > m.end || m.end > m.size || m.end - m.offset > m.bytes;
+        return contradicts_log(s, m.prev, m.prev_term) ||
+               (m.index != 0 && m.index - m.prev > m.bytes);
+    }
+    if (m.asks_for_vote())
+        return m.has_details && s.role == Role::candidate && m.term == s.term &&
+               (m.index != s.last() || contradicts_log(s, m.index, m.last_term));
+    if (m.request == nullptr || m.term == 0) return false;
+    const Message& request = *m.request;
+    if (m.kind == MessageKind::install_snapshot_reply && m.has_details && request.has_details)
+        return m.offset != request.offset || m.end > request.size;
+    if (m.answer != Message::Answer::yes || m.kind == MessageKind::pre_vote_reply) return false;
+    return m.index > std::max(s.last(), request.index) ||
+
+           (request.prev > s.last() && m.index >= request.prev);
+}
+
+void expect_status_after_message(Model& at, const Event& event) {
+    Server& s = event.server;
+    const Message& m = *event.message;
+    const NodeId from = event.record.peer;
+    if (m.replicates() && m.term >= s.term && s.leader != from)
+        at.expect("wrong_status", s, at.at_once, [&s, &m, from] {
+            const bool is_learner = !s.is_voter() && s.members.learners().contains(s.id);
+            const bool follows =
+                s.role == Role::learner || (s.role == Role::follower && !is_learner);
+            return s.term > m.term || (follows && s.leader == from);
+        });
+    if (!s.leads() || !m.answers_leader() || m.answer != Message::Answer::yes) return;
+    const Peer& peer = s.peer(from);
+    if (m.term == s.term && s.term_at(m.index) == s.term && s.term_at(peer.may_match) != s.term &&
+        peer.may_match < m.index && !peer.has_returned && s.members.voters().contains(from) &&
+        at.is_steady(s, from) && at.is_told(raft::Evidence::matches))
+        at.expect_in_role("wrong_status", s, at.at_once,
+                          [&peer, &m] { return peer.reported_match >= m.index; });
+}
+
+void expect_role(Model& at, const Server& s, const Message& sent) {
+    const bool stands = s.role == Role::pre_candidate || s.role == Role::candidate;
+    const bool is_new =
+        sent.kind == MessageKind::pre_vote ||
+        (sent.term == s.term && s.leader == nobody && s.role_began < s.candidacy.began);
+    // n1 asks for pre-votes, and hears from a leader while they wait for a save or a thread.
+    const bool is_late = s.has_stood && at.free_time_since(s, s.role_began) <= at.at_once;
+    if (!stands && is_new && !is_late)
+        at.expect_in_role("wrong_status", s, at.at_once, [&s] {
+            return s.leader != nobody && s.may_have_heard_leader >= s.candidacy.began;
+        });
+}
+
+}  // namespace
+
+void watch_labels(Model& at, const Event& event) {
+    const Server& s = event.server;
+    if (event.what == What::sends) {
+        if (event.message->has_details)
+            at.count("wrong_labels", s, {is_mislabeled(s, *event.message)});
+        if (event.message->asks_for_vote()) expect_role(at, s, *event.message);
+    }
+    if (event.what == What::gets && event.is_prompt) expect_status_after_message(at, event);
+    if (event.what == What::changes_members && s.role == Role::learner)
+        at.expect("wrong_status", s, at.at_once,
+                  [&s] { return s.role != Role::learner || !s.is_voter(); });
+}
+
+}  // namespace whitewater::scenarios::duties

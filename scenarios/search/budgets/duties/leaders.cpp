@@ -1,0 +1,186 @@
+// The duties of leaders: to send entries within their limits, to repair logs, and to commit.
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+// `last` is the end of the leader's log.
+void expect_entries(Model& at, Server& s, const Peer& peer, Number last) {
+    if (!peer.is_flowing || peer.match != peer.may_match) return;
+    if (std::max(peer.sent, peer.match) >= last || !at.is_recent(s, peer.heard)) return;
+    const bool pipelines = peer.prev != 0 && peer.flight.size() < at.raft.inflight &&
+                           at.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
+                           at.has(Feature::inflight);
+    const bool may_wait = peer.is_awaited && !at.has(Feature::inflight);
+    if (pipelines || (peer.match >= peer.sent && !may_wait))
+        at.expect_in_role("late_entries", s, at.at_once,
+                          [&peer, seq = at.seq()] { return peer.fed > seq || !peer.is_flowing; });
+}
+
+void on_acknowledgement(Model& at, Server& s, Peer& peer) {
+    expect_entries(at, s, peer, s.last());
+    if (!at.has(Feature::majorities) || !at.is_told(raft::Evidence::commits)) return;
+    if (peer.match <= s.committed || s.members_index < s.last_change) return;
+    // A leader may forget the match index of a silent follower.
+    NodeSet holders = NodeSet::of(s.id);
+    for (const NodeId id : s.others())
+        if (s.peer(id).match >= peer.match && at.is_recent(s, s.peer(id).heard)) holders.insert(id);
+    if (s.term_at(peer.match) == s.term && s.members.is_met_by(holders))
+        at.expect_in_role("late_commits", s, at.at_once,
+                          [&s, index = peer.match] { return s.committed >= index; });
+}
+
+void on_answer_to_leader(Model& at, const Event& event, Peer& peer) {
+    Server& s = event.server;
+    const Message& m = *event.message;
+    peer.heard_before = peer.may_have_heard;
+    peer.may_have_heard = at.now();
+    const bool is_unknown = m.kind == MessageKind::other || m.term == 0;
+    if (!is_unknown && (!m.answers_leader() || m.term != s.term)) return;
+    if (m.kind != MessageKind::install_snapshot_reply) peer.tries = {long_ago, long_ago};
+    const Number before = peer.may_match;
+    if (m.answer == Message::Answer::yes) peer.may_match = std::max(before, m.index);
+    if (is_unknown || (m.answer == Message::Answer::untold && !m.has_details))
+        peer.may_match = std::max(before, at[event.record.peer].last());
+    std::erase_if(peer.flight, [&peer](Number last) { return last <= peer.may_match; });
+    // The answer to a bare heartbeat may make room for one more, in case that others were lost.
+    if (m.index == 0) peer.flight_is_lost = true;
+    if (m.answer == Message::Answer::no) peer.is_flowing = false;
+    if (!event.is_intact || is_unknown || peer.has_returned) return;
+    // The answer to a message of an earlier term has the current one, too.
+    const bool is_current = m.request != nullptr && m.request->term == s.term;
+    if (m.answer == Message::Answer::no && !is_current) return;
+    if (!at.is_recent(s, peer.heard)) peer.match = 0;  // the leader may have forgotten it
+    peer.heard = at.now();
+    if (is_current) peer.confirmed = std::max(peer.confirmed, m.request->sent);
+    if (m.answer == Message::Answer::yes) {
+        peer.match = std::max(peer.match, m.index);
+        if (m.index == s.last() && event.is_prompt) peer.had_all = at.now();
+        if (m.index <= before) return;
+        peer.advanced = at.seq();
+        peer.is_flowing = true;
+        peer.is_awaited = !at.is_steady(s, event.record.peer);
+        on_acknowledgement(at, s, peer);
+    } else if (m.answer == Message::Answer::no && event.is_prompt && !peer.gets_snapshot &&
+               m.request->prev == peer.prev && peer.prev > peer.may_match) {
+        at.expect_in_role("late_repairs", s, at.at_once,
+                          [&peer, seq = at.seq()] { return peer.went_back > seq; });
+    }
+}
+
+void on_retransmission(Model& at, const Event& event, Peer& peer) {
+    const Server& s = event.server;
+    const Message& m = *event.message;
+    const Message* cause = s.got_from == event.record.peer ? s.cause_of(event.record) : nullptr;
+    const bool is_repair = cause != nullptr && cause->answer == Message::Answer::no &&
+                           cause->request != nullptr && cause->request->prev != 0;
+    if (is_repair && cause->common != 0 && m.prev < cause->request->prev) {
+        at.count("slow_repairs", s, {m.prev > std::max(cause->worth, peer.may_match)});
+        at.count("long_repairs", s, {m.prev < cause->common});
+    }
+    const bool is_outdated =
+        is_repair && cause->request->prev > std::max(peer.sent, peer.prev) && m.prev >= peer.prev;
+    const bool is_hasty = at.now() - peer.tries[0] < at.raft.heartbeat / 3 &&
+                          std::max(s.disturbed, peer.may_have_heard + at.at_once) < peer.tries[0] &&
+                          s.clock.is_accurate();
+    const bool is_double =
+        at.now() == s.role_began && s.disturbed < at.now() && peer.may_have_heard < at.now();
+    const bool is_clear = at.now() - peer.heard_before > at.at_once;  // which answer it is handling
+    const bool has_them = m.prev < std::min(peer.match, at[event.record.peer].last());
+    at.count("needless_resends", s,
+             {s.synced < at.now() &&
+              (is_hasty || is_double || (is_clear && (is_outdated || has_them)))});
+    // Tries that have waited for a save leave together, however far apart they were made.
+    if (s.synced < at.now()) peer.tries = {peer.tries[1], at.now()};
+    peer.flight.clear();
+    if (cause == nullptr || cause->answer != Message::Answer::yes) peer.is_flowing = false;
+}
+
+void count_limits(Model& at, const Server& s, Peer& peer, const Message& m) {
+    if (peer.flight.size() <= 1 && s.synced < at.now()) peer.flight_is_lost = false;
+    if (peer.flight.size() >= at.raft.inflight && !peer.flight_is_lost && at.has(Feature::inflight))
+        at.count("ignored_inflight", s, {peer.flight.size() > at.raft.inflight});
+    const Number backlog = std::max(s.last(), m.index) - m.prev;
+    if (backlog < 2 || !at.has(Feature::batch)) return;
+    if (backlog > at.raft.batch) at.count("ignored_batch", s, {m.index - m.prev > at.raft.batch});
+    if (backlog >= 4 && at.raft.batch > 1 && m.bytes < 4096)
+        at.count("small_batches", s, {m.index - m.prev == 1});
+}
+
+void on_append_sent(Model& at, const Event& event, Peer& peer) {
+    const Server& s = event.server;
+    const Message& m = *event.message;
+    if (m.index == 0 && m.has_details) return;  // a bare heartbeat
+    peer.gets_snapshot = false;
+    if (m.index != 0) peer.is_awaited = true;
+    if (!at.is_recent(s, peer.heard) || s.slow_sync_ended > peer.heard) peer.flight_is_lost = true;
+    if (m.prev < peer.prev) peer.went_back = at.seq();
+    if (m.prev == 0) {  // the beginning of the log, or the adapter doesn't tell
+        peer.fed = at.seq();
+        peer.sent = std::max(peer.sent, m.index);
+        peer.flight.assign(m.index > peer.may_match ? 1 : 0, m.index);
+    } else if (m.index > m.prev) {
+        if (m.prev < peer.sent) on_retransmission(at, event, peer);
+        peer.fed = at.seq();
+        peer.sent = m.index;
+        if (m.index > peer.may_match) peer.flight.push_back(m.index);
+        count_limits(at, s, peer, m);
+        // In some Rafts, only heartbeats carry the commit index.
+        if (m.commit != 0)
+            at.count("stale_commits", s, {m.commit < std::min(s.committed_before, m.prev)});
+    }
+    peer.prev = m.prev;
+}
+
+void on_elected(Model& at, const Server& s) {
+    at.count("hasty_step_downs", s);
+    if (at.raft.check_quorum) at.count("late_step_downs", s);
+    if (s.members_index < s.last_change) return;
+    at.expect_in_role("silent_leaders", s, at.at_once, [&s] {
+        for (const NodeId id : s.others())
+            if (s.links[id.value].led_in < s.term) return false;
+        return true;
+    });
+}
+
+// §6.2
+void on_step_down(Model& at, const Server& s) {
+    if (!s.is_voter() && s.is_settled() && s.highest_term_heard <= s.office.term &&
+        at.has(Feature::transfers) && at.is_recent(s, s.of_quorum(&Peer::heard, at.now())) &&
+        s.disturbed < s.members_began)
+        at.expect("missed_handovers", s, at.at_once, [&s] { return s.office.handed_over != 0; });
+    if (s.highest_term_heard > s.office.term || !s.is_voter() || s.members.is_joint()) return;
+    if (s.office.handed_over != 0 || s.members_index < s.last_change) return;
+    const Time heard = std::max(s.of_quorum(&Peer::heard, at.now()), s.role_began);
+    const bool has_quorum = at.is_recent(s, heard) && at.has(Feature::majorities) &&
+                            std::max(s.disturbed, s.slow_sync_ended) < heard;
+    // A leader that resigns on purpose may call its successors only afterwards.
+    if (has_quorum || (!at.raft.check_quorum && at.has(Feature::no_check_quorum)))
+        at.expect("hasty_step_downs", s, at.at_once, [&s] { return s.office.handed_over != 0; });
+}
+
+}  // namespace
+
+void watch_leaders(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.what == What::changes_role && s.leads() != (Role{event.record.label} == Role::leader))
+        return s.leads() ? on_step_down(at, s) : on_elected(at, s);
+    if (!s.leads()) return;
+    if (event.what == What::appends || event.what == What::changes_members)
+        for (const NodeId id : s.others())
+            if (event.what == What::appends || event.members.members().contains(id))
+                expect_entries(at, s, s.peer(id), event.record.a);
+    if (event.what != What::gets && event.what != What::sends) return;
+    if (!s.others().contains(event.record.peer)) return;
+    Peer& peer = s.peer(event.record.peer);
+    const Message& m = *event.message;
+    if (event.what == What::gets) return on_answer_to_leader(at, event, peer);
+    if (m.kind == MessageKind::append_entries) return on_append_sent(at, event, peer);
+    if (m.kind != MessageKind::install_snapshot && m.kind != MessageKind::other) return;
+    peer.fed = peer.went_back = at.seq();
+    peer.is_flowing = false;
+    if (m.kind == MessageKind::install_snapshot) peer.flight.clear();
+}
+
+}  // namespace whitewater::scenarios::duties

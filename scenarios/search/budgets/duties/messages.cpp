@@ -1,0 +1,152 @@
+// Reads the messages of a run, and finds the request that a reply answers.
+#include "kv/observe/fetch.hpp"
+#include "kv/trace_schema.hpp"
+#include "scenarios/search/budgets/duties/model.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+void read_detail(const sim::Detail& detail, Message& m) {
+    using Key = kv::TraceDetail;
+    using enum kv::MessageOutcome;
+    const auto key = static_cast<Key>(detail.key);
+    if (key == Key::outcome) {
+        const auto said = static_cast<kv::MessageOutcome>(detail.value);
+        const bool is_no = said == refused || said == rejected || said == busy;
+        m.answer = is_no ? Message::Answer::no : Message::Answer::yes;
+    }
+    if (key == Key::prev_index) m.prev = detail.value;
+    if (key == Key::prev_term) m.prev_term = detail.value;
+    if (key == Key::last_term) m.last_term = detail.value;
+    if (key == Key::commit) m.commit = detail.value;
+    if (key == Key::offset) m.offset = detail.value;
+    if (key == Key::end) m.end = detail.value;
+    if (key == Key::size) m.size = detail.value;
+    // The transport repeats a message of unknown age, so it can't be the news that a duty awaits.
+    if (key == Key::retransmission) m.sent = long_ago;
+    if (key == Key::leader) m.leader = {static_cast<std::uint32_t>(detail.value)};
+}
+
+}  // namespace
+
+Event Model::read(What what, const sim::Record& record, sim::Details details) {
+    seq_ = record.seq;
+    Event event{what, record, (*this)[record.node]};
+    if (what == What::sends || what == What::answers_client) read_sent(event, details);
+    if (what == What::gets) read_delivered(event);
+    if (what == What::gets_request) event.is_prompt = is_free(event.server);
+    if (what == What::changes_members)
+        event.members = raft::Configuration(details.nodes(kv::TraceDetail::voters) & machines,
+                                            details.nodes(kv::TraceDetail::learners) & machines,
+                                            details.nodes(kv::TraceDetail::old_voters) & machines);
+    if (is_node(record.peer) && !machines.contains(record.peer)) event.what = What::nothing;
+    return event;
+}
+
+void Model::read_sent(Event& event, sim::Details details) {
+    const sim::Record& record = event.record;
+    const Server& s = event.server;
+    Message& m = event.what == What::sends ? messages_.emplace_back() : to_client_ = {};
+    event.message = &m;
+    m.seq = seq_;
+    m.sent = now_;
+    m.kind =
+        std::min(MessageKind{record.label}, MessageKind::other);  // adapters have no later ones
+    // n2 follows, and passes a chunk of its own snapshot to n3. That doesn't make it n3's leader.
+    if (m.kind == MessageKind::install_snapshot && !s.leads() && s.office.term != record.term)
+        m.kind = MessageKind::other;
+    m.term = record.term;
+    m.senders_term = s.term;
+    m.index = record.a;
+    m.bytes = record.b;
+    m.may_be_damaged = !damaging_.empty();
+    // n2 fetches after its entry 7. That says neither yes nor no, so n2 may have the whole log.
+    const bool is_fetch = kv::last_term_of_fetch(record, details).has_value();
+    has_seen_fetch_ = has_seen_fetch_ || is_fetch;
+    m.has_details = !details.is_empty() && !is_fetch;
+    for (const sim::Detail& detail : details) read_detail(detail, m);
+    if (event.what != What::sends) return;
+    if (by_seq_.size() <= seq_) by_seq_.resize(2 * seq_ + 1);
+    by_seq_[seq_] = &m;
+    m.previous = s.links[record.peer.value].sent;
+    if (m.sent == long_ago) event.what = What::nothing;  // its transport acts, and not the server
+    m.is_for_transfer = m.kind == MessageKind::request_vote && m.term == s.candidacy.transfer_term;
+    const Message* cause = s.cause_of(record);
+    if (cause == nullptr || s.got_from != record.peer) return;
+    if (s.links[record.peer.value].unanswered == 1 &&
+        (cause->replicates() ? m.answers_leader() : cause->asks_for_vote() && m.answers_vote()))
+        m.request = cause;
+}
+
+void Model::read_delivered(Event& event) {
+    const sim::Record& record = event.record;
+    event.message = record.msg < by_seq_.size() ? by_seq_[record.msg] : nullptr;
+    if (event.message == nullptr) {
+        event.what = What::nothing;
+        return;
+    }
+    const Message& m = *event.message;
+    Link& link = event.server.links[record.peer.value];
+    const bool may_have_timed_out = makes_calls() && now_ - m.sent > raft.election.min / 2;
+    if (m.previous != link.newest || may_have_timed_out) link.had_gap = now_;
+    const bool may_be_dropped = makes_calls() && (m.replicates() || m.answers_leader()) &&
+                                !is_steady(event.server, record.peer);
+    event.is_intact = !m.may_be_damaged && !may_be_dropped && m.term != 0 && m.seq > link.newest &&
+                      m.sent != long_ago;
+    event.is_prompt = event.is_intact && is_free(event.server);
+}
+
+// A message without a kind, a term, or an answer may be whatever a duty waits for.
+void Model::follow_sent(const Event& event) {
+    const Message& m = *event.message;
+    Link& link = event.server.links[event.record.peer.value];
+    event.server.sent = link.sent = seq_;
+    link.sent_at = now_;
+    if (m.replicates() || m.kind == MessageKind::other)
+        link.led_in = std::max(m.term, event.server.term);
+    const bool is_reply = m.answers_vote() || m.answers_leader();
+    const bool answers_several = link.unanswered > 1;
+    if (is_reply) link.unanswered = 0;
+    if (m.answers_leader() && event.record.peer == event.server.leader)
+        event.server.heeded_leader =
+            m.request != nullptr && m.request->term == m.term ? now_ : event.server.heard_leader;
+    if (!is_reply && m.kind != MessageKind::other) return;
+    link.answered = seq_;
+    if (m.answer != Message::Answer::no) link.agreed = seq_;
+    if (m.answers_vote() && m.answer != Message::Answer::no) event.server.quiet_since = now_;
+    if (m.answers_vote()) return;
+    const Number term = is_reply && m.term != 0 ? m.term : event.server.term;
+    if (term > link.term) link.acknowledged = 0;
+    link.term = std::max(link.term, term);
+    if (m.answer == Message::Answer::no) return;
+    link.acknowledged = std::max(link.acknowledged,
+                                 m.index == 0 || answers_several ? event.server.last() : m.index);
+}
+
+void Model::follow_delivered(const Event& event) {
+    const Message& m = *event.message;
+    Server& s = event.server;
+    Link& link = s.links[event.record.peer.value];
+    link.newest = std::max(link.newest, m.seq);
+    if (m.replicates() || m.asks_for_vote()) ++link.unanswered;
+    s.got = is_free(s) ? &m : nullptr;
+    s.got_at = seq_;
+    s.got_from = event.record.peer;
+    if (m.kind != MessageKind::pre_vote && m.kind != MessageKind::pre_vote_reply)
+        s.highest_term_heard = std::max(s.highest_term_heard, m.term);
+    if (m.term == 0 || m.answer == Message::Answer::no)
+        s.highest_term_heard = std::max(s.highest_term_heard, (*this)[s.got_from].term);
+    if (m.answers_vote() || m.answers_leader()) return;
+    // Being asked for a vote is no reason to wait, unless the server can't ask that candidate back.
+    if (!m.asks_for_vote() || !s.members.voters().contains(s.got_from)) s.quiet_since = now_;
+    if (m.asks_for_vote()) return;
+    s.may_have_heard_leader = now_;
+    if (!event.is_prompt || !m.replicates() || m.term < s.term) return;
+    s.heard_leader = now_;
+    s.heard_from = m.term == s.term ? event.record.peer : nobody;
+    s.candidacy.attempts = 0;
+    s.candidacy.blocks_another = false;
+}
+
+}  // namespace whitewater::scenarios::duties

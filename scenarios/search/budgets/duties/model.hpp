@@ -1,0 +1,159 @@
+// Follows the servers of a run, and counts the cases of the duties.
+#pragma once
+
+#include <bitset>
+#include <deque>
+#include <functional>
+#include <map>
+#include <set>
+
+#include "raft/judge/traits.hpp"
+#include "scenarios/language/setup.hpp"
+#include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/search/budgets/duties/state.hpp"
+#include "scenarios/search/budgets/duties/table.hpp"
+
+namespace whitewater::scenarios::duties {
+
+enum class What : std::uint8_t {
+    nothing,  // that matters here
+    other,    // only the model follows it
+    sends,
+    gets,
+    answers_client,
+    gets_request,
+    changes_role,
+    changes_term,
+    changes_members,
+    votes,
+    appends,
+    commits,
+    takes_snapshot,
+    saves,
+    writes,
+};
+What what_is(const sim::Record& record);
+
+struct Event {
+    What what;
+    const sim::Record& record;
+    Server& server;
+    Message* message = nullptr;
+    bool is_intact = false;  // the message is neither damaged, nor a copy, nor overtaken
+    bool is_prompt = false;  // it is intact, and no save or stall can be blocking the server
+    raft::Configuration members{};
+};
+
+struct Case {
+    bool is_bad = false;
+};
+
+class Model {
+  public:
+    Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_traits);
+
+    // For each event, call advance_to(), and then either the next two or follow_others().
+    void advance_to(Time time);
+    Event read(What what, const sim::Record& record, sim::Details details);
+    void follow(const Event& event);
+    void follow_others(const sim::Record& record, sim::Details details);
+
+    Time now() const { return now_; }
+    sim::Seq seq() const { return seq_; }
+    Server& operator[](NodeId id) { return servers_[id.value]; }
+    bool has(Feature feature) const { return !lacking_.contains(feature); }
+    bool is_told(raft::Evidence what) const { return !untold_[static_cast<std::size_t>(what)]; }
+    // Returns the client's operation if it is a read that needs no entry.
+    OperationId read_of(NodeId client) const { return reads_[client.value]; }
+    bool is_current(NodeId client, OperationId op) const { return invoked_[client.value] == op; }
+    // Returns the last event in which any server answered the client.
+    sim::Seq answer_to(NodeId client) const { return answers_[client.value]; }
+    bool is_faultless() const { return is_faultless_; }  // so far
+    bool has_seen_fetch() const { return has_seen_fetch_; }
+    bool is_snapshot_wanted() const { return snapshot_wanted_; }
+
+    // Returns true if no election timeout that began at `since` can have passed for the server.
+    bool is_recent(const Server& s, Time since) const;
+    // Returns for how long the server has certainly been running since then, by its own clock.
+    Duration time_since(const Server& s, Time since) const;
+    // Does the same, but only since its last sync, which may have blocked it.
+    Duration free_time_since(const Server& s, Time since) const;
+    bool is_free(const Server& s) const { return s.syncs == 0 && s.disturbed <= now_; }
+    // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
+    // until it has reconnected.
+    bool is_steady(const Server& s, NodeId other) const;
+    // A Raft with threads sends its requests as calls. They time out, and may wait for each other.
+    bool makes_calls() const { return makes_calls_; }
+    // Returns true if a transfer may be keeping the leader from other work.
+    bool may_be_transferring(const Server& s) const;
+
+    void count(Duty duty, const Server& s, Case one = {});
+    // Counts a case, which is bad unless `is_done` before the server has been free for `within`.
+    // If a fault disturbs the server until then, there is no case.
+    void expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done);
+    // Does the same, but another role, term, or configuration ends the duty.
+    template <class Test>
+    void expect_in_role(Duty duty, const Server& s, Duration within, Test is_done) {
+        expect(duty, s, within,
+               [&s, seq = seq_, is_done] { return s.duties_began > seq || is_done(); });
+    }
+    const auto& counts() const { return counts_; }
+
+    const RaftSettings& raft;
+    const raft::Traits traits;
+    const NodeSet machines;
+    const Duration at_once;  // leaves time to collect a batch, but not to wait for a heartbeat
+    const Duration in_time;  // leaves time to wait for a heartbeat
+
+    const Duration longest_round;  // there and back, with a sync on each side
+
+  private:
+    struct Expectation {
+        Duty duty;
+        const Server* server;
+        Time began;
+        Duration within;
+        std::function<bool()> is_done;
+    };
+
+    struct SlowApplying {
+        NodeSet servers;
+        Duration by;
+    };
+
+    void disturb_slow_servers();
+    void judge(Expectation& open);
+    void count_at(Duty duty, NodeId server, Time time, Case one);
+    void read_sent(Event& event, sim::Details details);
+    void read_delivered(Event& event);
+    void follow_sent(const Event& event);
+    void follow_delivered(const Event& event);
+    void follow_machine(const sim::Record& record, Server& s);
+    void follow_state(const Event& event, Server& s);
+    void follow_log(const sim::Record& record, Server& s);
+    void add_peers(Server& s, NodeSet added) const;
+
+    bool is_faultless_;
+    bool has_seen_fetch_ = false;
+    const raft::Configuration first_members_;
+    std::set<Feature> lacking_;
+    const bool makes_calls_ = has(Feature::threads) && !has(Feature::own_raft);
+    std::bitset<raft::evidence_count> untold_;
+    Time now_;
+    sim::Seq seq_ = 0;
+    std::vector<Server> servers_;
+    std::deque<Message> messages_;
+    std::vector<Message*> by_seq_;
+    Message to_client_;
+    std::set<std::uint64_t> damaging_;                     // the ordinals of such faults
+    std::map<std::uint64_t, SlowApplying> slow_applying_;  // by ordinal
+    bool snapshot_wanted_ = false;                         // the administrator has asked for one
+    std::array<OperationId, max_addresses> invoked_{};
+    std::array<OperationId, max_addresses> reads_{};
+    std::array<sim::Seq, max_addresses> answers_{};
+    std::vector<Expectation> fresh_;  // of this instant, in which most are met
+    std::multimap<Time, Expectation> open_;
+    std::array<Count, table.size()> counts_{};
+};
+
+}  // namespace whitewater::scenarios::duties

@@ -1,0 +1,129 @@
+// The duties towards the administrator: transfers (§3.10) and changes of members (§4).
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+bool is_transferring(const Model& at, const Server& s) {
+    const Time began = s.office.transfer_began;
+    return at.is_recent(s, began) && std::max(s.disturbed, s.members_began) < began;
+}
+
+void expect_no_entry(Model& at, const Server& s) {
+    at.expect("busy_transfers", s, {},
+              [&s, last = s.last()] { return s.last() == last || !s.leads(); });
+}
+
+void expect_handover(Model& at, Server& s) {
+    const Peer& successor = s.peer(s.office.successor);
+    if (successor.match != s.last() || !at.is_recent(s, successor.heard)) return;
+    at.expect_in_role("late_transfers", s, at.at_once,
+                      [&s, seq = s.office.transfer_seq, last = s.last()] {
+                          return s.office.handed_over > seq || s.last() > last;
+                      });
+}
+
+// A leader that is being removed may hand over by itself, to the voter with the longest log.
+void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
+    if (s.office.peers.empty() || s.office.term != s.term) return;
+    s.office.called.insert(to);
+    const Peer& successor = s.peer(to);
+    if (s.leads() && s.is_voter() && s.members_index >= s.last_change) {
+        const bool is_late = s.office.wanted.contains(to) && !at.may_be_transferring(s);
+        const bool is_behind = std::max(successor.may_match, at[to].last()) < s.last();
+        at.count("wrong_transfers", s, {is_late || is_behind});
+        if (!s.office.wanted.contains(to)) s.office.asked_to_transfer = at.now();  // its own idea
+    } else if (!s.is_voter() && !s.office.wanted.contains(to) && s.synced < at.now()) {
+        Number best = 0;
+        for (const NodeId id : s.members.voters())
+            if (at.is_recent(s, s.peer(id).heard)) best = std::max(best, s.peer(id).match);
+        at.count("wrong_transfers", s, {successor.may_match < best});
+    }
+}
+
+// §4.2.1
+void on_promotion(Model& at, Server& s, const Peer& peer) {
+    Time had_all = peer.may_have_heard;
+    if (peer.may_match < s.last()) had_all = std::min(had_all, s.log[peer.may_match].appended);
+    // A Raft may use a configuration long after it has appended it.
+    const Time decided = s.log[s.last_change - 1].appended;
+    at.count("early_promotions", s,
+             {at.time_since(s, std::max(had_all, s.slow_sync_ended)) >
+              at.now() - decided + at.raft.election.max * 2});
+}
+
+void on_members_changed(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.record.term != s.term || s.last_change == 0) return;
+    const NodeSet before = s.members.voters();
+    const NodeSet after = event.members.new_voters();
+    for (const NodeId id : after - before - NodeSet::of(s.id)) on_promotion(at, s, s.peer(id));
+    if (!s.office.change || s.office.asked_to_change != at.now() || s.members.is_joint()) return;
+    const NodeSet target = s.office.change->target.voters();
+    const bool is_detour =
+        !(after - before - target).is_empty() || !((before - after) & target).is_empty();
+    const bool is_partial = s.office.change->method == raft::ChangeMembers::Method::joint &&
+                            at.has(Feature::joint_consensus) && after != before && after != target;
+    at.count("wrong_changes", s, {is_detour || is_partial || event.members == s.members});
+}
+
+}  // namespace
+
+void on_asked_to_transfer(Model& at, Server& s, NodeId to) {
+    if (!s.leads()) return;
+    const bool is_free = !at.may_be_transferring(s) && at.is_free(s) && s.is_settled();
+    s.office.asked_to_transfer = at.now();
+    s.office.wanted.insert(to);
+    s.office.transfer_began = long_ago;  // a new request may replace the old one
+    if (!is_free || to == s.id || !s.members.new_voters().contains(to)) return;
+    s.office.successor = to;
+    s.office.transfer_seq = at.seq();
+    s.office.transfer_began = at.now();
+    expect_handover(at, s);
+}
+
+void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request) {
+    if (!s.leads()) return;
+    s.office.change.reset();
+    if (is_transferring(at, s) && at.is_free(s)) expect_no_entry(at, s);
+    if (!at.is_free(s) || !s.is_settled() || s.members.is_joint() || !s.is_voter()) return;
+    s.office.change = request;
+    s.office.asked_to_change = at.now();
+    if (request.target == s.members || at.may_be_transferring(s)) return;
+    if (!request.target.voters().contains(s.id)) return;  // it may leave that to a successor
+    for (const NodeId id : request.target.voters() - s.members.voters()) {
+        const Time had_all = s.peer(id).had_all;
+        if (!s.members.learners().contains(id) || !at.is_recent(s, had_all) ||
+            had_all <= std::max(s.disturbed, s.members_began))
+            return;
+    }
+    at.expect_in_role("ignored_changes", s, at.in_time,
+                      [&s, change = s.last_change] { return s.last_change != change; });
+}
+
+void watch_requests(Model& at, const Event& event) {
+    Server& s = event.server;
+    const NodeId peer = event.record.peer;
+    if (event.what == What::sends) {
+        const MessageKind kind = event.message->kind;
+        if (kind == MessageKind::timeout_now) on_timeout_now_sent(at, s, peer);
+        if (kind == MessageKind::timeout_now ||
+            (kind == MessageKind::other && s.office.wanted.contains(peer)))
+            s.office.handed_over = at.seq();
+    }
+    if (!s.leads()) return;
+    // Another server may have forwarded a request.
+    if (event.what == What::gets && event.message->kind == MessageKind::other &&
+        at.has(Feature::transfers))
+        s.office.asked_to_transfer = at.now();
+    if (event.what == What::changes_members) on_members_changed(at, event);
+    if (s.office.transfer_began == long_ago || !is_transferring(at, s)) return;
+    if (event.what == What::gets && event.is_prompt && peer == s.office.successor &&
+        s.peer(peer).advanced == at.seq())
+        expect_handover(at, s);
+    if (event.what == What::gets_request && event.is_prompt && at.read_of(peer) != event.record.op)
+        expect_no_entry(at, s);
+}
+
+}  // namespace whitewater::scenarios::duties

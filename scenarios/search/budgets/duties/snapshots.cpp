@@ -1,0 +1,158 @@
+// The duties around snapshots: to take them, to compact the log, and to transfer them (§5).
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios::duties {
+
+namespace {
+
+// A library that decides itself when to take a snapshot may wait for this many entries.
+constexpr Number own_threshold = 100;
+// The bytes that a message may need besides its chunk.
+constexpr Number overhead = 1024;
+// A leader need not keep more entries than this for a follower that gets a snapshot.
+constexpr Number short_backlog = 1000;
+
+bool is_same_snapshot(const Message* a, const Message& b) {
+    return a != nullptr && a->term == b.term && a->index == b.index && a->size == b.size;
+}
+
+void on_snapshot_taken(Model& at, const Event& event) {
+    Server& s = event.server;
+    const Number index = event.record.a;
+    const Number every = at.raft.snapshot_every == 0 ? own_threshold : at.raft.snapshot_every;
+    // A new member may need a snapshot that names it.
+    const Number least = at.is_snapshot_wanted() || s.last_change > s.snapshot
+                             ? 1
+                             : (std::min(every, own_threshold) + 1) / 2;
+    at.count("early_snapshots", s, {index < s.snapshot + least});
+    s.snapshot = index;
+    s.snapshot_step = event.record.cause;
+    Number unneeded = index - std::min(index, at.raft.keep);
+    for (const NodeId id : s.leads() ? s.others() : NodeSet()) {
+        Peer& peer = s.peer(id);
+        if (!at.is_recent(s, peer.heard) || s.disturbed >= peer.heard) peer.was_given_up = true;
+        const Time heard = std::max(peer.may_have_heard, peer.added);
+        if (peer.chunk != nullptr && at.time_since(s, heard) < at.raft.election.max * 2)
+            unneeded = std::min(unneeded, peer.match);
+    }
+    s.compacted = std::max(s.compacted, unneeded);
+}
+
+void on_transfer_begun(Model& at, const Event& event, Peer& peer) {
+    const Server& s = event.server;
+    const Message& m = *event.message;
+    if (at.has(Feature::keep)) {
+        at.count("uncompacted_logs", s);
+        at.count("ignored_keep", s,
+                 {peer.match > s.loaded && at.now() - peer.heard_before > at.at_once &&
+                  at.is_recent(s, peer.heard) && s.synced < at.now() &&
+                  peer.match + at.raft.keep >= std::max(s.snapshot, m.index) &&
+                  at[event.record.peer].last() >= peer.match});
+    }
+    const bool is_loop = peer.chunk != nullptr && !peer.was_given_up && m.index <= s.snapshot &&
+                         m.index < peer.chunk->index + short_backlog &&
+                         (peer.match >= peer.chunk->index || peer.advanced < peer.chunk->seq);
+    at.count("snapshot_loops", s, {is_loop && s.cause_of(event.record) != nullptr});
+    peer.was_given_up = false;
+}
+
+void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
+    const Server& s = event.server;
+    const Message& m = *event.message;
+    if (at.has(Feature::chunk))
+        at.count("ignored_chunk", s,
+                 {m.end > m.offset + at.raft.chunk || m.bytes > at.raft.chunk + overhead});
+    if (m.has_details && m.end == m.offset) return;  // a heartbeat
+    const bool is_same = is_same_snapshot(peer.chunk, m);
+    if (!is_same) on_transfer_begun(at, event, peer);
+    if (!is_same || m.offset != peer.chunk->offset || !peer.gets_snapshot)
+        peer.tries = {long_ago, long_ago};
+    if (m.has_details)
+        at.count("repeated_chunks", s,
+                 {at.now() - peer.tries[0] < at.raft.heartbeat / 3 && s.clock.is_accurate() &&
+                  std::max(s.disturbed, s.synced) < peer.tries[0]});
+    peer.tries = {peer.tries[1], at.now()};
+    peer.chunk = &m;
+    peer.gets_snapshot = true;
+}
+
+void on_chunk_answered(Model& at, const Event& event, const Peer& peer) {
+    const Message& m = *event.message;
+    if (!peer.gets_snapshot || peer.has_returned || m.request != peer.chunk) return;
+    if (m.end == peer.chunk->offset || m.end >= peer.chunk->size || m.term != peer.chunk->term ||
+        peer.may_match >= peer.chunk->index)
+        return;
+    at.expect_in_role("late_chunks", event.server, at.at_once, [&peer, &m] {
+        return !peer.gets_snapshot || peer.chunk->offset != m.request->offset ||
+               peer.chunk->index != m.request->index;
+    });
+}
+
+// A follower may keep its chunks only in memory. But if it syncs them, they should be of use.
+void on_chunk_reply_sent(Model& at, const Event& event) {
+    Server& s = event.server;
+    const Message& m = *event.message;
+    Download& own = s.download;
+    if (own.chunk == nullptr || !m.has_details || m.term != own.chunk->term ||
+        event.record.cause != s.got_at || m.offset != own.chunk->offset) {
+        own = {};
+        return;
+    }
+    if (own.end > 0 && own.has_restarted)
+        at.count("forgotten_chunks", s, {m.end < own.end});
+    else if (m.request == own.chunk)
+        at.count("dropped_chunks", s,
+                 {m.end < (m.offset == own.end && m.offset > 0 ? own.chunk->end : own.end)});
+    if (m.end == own.chunk->size && s.committed < own.chunk->index)
+        at.expect_in_role("dropped_chunks", s, at.at_once,
+                          [&s, index = own.chunk->index] { return s.committed >= index; });
+    if (m.end != own.end) own.is_written = s.wrote_in == event.record.cause;
+    own.end = m.end;
+    own.has_restarted = false;
+}
+
+void watch_transfer(Model& at, const Event& event, Peer& peer) {
+    const Message& m = *event.message;
+    if (event.what == What::gets) {
+        if (event.is_prompt && m.kind == MessageKind::install_snapshot_reply && m.has_details)
+            on_chunk_answered(at, event, peer);
+    } else if (m.kind == MessageKind::install_snapshot) {
+        on_chunk_sent(at, event, peer);
+    } else if (m.prev != 0 && m.index > m.prev && m.prev + 1 < event.server.compacted &&
+               at.has(Feature::keep) && at.is_free(event.server)) {
+        at.count("uncompacted_logs", event.server, {true});
+    }
+}
+
+void expect_snapshot(Model& at, const Server& s, Number committed) {
+    const Number due = s.saved_snapshot + at.raft.snapshot_every + own_threshold;
+    if (at.raft.snapshot_every == 0 || committed <= due || !at.has(Feature::snapshots)) return;
+    at.expect("late_snapshots", s, at.in_time,
+              [&s, saved = s.saved_snapshot] { return s.saved_snapshot > saved; });
+}
+
+}  // namespace
+
+void watch_snapshots(Model& at, const Event& event) {
+    Server& s = event.server;
+    if (event.what == What::takes_snapshot) return on_snapshot_taken(at, event);
+    if (event.what == What::commits) return expect_snapshot(at, s, event.record.a);
+    if (event.what == What::saves && event.record.cause == s.snapshot_step &&
+        s.saved_snapshot < s.snapshot) {
+        s.saved_snapshot = s.snapshot;
+        at.count("late_snapshots", s);
+    }
+    if (event.what != What::sends && event.what != What::gets) return;
+    const Message& m = *event.message;
+    if (s.leads() && m.term == s.term && s.others().contains(event.record.peer))
+        watch_transfer(at, event, s.peer(event.record.peer));
+    if (event.what == What::sends && m.kind == MessageKind::install_snapshot_reply)
+        on_chunk_reply_sent(at, event);
+    if (event.what != What::gets || m.kind != MessageKind::install_snapshot) return;
+    // After the last chunk, a follower needs none of them. With the first, it may begin again.
+    if (!is_same_snapshot(s.download.chunk, m) || s.download.chunk->end == m.size || m.offset == 0)
+        s.download = {};
+    s.download.chunk = &m;
+}
+
+}  // namespace whitewater::scenarios::duties

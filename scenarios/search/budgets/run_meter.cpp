@@ -1,0 +1,166 @@
+// Puts each event together with its details, and shows it to the duties.
+#include "scenarios/search/budgets/run_meter.hpp"
+
+#include <fmt/ranges.h>
+
+#include <utility>
+#include <variant>
+
+#include "scenarios/search/budgets/duties/duties.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// A correct design, and the budgets that assume another one.
+struct Design {
+    bool (*is_used)(const duties::Model&);
+    const char* id;
+    const char* reason;
+    std::set<std::string_view> withheld;
+};
+const Design designs[] = {
+    // An append answers a fetch, so it comes only on demand, needs no reply, and may be dropped.
+    {[](const duties::Model& run) { return run.has_seen_fetch(); },
+     "not_checked.budgets_for_pushing",
+     "this Raft's followers pull their entries",
+     {"early_elections", "late_heartbeats", "untold_terms", "unanswered_appends", "refused_appends",
+      "late_commits", "wrong_status"}},
+    {[](const duties::Model& run) { return run.traits.limits_bytes; },
+     "not_checked.budgets_for_windows",
+     "this Raft has its own limit on the bytes in flight",
+     {"late_entries", "slow_writes"}},
+};
+
+}  // namespace
+
+class RunMeter::Duties {
+  public:
+    Duties(const Setup& setup, std::set<Feature> lacking, raft::Traits traits)
+        : model(setup, std::move(lacking), traits) {}
+
+    void add(const sim::Record& event) {
+        finish({});
+        is_over_ = is_over_ || event.seq > most_events || event.seq < last_.seq;
+        what_ = is_over_ ? duties::What::nothing : duties::what_is(event);
+        if (what_ != duties::What::nothing) last_ = event;
+    }
+
+    // Handles the last event, unless that has been done.
+    void finish(sim::Details details) {
+        if (what_ == duties::What::nothing) return;
+        const duties::What what = std::exchange(what_, duties::What::nothing);
+        advance_to(last_.time);
+        if (!is_node(last_.node)) return model.follow_others(last_, details);
+        const duties::Event event = model.read(what, last_, details);
+        for (const auto watch : duties::watchers) watch(model, event);
+        model.follow(event);
+    }
+
+    void ask(NodeId id, LocalTime now, const raft::Input& input) {
+        const auto* change = std::get_if<raft::ChangeMembers>(&input);
+        const auto* transfer = std::get_if<raft::TransferLeadership>(&input);
+        if (is_over_ || (change == nullptr && transfer == nullptr)) return;
+        if (last_.seq == 0) return;  // an audited run first takes place without a recording
+        finish({});
+        advance_to(std::max(model.now(), model[id].clock.true_time(now)));
+        if (change != nullptr) duties::on_asked_to_change(model, model[id], *change);
+        if (transfer != nullptr) duties::on_asked_to_transfer(model, model[id], transfer->to);
+    }
+
+    duties::Model model;
+
+  private:
+    // The model remembers each message, so it follows only the beginning of a very long run.
+    // Nor does it follow the repetition of a failed run.
+    static constexpr sim::Seq most_events = 200'000;
+
+    void advance_to(Time now) {
+        if (now <= model.now()) return;
+        model.advance_to(now);
+        if (now < next_look_) return;
+        next_look_ = now + model.raft.heartbeat;
+        for (const NodeId id : model.machines) duties::look_at_timers(model, model[id]);
+    }
+
+    sim::Record last_;
+    duties::What what_ = duties::What::nothing;
+    Time next_look_;
+    bool is_over_ = false;
+};
+
+// No event says when the administrator repeats a request, or whom it asks.
+class RunMeter::AskedServer final : public raft::Consensus {
+  public:
+    AskedServer(Duties& all, NodeId id, std::unique_ptr<raft::Consensus> inner)
+        : duties_(all), id_(id), inner_(std::move(inner)) {}
+
+    void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
+        inner_->start(now, disk, effects);
+    }
+    void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
+        duties_.ask(id_, now, input);
+        inner_->step(now, input, effects);
+    }
+    void resume(raft::Effects& effects) override { inner_->resume(effects); }
+    bool shut_down(LocalTime now, raft::Effects& effects) override {
+        return inner_->shut_down(now, effects);
+    }
+    raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
+    bool verifies_packets() const override { return inner_->verifies_packets(); }
+    void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
+    std::string stacks() const override { return inner_->stacks(); }
+
+  private:
+    Duties& duties_;
+    NodeId id_;
+    std::unique_ptr<raft::Consensus> inner_;
+};
+
+RunMeter::RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits)
+    : costs_(setup), duties_(std::make_unique<Duties>(setup, std::move(lacking), traits)) {}
+
+RunMeter::~RunMeter() = default;
+
+kv::ConsensusFactory RunMeter::watching(kv::ConsensusFactory factory) {
+    return [this, create = std::move(factory)](const raft::Settings& settings) {
+        return std::make_unique<AskedServer>(*duties_, settings.self, create(settings));
+    };
+}
+
+void RunMeter::on_record(const sim::Record& event, std::string_view text) {
+    costs_.on_record(event, text);
+    duties_->add(event);
+}
+
+void RunMeter::on_details(sim::Details details) {
+    costs_.on_details(details);
+    duties_->finish(details);
+}
+
+Counts RunMeter::counts() const {
+    Counts all;
+    for (const Cost& cost : costs_.costs()) all.push_back({cost});
+    for (const Count& count : duties_->model.counts())
+        all.push_back(duties_->model.is_told(raft::Evidence::roles) ? count : Count{});
+    // Each budget counts entries or messages of some kind, and a whole server shows neither.
+    if (!duties_->model.is_told(raft::Evidence::log)) all.assign(all.size(), {});
+    // The budgets expect the same timeouts everywhere. Other runs of a search judge them.
+    if (duties_->model.raft.has_own_election()) all.assign(all.size(), {});
+    for (const Design& design : designs)
+        for (std::size_t i = 0; i < all.size() && design.is_used(duties_->model); ++i)
+            if (design.withheld.contains(all_budgets()[i].name)) all[i] = {};
+    return all;
+}
+
+std::vector<Exemption> RunMeter::exemptions() const {
+    std::vector<Exemption> all;
+    for (const Design& design : designs)
+        if (design.is_used(duties_->model))
+            all.push_back({design.id,
+                           fmt::format("the budgets {}", fmt::join(design.withheld, ", ")),
+                           design.reason});
+    return all;
+}
+
+}  // namespace whitewater::scenarios

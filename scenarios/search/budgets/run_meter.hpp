@@ -1,0 +1,44 @@
+// Counts the cases of all budgets in one run: its needless work, and the duties that it neglects.
+//
+//     RunMeter meter(scenario.setup, {});
+//     run(scenario, {.recording = &meter, .consensus = meter.watching(kv::our_raft)});
+//     const Counts counts = meter.counts();
+#pragma once
+
+#include <memory>
+#include <set>
+
+#include "kv/cluster/cluster.hpp"
+#include "raft/judge/traits.hpp"
+#include "scenarios/runner/exemption.hpp"
+#include "scenarios/search/budgets/cost_meter.hpp"
+#include "scenarios/search/budgets/counts.hpp"
+
+namespace whitewater::scenarios {
+
+class RunMeter final : public sim::Sink {
+  public:
+    // `setup` must be fitted to the Raft, and outlive the meter. The Raft lacks these features.
+    RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits = {});
+    ~RunMeter() override;
+
+    // Returns a factory whose servers show the administrator's requests to this meter.
+    kv::ConsensusFactory watching(kv::ConsensusFactory factory);
+
+    void on_record(const sim::Record& event, std::string_view text) override;
+    void on_details(sim::Details details) override;
+    void on_fact(const sim::Fact&) override {}
+
+    // A budget has no cases if it doesn't model the Raft's design. The exemptions name those.
+    Counts counts() const;
+    std::vector<Exemption> exemptions() const;
+
+  private:
+    class Duties;
+    class AskedServer;
+
+    CostMeter costs_;
+    std::unique_ptr<Duties> duties_;
+};
+
+}  // namespace whitewater::scenarios

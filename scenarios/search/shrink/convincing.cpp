@@ -1,0 +1,177 @@
+// Compares findings, and proposes the drafts that are easier to believe.
+#include "scenarios/search/shrink/convincing.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "raft/safety/logged_read.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns the keys of the last writes, the latest first.
+std::vector<std::string> last_written_keys(const Draft& draft) {
+    constexpr std::size_t most_keys = 3;
+    std::vector<std::string> keys;
+    for (auto step = draft.steps.rbegin(); step != draft.steps.rend(); ++step)
+        if (const auto* operation = std::get_if<ClientOperation>(&step->action))
+            if (operation->kind != OperationKind::get && keys.size() < most_keys &&
+                std::count(keys.begin(), keys.end(), operation->key) == 0)
+                keys.push_back(operation->key);
+    if (keys.empty()) keys.emplace_back("x");  // the first key of a load
+    return keys;
+}
+
+Draft followed_by(Draft draft, Action action) {
+    draft.steps.push_back({std::exchange(draft.rest, seconds(1)), std::move(action)});
+    return draft;
+}
+
+Selector only_machine(NodeId machine) {
+    Selector selector;
+    SelectorItem& item = selector.items.emplace_back();
+    item.pick = Pick::node;
+    item.node = machine;
+    return selector;
+}
+
+// Adds drafts with the write before the step `at`: one in which the other steps keep their times,
+// and two in which one of the last ones comes as soon as the write is acknowledged. Then no
+// follower has heard of the commit. One of libraft that has would shut down, and end the run.
+void add_with_write(Draft draft, std::size_t at, ClientOperation put, std::vector<Draft>& drafts) {
+    const auto insert = [](Draft& into, std::size_t index, Draft::TimedStep step) {
+        into.steps.insert(into.steps.begin() + static_cast<std::ptrdiff_t>(index), std::move(step));
+    };
+    // A deposed leader would refuse a retry, and the client would stop waiting for its answer.
+    const OnLinks retries{{only_machine(put.client), put.via.value_or(Selector())}, MessageRule{}};
+    insert(draft, at, {{}, FaultStep{retries, seconds(2), true}});
+    insert(drafts.emplace_back(draft), at, {{}, put});
+    put.name = "witness";
+    insert(draft, at, {{}, put});
+    const Await acknowledged{{HasOutcome{put.name, {Outcome{}}}, {}}, {}, seconds(2)};
+    for (std::size_t i = draft.steps.size() - 1, count = 0; --i > at && count < 2;) {
+        if (draft.steps[i].after == Duration{}) continue;
+        drafts.emplace_back(draft).steps[i].after = {};
+        insert(drafts.back(), i, {{}, acknowledged});
+        ++count;
+    }
+}
+
+}  // namespace
+
+const Finding& gravest_of_failure(const RunResult& result) {
+    const Finding* gravest = &result.findings.front();
+    for (const Finding& each : result.findings)
+        if (each.id == gravest->id && each.gravity < gravest->gravity) gravest = &each;
+    return *gravest;
+}
+
+bool matters_less(const Finding& finding, const Finding& other) {
+    return std::pair(finding.gravity, raft::tells_of_logged_read(finding.sentence)) >
+           std::pair(other.gravity, raft::tells_of_logged_read(other.sentence));
+}
+
+std::string first_hazard_in(const RunResult& result) {
+    const Finding* first = nullptr;
+    for (const Finding& each : result.findings)
+        if (each.gravity == raft::Gravity::hazard &&
+            (first == nullptr || each.event < first->event))
+            first = &each;
+    return first == nullptr ? "" : first->id;
+}
+
+const Finding* wrong_answer_in(const RunResult& result) {
+    for (const Finding& each : result.findings)
+        if (each.verdict == Verdict::not_linearizable) return &each;
+    return nullptr;
+}
+
+void make_put(ClientOperation& operation, const Draft& draft) {
+    std::set<std::string> used;
+    for (const Draft::TimedStep& step : draft.steps)
+        if (const auto* other = std::get_if<ClientOperation>(&step.action))
+            used.insert(other->value);
+    std::size_t number = 1;
+    while (used.contains(std::to_string(number))) ++number;
+    operation.kind = OperationKind::put;
+    operation.value = std::to_string(number);
+}
+
+std::vector<Draft> with_everyday_causes(const Draft& draft) {
+    std::vector<Draft> drafts;
+    if (!draft.setup.logs.empty()) drafts.emplace_back(draft).setup.logs.clear();
+    Draft crashing = draft;
+    bool has_wipe = false;
+    for (Draft::TimedStep& step : crashing.steps) {
+        auto* fault = std::get_if<FaultStep>(&step.action);
+        auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        if (on == nullptr || !std::holds_alternative<Wipe>(on->fault)) continue;
+        on->fault = Crash{};
+        has_wipe = true;
+    }
+    if (has_wipe) drafts.push_back(std::move(crashing));
+    return drafts;
+}
+
+std::vector<Draft> with_gentler_ends(const Draft& draft) {
+    std::vector<Draft> drafts;
+    Draft gentler = draft;
+    for (Draft::TimedStep& step : gentler.steps) {
+        auto* fault = std::get_if<FaultStep>(&step.action);
+        auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        auto* crash = on != nullptr ? std::get_if<Crash>(&on->fault) : nullptr;
+        if (crash == nullptr || crash->style == CrashStyle::stopped) continue;
+        const bool is_kill = crash->style == CrashStyle::killed;
+        if (is_kill && (crash->at || fault->lasting)) continue;  // `stop` can have neither
+        const auto style =
+            std::exchange(crash->style, is_kill ? CrashStyle::stopped : CrashStyle::killed);
+        drafts.push_back(gentler);
+        crash->style = style;
+    }
+    return drafts;
+}
+
+std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
+    std::vector<Draft> drafts;
+    for (const std::string& key : last_written_keys(draft)) {
+        ClientOperation get;
+        get.client = client(1);
+        get.key = key;
+        drafts.push_back(followed_by(draft, get));
+        // c1 may still wait for an answer, or ask the old leader, which has the write.
+        Draft later = draft;
+        later.rest = later.rest + seconds(1);
+        get.client = client(++later.setup.clients);
+        if (server != nobody) get.via = only_machine(server);
+        drafts.push_back(followed_by(later, get));
+        drafts.push_back(followed_by(followed_by(later, FaultStep{Heal{}}), get));
+    }
+    return drafts;
+}
+
+// In Figure 8, c1 sends its write to both leaders, so it survives whichever entry is lost. The new
+// client asks only one server.
+std::vector<Draft> with_witness(const Draft& draft) {
+    constexpr std::size_t count = 500;
+    if (draft.setup.clients >= max_clients) return {};
+    ClientOperation get;
+    get.client = client(draft.setup.clients + 1);
+    get.key = std::string(1, 'w');
+    Draft reading = followed_by(draft, get);
+    ++reading.setup.clients;
+    ClientOperation put = get;
+    make_put(put, draft);
+    std::vector<Draft> drafts;
+    for (std::uint64_t seed = 1; drafts.size() < count; reading.setup.seed = seed++)
+        for (std::size_t at = reading.steps.size(); at-- > 0 && drafts.size() < count;)
+            for (const NodeId server : NodeSet::first(draft.setup.nodes)) {
+                put.via = only_machine(server);
+                add_with_write(reading, at, put, drafts);
+            }
+    return drafts;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,40 @@
+// The qualities of a run that convince a maintainer, apart from being short.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/runner/run.hpp"
+#include "scenarios/search/shrink/draft.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns the gravest finding with the ID of the first one. A leader may commit an old entry once
+// where that is harmless, and again where it isn't. REQUIRES: the run has a finding.
+const Finding& gravest_of_failure(const RunResult& result);
+
+// Returns true if `finding` has a lighter gravity, or is about a read where `other` is about a
+// write.
+bool matters_less(const Finding& finding, const Finding& other);
+
+// Returns the ID of the earliest hazard, which an explanation would blame; empty if there is none.
+std::string first_hazard_in(const RunResult& result);
+
+// Returns the finding about a client's wrong answer, or null.
+const Finding* wrong_answer_in(const RunResult& result);
+
+// Turns the operation into a `put` of a value that no step of the draft writes.
+void make_put(ClientOperation& operation, const Draft& draft);
+
+// Returns drafts that start from empty logs, or have crashes in place of all wiped disks.
+std::vector<Draft> with_everyday_causes(const Draft& draft);
+
+// Turns one power loss into `kill`, or one `kill` into `stop`. If a store fails even then, nobody
+// has to believe our model of a disk.
+std::vector<Draft> with_gentler_ends(const Draft& draft);
+// Returns drafts that end with a read of a written key, from any server or from `server`.
+std::vector<Draft> with_final_read(const Draft& draft, NodeId server);
+// Returns a few hundred drafts in which a new client writes a new key, and reads it at the end.
+std::vector<Draft> with_witness(const Draft& draft);
+
+}  // namespace whitewater::scenarios

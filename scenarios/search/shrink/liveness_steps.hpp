@@ -1,0 +1,24 @@
+// Writes what the liveness phase of a recorded run did as ordinary steps.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "scenarios/runner/verdict.hpp"
+#include "scenarios/search/shrink/draft.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+// Returns drafts with `liveness off` that go on after the steps of `plain` as the phase did until
+// the failure. A step's operation has another ID than the phase's, and so other latencies. So the
+// drafts differ in their values and in how long they wait at the end, and any of them may pass.
+// REQUIRES: `plain` is what plain_steps() returned for this trace.
+std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& trace,
+                                       const Finding& failure);
+
+// Returns the scenario followed by the repairs with which its liveness phase began, or nullopt if
+// there were none. A restart that another repair may have made needless is `just in case`.
+std::optional<Draft> with_repairs(const Scenario& scenario, const sim::Trace& trace);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,254 @@
+// Removes the options of steps, and rounds their times and amounts.
+#include <algorithm>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "kv/cluster/workload.hpp"
+#include "scenarios/language/fault_selectors.hpp"
+#include "scenarios/search/shrink/convincing.hpp"
+#include "scenarios/search/shrink/simpler.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Returns simpler durations: zero, rounder ones near `d`, or shorter ones that are as round.
+std::vector<Duration> rounder(Duration d) {
+    std::vector<Duration> simpler;
+    if (d > Duration{}) simpler.push_back({});
+    for (const std::int64_t unit : {1'000'000, 100'000, 10'000, 1'000, 100}) {
+        const Duration down{d.us - d.us % unit};
+        if (down == d) {
+            const Duration half{d.us / 2 / unit * unit};
+            if (half > Duration{}) simpler.push_back(half);
+            if (d - Duration{unit} > half) simpler.push_back(d - Duration{unit});
+            break;  // other shorter durations are less round
+        }
+        if (down > Duration{}) simpler.push_back(down);
+        simpler.push_back(down + Duration{unit});
+    }
+    return simpler;
+}
+
+// Rounds the amounts of a fault towards zero, but not to zero.
+template <class... Faults>
+void round_amounts(std::variant<Faults...>& fault, std::int64_t unit) {
+    const auto rounded = [unit](std::int64_t n) { return n / unit == 0 ? n : n / unit * unit; };
+    const auto round_each = [&](auto& one) {
+        if constexpr (requires { one.by; }) one.by = Duration{rounded(one.by.value().us)};
+        if constexpr (requires { one.rate; }) one.rate = Ratio{rounded(one.rate.value().ppm)};
+        if constexpr (requires { one.share; }) one.share = Ratio{rounded(one.share.value().ppm)};
+    };
+    std::visit(round_each, fault);
+}
+
+bool is_repair(const FaultStep& step) {
+    const auto* on = std::get_if<OnMachines>(&step.fault);
+    return on != nullptr && (std::holds_alternative<Restart>(on->fault) ||
+                             std::holds_alternative<Resume>(on->fault));
+}
+
+// Collects variants of one step.
+struct StepVariants {
+    const Draft& draft;
+    std::size_t step;
+    std::vector<Draft> drafts{};
+
+    // Returns the step if it is of this kind, or null.
+    template <class Kind>
+    const Kind* as() const {
+        return std::get_if<Kind>(&draft.steps[step].action);
+    }
+
+    // Adds a copy of the draft. Returns its step, which the caller then changes.
+    template <class Kind>
+    Kind& add() {
+        return std::get<Kind>(drafts.emplace_back(draft).steps[step].action);
+    }
+
+    // Does the same, but returns the fault of the step.
+    template <class On>
+    decltype(On::fault)& add_fault() {
+        return std::get<On>(add<FaultStep>().fault).fault;
+    }
+};
+
+template <class Item>
+void erase_at(std::vector<Item>& items, std::size_t index) {
+    items.erase(items.begin() + static_cast<std::ptrdiff_t>(index));
+}
+
+void simplify_fault(const FaultStep& fault, StepVariants& variants) {
+    if (fault.lasting) variants.add<FaultStep>().lasting.reset();
+    if (fault.is_precaution && !is_repair(fault)) variants.add<FaultStep>().is_precaution = false;
+
+    const std::vector<const Selector*> selectors = selectors_of(fault);
+    for (std::size_t s = 0; s < selectors.size(); ++s)
+        if (const std::size_t count = selectors[s]->items.size(); count > 1)
+            for (std::size_t i = 0; i < count; ++i)
+                erase_at(selectors_of(variants.add<FaultStep>())[s]->items, i);
+
+    if (const auto* on = std::get_if<OnMachines>(&fault.fault)) {
+        if (std::holds_alternative<Wipe>(on->fault)) variants.add_fault<OnMachines>() = Crash{};
+        if (const auto* crash = std::get_if<Crash>(&on->fault)) {
+            if (crash->at) std::get<Crash>(variants.add_fault<OnMachines>()).at.reset();
+            if (crash->style && is_power_loss(*crash->style))
+                std::get<Crash>(variants.add_fault<OnMachines>()).style.reset();
+        }
+    }
+    if (const auto* on = std::get_if<OnLinks>(&fault.fault)) {
+        if (std::holds_alternative<Cut>(on->fault) && on->links.from.items.size() == 1)
+            variants.add<FaultStep>().fault = Isolate{on->links.from, std::nullopt};
+        const auto* rule = std::get_if<MessageRule>(&on->fault);
+        if (rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100)))
+            std::get<MessageRule>(variants.add_fault<OnLinks>()).share = Ratio::percent(100);
+    }
+    if (const auto* partition = std::get_if<Partition>(&fault.fault))
+        for (const Selector& group : partition->groups)
+            if (group.items.size() == 1)
+                variants.add<FaultStep>().fault = Isolate{group, std::nullopt};
+}
+
+void simplify_operation(const ClientOperation& operation, StepVariants& variants) {
+    if (operation.via) variants.add<ClientOperation>().via.reset();
+    // A store may need a large value to fill a block, but not all of it.
+    if (const std::size_t size = operation.value.size(); size > 100)
+        for (const std::size_t kept : {std::size_t{4}, size / 2, size * 3 / 4})
+            variants.add<ClientOperation>().value.erase(0, size - kept);
+    // Some Rafts put reads into their logs, but nobody expects a `get` to make an entry.
+    if (operation.kind == OperationKind::get && operation.outcomes.empty() &&
+        operation.name.empty())
+        make_put(variants.add<ClientOperation>(), variants.draft);
+    if (operation.kind == OperationKind::put || operation.kind == OperationKind::get) return;
+    auto& put = variants.add<ClientOperation>();
+    put.kind = OperationKind::put;
+    put.expected.clear();
+    if (put.value.empty()) put.value = std::string(1, '0');
+}
+
+void simplify_load(const Load& load, StepVariants& variants) {
+    if (load.is_precaution) variants.add<Load>().is_precaution = false;
+    if (load.keys > 1) variants.add<Load>().keys = 1;
+    // A mix usually begins with `put`, which should stay.
+    for (std::size_t i = load.mix.size(); load.mix.size() > 1 && i-- > 0;) {
+        std::vector<Load::Share>& mix = variants.add<Load>().mix;
+        erase_at(mix, i);
+        mix.front().share.ppm += load.mix[i].share.ppm;
+    }
+}
+
+template <class On>
+void round_fault(const On& on, StepVariants& variants) {
+    for (const std::int64_t unit : {100'000, 10'000, 1'000, 100}) {
+        auto rounded = on.fault;
+        round_amounts(rounded, unit);
+        if (!(rounded == on.fault)) variants.add_fault<On>() = rounded;
+    }
+}
+
+template <class Kind>
+void shorten_step(const Kind& step, StepVariants& variants) {
+    const std::optional<Duration> before = step.lasting;
+    for (const Duration lasting : rounder(before.value_or(Duration{})))
+        if (lasting > Duration{} && lasting < before) variants.add<Kind>().lasting = lasting;
+}
+
+}  // namespace
+
+std::vector<Draft> with_simpler_step(const Draft& draft, std::size_t step) {
+    StepVariants variants{draft, step};
+    if (const auto* fault = variants.as<FaultStep>()) simplify_fault(*fault, variants);
+    if (const auto* call = variants.as<ClientOperation>()) simplify_operation(*call, variants);
+    if (const auto* load = variants.as<Load>()) simplify_load(*load, variants);
+    if (const auto* request = variants.as<Administration>(); request && request->lasting)
+        variants.add<Administration>().lasting.reset();
+    if (const auto* elect = variants.as<Elect>(); elect && elect->within)
+        variants.add<Elect>().within.reset();
+    if (const auto* chaos = variants.as<Chaos>(); chaos && chaos->clauses.size() > 1)
+        for (std::size_t i = 0; i < chaos->clauses.size(); ++i)
+            erase_at(variants.add<Chaos>().clauses, i);
+    return std::move(variants.drafts);
+}
+
+std::vector<Draft> with_rounder_times(const Draft& draft, std::size_t step) {
+    StepVariants variants{draft, step};
+    const bool is_rest = step == draft.steps.size();
+    for (const Duration pause : rounder(is_rest ? draft.rest : draft.steps[step].after)) {
+        Draft& rounded = variants.drafts.emplace_back(draft);
+        (is_rest ? rounded.rest : rounded.steps[step].after) = pause;
+    }
+    if (is_rest) return std::move(variants.drafts);
+
+    // Rounds everything that has an amount.
+    if (const auto* fault = variants.as<FaultStep>()) {
+        for (const Duration lasting : rounder(fault->lasting.value_or(Duration{})))
+            if (lasting > Duration{}) variants.add<FaultStep>().lasting = lasting;
+        if (const auto* on = std::get_if<OnMachines>(&fault->fault)) round_fault(*on, variants);
+        if (const auto* on = std::get_if<OnLinks>(&fault->fault)) round_fault(*on, variants);
+    }
+    if (const auto* chaos = variants.as<Chaos>()) shorten_step(*chaos, variants);
+    if (const auto* load = variants.as<Load>()) shorten_step(*load, variants);
+    if (const auto* request = variants.as<Administration>()) shorten_step(*request, variants);
+    return std::move(variants.drafts);
+}
+
+std::vector<Draft> with_plain_values(const Draft& draft) {
+    std::vector<Draft> drafts;
+    std::map<std::string, std::string> names;
+    Draft plain = draft;
+    for (Draft::TimedStep& step : plain.steps) {
+        auto* operation = std::get_if<ClientOperation>(&step.action);
+        if (operation == nullptr) continue;
+        for (std::string* value : {&operation->expected, &operation->value}) {
+            if (value->empty()) continue;
+            const auto [name, is_new] = names.try_emplace(*value, std::to_string(names.size() + 1));
+            if (*value == name->second) continue;
+            *value = name->second;
+            drafts.push_back(plain);
+        }
+    }
+    std::reverse(drafts.begin(), drafts.end());  // the one with all values comes first
+    return drafts;
+}
+
+std::vector<Draft> with_plain_keys(const Draft& draft) {
+    std::map<std::string, std::string> names;
+    Draft plain = draft;
+    bool is_changed = false;
+    for (Draft::TimedStep& step : plain.steps) {
+        auto* operation = std::get_if<ClientOperation>(&step.action);
+        if (operation == nullptr) continue;
+        const auto name = names.try_emplace(operation->key, kv::key_name(names.size() + 1)).first;
+        is_changed = is_changed || operation->key != name->second;
+        operation->key = name->second;
+    }
+    if (!is_changed) return {};
+    return {plain};
+}
+
+Draft with_cautious_repairs(Draft draft) {
+    for (Draft::TimedStep& step : draft.steps)
+        if (auto* fault = std::get_if<FaultStep>(&step.action); fault && is_repair(*fault))
+            fault->is_precaution = true;
+    return draft;
+}
+
+std::vector<Draft> without_caution(const Draft& draft, std::size_t step) {
+    const auto* fault = std::get_if<FaultStep>(&draft.steps[step].action);
+    if (fault == nullptr || !fault->is_precaution) return {};
+    Draft plain = draft;
+    std::get<FaultStep>(plain.steps[step].action).is_precaution = false;
+    return {plain, without_steps(draft, step, step + 1)};
+}
+
+std::vector<Draft> with_leader_first(const Draft& draft) {
+    if (draft.steps.empty() || draft.steps.front().after == Duration{}) return {};
+    Draft readable = draft;
+    readable.steps.front().after = {};
+    const Await leader{{HasLeader{}, {}}, {}, seconds(5)};
+    readable.steps.insert(readable.steps.begin(), Draft::TimedStep{{}, leader});
+    return {readable};
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,25 @@
+// Describes a guest to the swarm.
+#include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
+
+namespace whitewater::scenarios {
+
+void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
+    swarm.fixed.merge(guest.fixed_settings());
+    swarm.missing = guest.unsupported_features();
+    swarm.options = option_choices(guest.adapter());
+    swarm.operations = guest.adapter().operations();
+    swarm.min_election = guest.min_election_timeout();
+    swarm.min_heartbeat = guest.min_heartbeat();
+    swarm.min_heartbeats_per_election = guest.min_heartbeats_per_election();
+    swarm.has_files = guest.has_files(swarm.base.setup);
+    swarm.has_threads = guest.has(Feature::threads);
+    swarm.applies_late = guest.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
+    if (!guest.has(Feature::sessions)) swarm.fixed.insert(Setting::raft_session_expiry);
+    // A stream stands still after each lost segment. A loss that never ends would so act like a
+    // latency that no time limit knows of. Chaos still drops messages for a while.
+    if (guest.adapter().supports(WW_SUPPORTS_STREAMS)) swarm.fixed.insert(Setting::network_loss);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,142 @@
+// Chooses an opening, and changes its settings, its steps, and its end.
+#include "scenarios/search/swarm/openings.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/runner/checks/save_time.hpp"
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// A scenario may take its time, but many short runs find more.
+constexpr Duration longest_step = seconds(2);
+constexpr Duration shortest_think_time = milliseconds(20);
+
+// Each opening draws for itself, so a new one leaves almost all seeds as they are.
+const Opening& choose_opening(const Draws& draws) {
+    const auto lot = [&](const Opening& each) { return draws[each.name].between(0, 1U << 30U); };
+    return *std::max_element(openings().begin(), openings().end(),
+                             [&](const Opening& a, const Opening& b) { return lot(a) < lot(b); });
+}
+
+// Returns false if it shows a failure, or uses something that Raft survives only with care.
+bool is_fair(const Scenario& opening) {
+    const Setup& setup = opening.setup;
+    if (setup.must || setup.mutation || setup.raft.reads == ReadMode::local) return false;
+    return std::none_of(opening.steps.begin(), opening.steps.end(), [&](const Step& step) {
+        const auto* fault = std::get_if<FaultStep>(&step.action);
+        const auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        if (on == nullptr) return std::holds_alternative<Chaos>(step.action);
+        return is_permanent(on->fault) || row_of(on->fault).verb == "restore" ||
+               (setup.raft.reads == ReadMode::lease && row_of(on->fault).verb == "clock");
+    });
+}
+
+// Nothing rots in a guest's own files, and its saves may be too slow for the opening's timeouts.
+bool suits_own_files(const Scenario& opening) {
+    if (round_trip(with_slow_saves(opening.setup)) * 2 > opening.setup.raft.election.min)
+        return false;
+    return std::none_of(opening.steps.begin(), opening.steps.end(), [](const Step& step) {
+        const auto* fault = std::get_if<FaultStep>(&step.action);
+        const auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        return on != nullptr && std::holds_alternative<DiskRots>(on->fault);
+    });
+}
+
+// Returns a swarm with the opening as its base. Its steps were written for its machines and times.
+std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
+    using enum Setting;
+    const RaftSettings& raft = opening.setup.raft;
+    if (raft.election.min < swarm.min_election || raft.heartbeat < swarm.min_heartbeat)
+        return std::nullopt;
+    if (swarm.has_files && !suits_own_files(opening)) return std::nullopt;
+    Setup given = std::exchange(swarm.base, opening).setup;
+    swarm.base.setup.requirements.reset();  // they are for its checks
+    for (const Feature feature : features_of(swarm.base))
+        if (swarm.missing.contains(feature)) return std::nullopt;
+    const std::set<Setting> harmless{mutation, option, raft_audit};
+    const SettingRows from = setting_rows(given);
+    const SettingRows to = setting_rows(swarm.base.setup);
+    for (std::size_t i = 0; i < from.size(); ++i) {
+        if (!harmless.contains(from[i].setting) && !swarm.fixed.contains(from[i].setting)) continue;
+        const Setup before = swarm.base.setup;
+        copy_value(from[i], to[i]);
+        if (!harmless.contains(from[i].setting) && swarm.base.setup != before) return std::nullopt;
+    }
+    if (!swarm.fixed.contains(clients))
+        swarm.base.setup.clients = std::max(opening.setup.clients, clients_of_opponent);
+    for (const SetupLine& line : opening.source.setup)
+        for (const Setting setting : line.settings)
+            if (setting != liveness && !harmless.contains(setting)) swarm.fixed.insert(setting);
+    swarm.fixed.insert({nodes, learners, spares, clients, raft_election});
+    return swarm;
+}
+
+// Returns the step with other times, or nullopt to leave it out.
+std::optional<Action> varied(Action action, const Draws& draws) {
+    if (const auto* watch = std::get_if<Watch>(&action))
+        action = Wait{watch->lasting.value_or(Duration{})};
+    const bool acts =
+        std::holds_alternative<FaultStep>(action) || std::holds_alternative<Administration>(action);
+    if (std::holds_alternative<Expect>(action) || (acts && draws["left out"].one_in(12)))
+        return std::nullopt;
+    if (auto* wait = std::get_if<Wait>(&action))
+        wait->lasting =
+            two_digits(std::min(wait->lasting, longest_step) * draws.any_of({1, 4, 4, 4, 8}) / 4);
+    if (auto* await = std::get_if<Await>(&action))
+        await->within = std::min(await->within, longest_step);
+    if (auto* repeat = std::get_if<Repeat>(&action)) repeat->times = draws.between(1, 3);
+    if (auto* load = std::get_if<Load>(&action)) {
+        load->every.max = std::max(load->every.max, shortest_think_time * 2);
+        if (!load->operations)
+            load->lasting = std::min(load->lasting.value_or(longest_step), longest_step);
+    }
+    return action;
+}
+
+std::string steps_after_opening(const Draws& draws, const Setup& setup, const Swarm& swarm) {
+    if (draws["nothing"].one_in(3)) return {};
+    if (draws["chaos"].one_in(3)) return random_steps(draws, setup, swarm);
+    Script script(draws, setup, unused_features(draws, swarm));
+    if (draws["repairs"].one_in(2)) script.repair();
+    play_terms(script, draws["terms"].between(1, 3));
+    return script.text();
+}
+
+}  // namespace
+
+std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
+    const Opening& chosen = choose_opening(draws["opening"]);
+    const Result<Scenario> opening = parse(chosen.text, std::string(chosen.name));
+    if (!opening || !is_fair(opening.value())) return std::nullopt;
+    const std::optional<Swarm> around = swarm_around(opening.value(), swarm);
+    if (!around) return std::nullopt;
+
+    Scenario head;
+    head.setup = random_setup(draws, *around);
+    head.setup.seed = seed;
+    head.setup.is_lenient = true;
+    const std::vector<Step>& steps = opening.value().steps;
+    const auto size = static_cast<std::uint32_t>(steps.size());
+    const std::uint32_t kept = draws["whole"].one_in(2) ? size : draws.between(size / 2, size);
+    for (std::uint32_t i = 0; i < kept; ++i) {
+        std::optional<Action> action = varied(steps[i].action, draws[std::to_string(i)]);
+        if (!action) continue;
+        head.steps.emplace_back().action = std::move(*action);
+        head.steps.back().depth = steps[i].depth;
+    }
+    label(head);
+    Result<Scenario> whole =
+        parse(fmt::format("# It begins like @{}.\n\n{}\n{}", chosen.name, print(head),
+                          steps_after_opening(draws, head.setup, *around)),
+              fmt::format("swarm {}", seed));
+    if (!whole) return std::nullopt;  // for example, a `repeat` block has lost its steps
+    for (const Feature feature : features_of(whole.value()))
+        if (swarm.missing.contains(feature)) return std::nullopt;
+    return std::move(whole.value());
+}
+
+}  // namespace whitewater::scenarios

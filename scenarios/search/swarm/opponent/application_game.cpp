@@ -1,0 +1,162 @@
+// A game against a guest's own state machine. It names no kind of message, and elects nobody, so it
+// works for whole servers, too.
+//
+// Each round gives the servers a little work, and disturbs one of them. Most games have no load in
+// the background, because the next write often repairs or hides what has gone wrong.
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+class ApplicationGame {
+  public:
+    // A game has about half of the operations, or only about two, which then meet more often.
+    ApplicationGame(Script& script, const std::vector<std::string>& declared)
+        : script_(script), draws_(script.draw()) {
+        const std::size_t rarity =
+            draws_["few operations"].one_in(2) ? std::max<std::size_t>(2, declared.size() / 2) : 2;
+        for (const std::string& name : declared)
+            if (draws_[name].one_in(rarity)) operations_.push_back(name);
+    }
+
+    void play() {
+        script_.add("await leader within {}", timeouts(5));
+        const bool is_busy = draws_["busy"].one_in(3) && script_.setup().clients > 1;
+        if (is_busy)
+            load(fmt::format("c2..c{}", script_.setup().clients),
+                 script_.timeout() / draws_["pace"].any_of({2, 8}), "");
+        for (std::uint32_t left = draws_.between(4, 10); left > 0; --left) round();
+        work(nobody);
+        if (is_busy) script_.add("stop load");
+    }
+
+  private:
+    NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
+    std::string timeouts(int count) const { return to_text(two_digits(script_.timeout() * count)); }
+    bool has_stalls() const { return script_.setup().raft.stalls != Ratio{}; }
+
+    void round() {
+        const NodeId victim =
+            script_.one_of(script_.draw().one_in(4) ? script_.servers() : voters());
+        work(victim);
+        if (script_.tries("members", 4)) administer();
+        if (voters().size() > 2 && script_.tries("lag", 2))
+            let_fall_behind(victim);
+        else if (!operations_.empty() && script_.tries("background work", 2))
+            interrupt_background_work(victim);
+        else if (script_.tries("no crash", 2))
+            work(victim);
+        else
+            interrupt(victim);
+        script_.add("restart all just in case\nawait converged within {}", timeouts(3));
+    }
+
+    // Some requests, and some operations before or after them, most of those on the victim.
+    void work(NodeId victim) {
+        operate(victim, script_.draw().between(0, 2));
+        request(script_.draw().any_of({1U, 2U, 5U, 12U}));
+        operate(victim, script_.draw().between(0, 2));
+    }
+
+    void load(const std::string& clients, Duration pause, const std::string& extent) {
+        script_.add("load {} {} on {} keys every 1us..{} {} just in case", clients,
+                    draws_["mix"].any_of({"put 60% get 40%", "put 50% delete 40% get 10%",
+                                          "append 70% get 30%",
+                                          "put 30% get 20% append 15% cas 15% delete 20%"}),
+                    draws_["keys"].any_of({1, 3, 3, 8}), to_text(two_digits(pause)), extent);
+    }
+
+    // `load done` would wait for the load in the background, too.
+    void request(std::uint32_t count) {
+        if (script_.setup().clients == 0) return;
+        load("c1", microseconds(100), fmt::format("for {} operations", count));
+        script_.wait(script_.trip() * count);
+    }
+
+    void operate(NodeId victim, std::uint32_t count) {
+        for (; count > 0 && !operations_.empty(); --count) {
+            const NodeId server =
+                victim == nobody || script_.draw().one_in(3) ? script_.one_of(voters()) : victim;
+            script_.add("do {} on {}", operations_[script_.draw().index_below(operations_.size())],
+                        name_of(server));
+            script_.wait_up_to(script_.trip() * 2);
+        }
+    }
+
+    // The victim misses so much that it may need a snapshot, and catches up while the work goes on.
+    void let_fall_behind(NodeId victim) {
+        const std::string name = name_of(victim);
+        const std::string_view fault =
+            script_.draw().any_of({"isolate", "isolate", "pause", "crash"});
+        script_.add("{} {} just in case", fault, name);
+        script_.add("await leader among all except {} within {}", name, timeouts(3));
+        operate(victim, script_.draw().between(0, 1));
+        request(script_.draw().any_of({3U, 15U, 40U}));
+        operate(nobody, script_.draw().between(0, 2));
+        if (script_.may_use(Feature::snapshots)) script_.add("snapshot leader");
+        script_.wait_up_to(script_.timeout() * script_.draw().any_of({1, 1, 8}));
+        script_.add("heal\nresume {0} just in case\nrestart {0} just in case", name);
+        if (script_.tries("while catching up", 3)) aim_at(name);
+        work(victim);
+    }
+
+    void interrupt(NodeId victim) {
+        const std::string who = script_.tries("all at once", 3) ? "all" : name_of(victim);
+        if (script_.draw().one_in(5))
+            return script_.add("{} {} just in case",
+                               script_.draw().any_of({"crash", "kill", "stop"}), who);
+        const bool begins_first = script_.draw().one_in(2);
+        if (begins_first) operate(victim, 1);
+        aim_at(who);
+        if (!begins_first) operate(victim, 1);
+        if (operations_.empty() || script_.draw().one_in(2)) request(script_.draw().between(1, 3));
+        script_.add("await {} is down within {}", name_of(victim),
+                    to_text(two_digits(script_.timeout() / 2)));
+    }
+
+    // An operation may go on in the background. The process ends late in that work, or just after
+    // it, and no write in between flushes or hides what it has left.
+    void interrupt_background_work(NodeId victim) {
+        for (std::uint32_t left = script_.draw().between(2, 4); left > 0; --left) {
+            request(script_.draw().between(1, 4));
+            script_.wait(script_.trip());
+            operate(victim, 1);
+            script_.wait_up_to(script_.timeout() / script_.draw().any_of({16, 4, 1}));
+            script_.add("{} {} just in case\nrestart all just in case\nawait converged within {}",
+                        script_.draw().any_of({"crash", "kill"}), name_of(victim), timeouts(3));
+        }
+    }
+
+    // If the moment doesn't come, a later round gets the crash.
+    void aim_at(const std::string& who) {
+        const Draws draws = script_.draw();
+        std::string_view moment = draws.any_of({"after answer", "after answer", "before write",
+                                                "before sync", "before sync", "after sync"});
+        if (has_stalls() && draws["stall"].one_in(2)) moment = "during stall";
+        const std::uint32_t most =
+            moment == "after answer" ? 2 : draws["most"].any_of({2U, 5U, 12U});
+        script_.add("{} {} {} #{} just in case", draws["how"].any_of({"crash", "kill"}), who,
+                    moment, draws.between(1, most));
+    }
+
+    void administer() {
+        const bool transfers = script_.may_use(Feature::transfers) && script_.draw().one_in(3);
+        if (!transfers && !script_.may_use(Feature::membership)) return;
+        script_.add("chaos for {}\n    {} every {} just in case", timeouts(2),
+                    transfers ? "transfer leadership" : "members by one",
+                    to_text(two_digits(script_.timeout() / 2)));
+    }
+
+    Script& script_;
+    Draws draws_;
+    std::vector<std::string> operations_;
+};
+
+}  // namespace
+
+void play_against_application(Script& script, const std::vector<std::string>& operations) {
+    ApplicationGame(script, operations).play();
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,236 @@
+// The procedures of several steps that an opponent begins, and then interrupts.
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+NodeSet voting_followers(const Script& script) {
+    return script.position.followers_of(script.position.leader);
+}
+
+// Breaks off whatever the leader is doing with this server.
+void break_off(Script& script, NodeId peer) {
+    const NodeSet leader = NodeSet::of(script.position.leader);
+    const Draws draws = script.draw();
+    if (draws["on arrival"].one_in(2)) script.wait_up_to(script.trip());
+    if (draws["by a crash"].one_in(2))
+        script.reboot(draws["leader"].one_in(3) ? leader : NodeSet::of(peer));
+    else
+        script.confine(draws["alone"].one_in(2) ? leader
+                                                : (script.reached() - NodeSet::of(peer)) | leader);
+}
+
+}  // namespace
+
+// A change is most dangerous if it gives a majority to the servers that the leader still reaches.
+void interrupt_change(Script& script) {
+    const Draws draws = script.draw();
+    NodeSet& voters = script.position[script.position.leader].voters;
+    const NodeSet absent = voters - script.reached();
+    const NodeSet newcomers = script.reached() - voters;
+    const bool may_demote = script.may_use(Feature::learners) && script.may_use(Feature::demotion);
+    NodeSet next = voters;
+    std::string request;
+    if (script.may_use(Feature::joint_consensus) && draws["joint"].one_in(3)) {
+        const NodeSet from = draws["anybody"].one_in(3) ? script.servers() : script.reached();
+        next = script.filled({}, from, draws.between(1, from.size() + 1));
+        request = "members " + names_of(next);
+        if (may_demote && !(voters - next).is_empty() && draws["demotes"].one_in(2))
+            request += " learners " + names_of(voters - next);
+    } else if (!newcomers.is_empty() && draws["grows"].one_in(2)) {
+        next = voters | script.filled({}, newcomers, draws.between(1, 2));
+        request = "add " + names_of(next - voters);
+    } else {
+        const NodeSet from = absent.is_empty() || draws["anybody"].one_in(4) ? voters : absent;
+        next = voters - script.filled({}, from, draws.any_of({1U, 1U, 2U}));
+        const bool demotes = may_demote && draws["demotes"].one_in(4);
+        request = demotes ? fmt::format("add {} as learner", names_of(voters - next))
+                          : "remove " + names_of(voters - next);
+    }
+    if (next.size() < script.fewest_voters()) return;
+    voters = next;
+    // Each further heartbeat takes the change into its next phase.
+    const Duration lasting =
+        script.setup().raft.heartbeat * draws["phases"].any_of({0, 0, 1, 2, 4}) + milliseconds(1);
+    script.add("{} for {}", request, to_text(lasting));
+    script.wait(lasting);
+}
+
+void read_during_demotions(Script& script) {
+    for (const Feature needed : {Feature::joint_consensus, Feature::learners, Feature::demotion})
+        if (!script.may_use(needed)) return;
+    const NodeId leader = script.position.leader;
+    const NodeSet voters = script.position[leader].voters;
+    const NodeSet few = script.filled(NodeSet::of(leader), voters, script.fewest_voters());
+    const Duration change = script.round() * 2;
+    for (int round = 0; round < 3 && few != voters; ++round) {
+        script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));
+        script.wait_up_to(script.trip() * 2);
+        script.read(leader, Script::Answer::ignored);
+        script.wait(change);
+        script.add("members {} for {}", names_of(voters), to_text(change));
+        script.wait(change);
+    }
+}
+
+void interrupt_transfer(Script& script) {
+    const Draws draws = script.draw();
+    const NodeId leader = script.position.leader;
+    const NodeId heir = script.one_of(voting_followers(script));
+    const bool is_late = draws["late"].one_in(3);
+    if (!draws["apart"].one_in(3)) script.confine(script.servers());
+    if (is_late) script.add("hold timeout_now from {} to {}", name_of(leader), name_of(heir));
+    script.add("transfer leadership to {} for 1ms", name_of(heir));
+    if (is_late) {  // the leader has given up when the message arrives
+        script.wait(script.timeout() * draws["how late"].any_of({3, 6}) / 2);
+        script.write(leader, Script::Answer::awaited);
+        script.add("release timeout_now from {} to {}", name_of(leader), name_of(heir));
+    }
+    const std::string_view phase = draws["phase"].any_of({"", "candidate", "candidate", "leader"});
+    if (!phase.empty())
+        script.add("await {} is {} within {}", name_of(heir), phase, to_text(script.timeout()));
+    if (draws["fails"].one_in(2)) return break_off(script, heir);
+    script.confine((script.servers() - NodeSet::of(leader)) | NodeSet::of(heir));
+    script.elect(heir);
+    read_from_the_past(script);
+    script.position.replicate(script.reached());
+}
+
+void interrupt_snapshot(Script& script) {
+    const Draws draws = script.draw();
+    const NodeId leader = script.position.leader;
+    const NodeSet absent = script.servers() - script.reached();
+    const NodeId behind = script.one_of(absent.is_empty() ? voting_followers(script) : absent);
+    script.confine((script.servers() - NodeSet::of(behind)) | NodeSet::of(leader));
+    script.write(leader, Script::Answer::awaited);
+    // A transfer in chunks has the most phases, so the kept entries must not make it needless.
+    const RaftSettings& raft = script.setup().raft;
+    const bool has_chunks = raft.chunk < RaftSettings().chunk;
+    for (std::uint64_t i = 0; has_chunks && i < raft.keep && i < 10; ++i)
+        script.write(leader, Script::Answer::awaited);
+    script.position.replicate(script.reached());
+    script.add("snapshot {}", name_of(leader));
+    if (draws["late"].one_in(3))
+        script.add("hold install_snapshot #1 from {} to {} for {}", name_of(leader),
+                   name_of(behind), to_text(script.timeout() * draws.between(1, 3)));
+    script.confine(script.servers());
+    script.await_message(draws.any_of({"install_snapshot", "install_snapshot_reply"}),
+                         draws["chunk"].any_of({1U, 1U, 2U, 4U}));
+    for (int restarts = draws["restarts"].any_of({1, 4, 8}); has_chunks && restarts > 0;
+         --restarts) {
+        script.add("isolate {} for {}", name_of(behind), to_text(script.trip()));
+        script.wait(script.trip());  // its chunks are durable by then
+        script.reboot(NodeSet::of(behind));
+        script.await_message("install_snapshot_reply", 2);
+    }
+    break_off(script, behind);
+}
+
+void interrupt_candidate(Script& script) {
+    const NodeId leader = script.position.leader;
+    const NodeId candidate = script.one_of(voting_followers(script));
+    const std::string name = name_of(candidate);
+    const auto stand = [&] {
+        script.hurry(candidate);
+        script.add("await {} is candidate within {}", name, to_text(script.timeout() * 2));
+    };
+    script.confine(script.servers());
+    if (!script.draw().one_in(4))
+        script.add("disk {} slow by {}", name, to_text(script.timeout() * 10));
+    script.write(leader, Script::Answer::awaited);
+    script.position.replicate(script.servers() - NodeSet::of(candidate));
+    script.confine((script.servers() - NodeSet::of(leader)) | NodeSet::of(candidate));
+    stand();
+    script.add("hold request_vote_reply from {} to {}", names_of(script.servers()), name);
+    script.wait(script.trip());
+    script.reboot(NodeSet::of(candidate));
+    script.add("disk {} mends", name);
+    stand();
+    script.add("release any from {} to {}", names_of(script.servers()), name);
+    script.wait(script.trip() * 2);
+}
+
+// The voters miss one election, so their last vote is for the old leader. That one misses a write,
+// and then stands in the term that they were saving. Servers that are down keep their terms.
+void interrupt_voter(Script& script) {
+    const Draws draws = script.draw();
+    const NodeId stale = script.position.leader;
+    const NodeSet followers = voting_followers(script);
+    const NodeSet voters = script.filled({}, followers, followers.size() / 2);
+    if (voters.is_empty()) return;
+    const std::string names = names_of(voters);
+    const std::string timeout = to_text(script.timeout() * 2);
+    script.repair();
+    script.add("crash {} just in case", names);
+    script.reboot(NodeSet::of(stale));
+    script.elect(script.one_of(followers - voters));
+    script.add("crash {} just in case\nrestart {} just in case", name_of(stale), names);
+    script.wait(script.setup().raft.heartbeat);
+    script.write(script.position.leader, Script::Answer::awaited);
+    script.wait(script.trip());
+    script.position.replicate(followers);
+    script.add("crash {} just in case", names_of(followers - voters));
+    script.add("crash {} after {} #{}", names, draws.one_in(4) ? "write" : "sync",
+               draws.between(1, 3));
+    script.add("await {} is down within {}", names, timeout);
+    script.add("restart {} just in case", name_of(stale));
+    script.hurry(stale);
+    script.add("await {} is candidate within {}", name_of(stale), timeout);
+    script.add("restart {} just in case", names);
+    script.wait(script.trip() * 3);
+    script.repair();
+}
+
+void interrupt_follower(Script& script) {
+    script.confine(script.servers());
+    for (const NodeId id :
+         script.filled({}, voting_followers(script), script.draw().between(1, 3))) {
+        const bool is_mute = script.draw().one_in(3);
+        script.add("isolate {} for {}", name_of(id),
+                   to_text(script.trip() + (is_mute ? Duration{} : script.timeout())));
+        if (is_mute) {
+            script.write(script.position.leader, Script::Answer::ignored);
+            script.add("drop append_entries_reply from {} to all for {}", name_of(id),
+                       to_text(script.timeout() * 2));
+        }
+        script.wait(script.timeout() * 2);
+    }
+    script.position.replicate(script.servers());
+}
+
+void interrupt_writes(Script& script) {
+    const std::string followers = names_of(script.servers() - NodeSet::of(script.position.leader));
+    script.confine(script.servers());
+    for (std::uint32_t rounds = script.draw().between(1, 5); rounds > 0; --rounds) {
+        script.add("crash {} after write #1 just in case", followers);
+        script.write(script.position.leader, Script::Answer::ignored);
+        script.wait(script.trip());
+        script.add("restart {} just in case", followers);
+    }
+}
+
+void interrupt_time(Script& script) {
+    script.confine(script.servers());
+    script.wait(script.round());
+    script.add("clock {} -{}", names_of(script.servers()), to_text(script.timeout() * 10));
+    if (script.draw().one_in(3)) return script.wait(script.timeout());
+    script.add("isolate {} for {}", name_of(script.position.leader), to_text(script.timeout() * 4));
+    script.wait(script.timeout() * 4);
+}
+
+void interrupt_life(Script& script) {
+    const std::string timeout = to_text(script.timeout() * 4);
+    script.repair();
+    script.add("await converged within {}\nlet replaced = follower", timeout);
+    script.add("hold append_entries_reply from replaced to leader");
+    script.write(script.position.leader, Script::Answer::awaited);
+    script.wait(script.round());
+    script.add("wipe replaced\nremove replaced for {}", to_text(script.timeout()));
+    script.wait(script.timeout() + script.trip());
+    script.add("add replaced for {}", timeout);
+    script.wait_up_to(script.timeout());
+    script.add("release");
+}
+
+}  // namespace whitewater::scenarios

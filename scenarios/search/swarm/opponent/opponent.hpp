@@ -1,0 +1,84 @@
+// An opponent of the cluster: it decides who leads, who hears of it, and when that ends.
+//
+// Faults at random times rarely build the deep states in which Raft's rules matter. Figure 8 of the
+// paper takes four elections with chosen voters, each cut off at the right moment. So the opponent
+// plays term by term, and prefers what is most dangerous: smallest majorities, entries that only a
+// minority gets, leaders that return, and messages of earlier terms and lives.
+#pragma once
+
+#include <cstdint>
+
+#include "scenarios/search/swarm/opponent/script.hpp"
+
+namespace whitewater::scenarios {
+
+// The number of clients with which an opponent works best.
+inline constexpr std::uint32_t clients_of_opponent = 6;
+
+// Plays from the start of a run.
+void play_game(Script& script);
+
+// Plays a game with only one subject, from the start of a run.
+void play_short_game(Script& script);
+
+// Lets one fault hit an ordinary task, from the start of a run. REQUIRES: at least two voters.
+void play_single_fault(Script& script);
+
+// Plays against the storage code of a guest with its own files, from the start of a run.
+void play_against_stores(Script& script);
+
+// Ends a game with a write whose messages are lost, so the leader must send them again by itself.
+void lose_last_write(Script& script);
+
+// Plays this many terms from the script's position on.
+void play_terms(Script& script, std::uint32_t count);
+
+// Lets the leader send `count` writes to these servers.
+void write_to(NodeSet group, std::uint32_t count, Script& script);
+// Lets the leader serve a write, and then asks the one before it for a read.
+void read_from_the_past(Script& script);
+
+// Reads while a joint change turns most voters into learners, and then gives their votes back.
+void read_during_demotions(Script& script);
+
+// -- Each of these spans several terms. It expects all servers to be connected and up to date ----
+
+// The leader's entries reach only a minority. After a rival's term, it leads again.
+void bring_leader_back(Script& script);
+// The leader loses its entries and its change to a rival. As a follower, it gets its old answers.
+void bring_leader_back_to_follow(Script& script);
+// The others elect a leader, while the old one still gets their earlier answers and a read.
+void depose_unnoticed(Script& script);
+// The followers that have granted a lease restart, and a rival asks for their votes at once.
+void restart_under_lease(Script& script);
+// Nobody hears of the leader's change of members. The next leader reaches only learners, or makes a
+// competing change.
+void leave_change_open(Script& script);
+// Two servers stand in one term, and the requests of one arrive when the other has won.
+void race_candidates(Script& script);
+// The members change several times, but a majority of the old voters applies none of that. They
+// are then cut off from the leader, which keeps a majority of the new ones.
+void stand_with_old_members(Script& script);
+
+// Plays against a guest's own state machine, with the operations that its adapter declares.
+void play_against_application(Script& script, const std::vector<std::string>& operations);
+
+// -- Each of these begins something, and interrupts it in a random phase --------------------------
+
+void interrupt_change(Script& script);
+void interrupt_transfer(Script& script);
+void interrupt_snapshot(Script& script);
+// A candidate restarts, and gets the answers to its earlier life.
+void interrupt_candidate(Script& script);
+// A voter crashes while it saves a term or a vote, and then another candidate asks it.
+void interrupt_voter(Script& script);
+// A follower misses its leader for one timeout, or its rejections are lost.
+void interrupt_follower(Script& script);
+// Servers crash between a write and its sync.
+void interrupt_writes(Script& script);
+// All clocks are set back, and usually the leader is then cut off. No lease survives that.
+void interrupt_time(Script& script);
+// A server is replaced while its answers are on their way. Only the last move may cost a disk.
+void interrupt_life(Script& script);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,148 @@
+// Writes the basic steps of an opponent.
+#include "scenarios/search/swarm/opponent/script.hpp"
+
+#include <algorithm>
+
+#include "scenarios/search/swarm/random_scenario.hpp"
+
+namespace whitewater::scenarios {
+
+Position::Position(const Setup& setup) {
+    for (Server& server : servers) server.voters = NodeSet::first(setup.nodes);
+}
+
+NodeSet Position::supporters_of(NodeId candidate) const {
+    NodeSet supporters;
+    for (const NodeId id : (*this)[candidate].voters)
+        if ((*this)[id].log <= (*this)[candidate].log) supporters.insert(id);
+    return supporters;
+}
+
+void Position::replicate(NodeSet to) {
+    Server model = (*this)[leader];
+    for (const Server& server : servers) model.log = std::max(model.log, server.log + 1);
+    for (const NodeId id : to | NodeSet::of(leader)) (*this)[id] = model;
+}
+
+Script::Script(const Draws& draws, const Setup& setup, std::set<Feature> missing,
+               std::uint32_t first_client)
+    : position(setup),
+      draws_(draws),
+      setup_(setup),
+      missing_(std::move(missing)),
+      first_client_(first_client),
+      exclusion_(draws["exclusion"].any_of({Exclusion::partition, Exclusion::partition,
+                                            Exclusion::isolation, Exclusion::isolation,
+                                            Exclusion::crash, Exclusion::pause})),
+      reached_(servers()) {}
+
+Duration Script::trip() const {
+    return round_trip(setup_);
+}
+
+Draws Script::draw() {
+    return draws_[std::to_string(++choices_)];
+}
+
+bool Script::tries(std::string_view tactic, std::uint64_t rarity) {
+    return draws_[tactic].one_in(rarity) && draw().one_in(2);
+}
+
+NodeId Script::one_of(NodeSet some) {
+    if (some.is_empty()) some = servers();
+    for (std::size_t skipped = draw().index_below(some.size()); skipped > 0; --skipped)
+        some.erase(some.lowest());
+    return some.lowest();
+}
+
+NodeSet Script::filled(NodeSet group, NodeSet from, std::uint32_t size) {
+    while ((group & from).size() < std::min(size, from.size())) group.insert(one_of(from - group));
+    return group;
+}
+
+void Script::wait(Duration time) {
+    add("wait {}", to_text(two_digits(time)));
+}
+
+void Script::wait_up_to(Duration time) {
+    wait(time * draw().between(1, 100) / 100);
+}
+
+void Script::await_message(std::string_view kind, std::uint32_t count) {
+    add("let moment{0} = now\nawait messages {1} >= {2} since moment{0} within {3}", ++choices_,
+        kind, count, to_text(timeout()));
+}
+
+// Servers that are down or paused don't raise their terms, and those behind a partition do.
+void Script::confine(NodeSet group) {
+    if (group.is_empty()) return;  // a cluster of one has no others
+    const NodeSet before = std::exchange(reached_, group);
+    const NodeSet others = servers() - group;
+    if (group == before) return;
+    if (exclusion_ == Exclusion::crash || exclusion_ == Exclusion::pause) {
+        const bool crashes = exclusion_ == Exclusion::crash;
+        if (!(before - group).is_empty())
+            add("{} {} just in case", crashes ? "crash" : "pause", names_of(before - group));
+        if (!(group - before).is_empty())
+            add("{} {} just in case", crashes ? "restart" : "resume", names_of(group - before));
+    } else if (others.is_empty()) {
+        add("partition {} | rest for 1us", names_of(before));  // `heal` would free held messages
+    } else {
+        add("partition {} | {}", names_of(group),
+            exclusion_ == Exclusion::partition ? names_of(others) : name_of(others.lowest()));
+    }
+}
+
+void Script::repair() {
+    reached_ = servers();
+    add("heal\ndisk {0} mends\nresume {0} just in case\nrestart {0} just in case",
+        names_of(servers()));
+}
+
+void Script::reboot(NodeSet who) {
+    if (!who.is_empty())
+        add("crash {0} {1} just in case\nrestart {0} just in case", names_of(who),
+            draw().one_in(4) ? "" : "losing");
+}
+
+void Script::delay_syncs(NodeId id, Duration by) {
+    add("disk {} slow by {} for {}", name_of(id), to_text(by), to_text(trip()));
+}
+
+void Script::elect(NodeId candidate) {
+    add("elect {} within {}", name_of(candidate), to_text(two_digits(timeout() * 4)));
+    if (candidate != position.leader) position.previous = std::exchange(position.leader, candidate);
+    position.replicate({});
+}
+
+// No lease would survive that.
+void Script::freeze(NodeId leader) {
+    if (!has_leases()) add("clock {} freezes", name_of(leader));
+}
+
+void Script::hurry(NodeId id) {
+    if (!has_leases()) add("clock {} +{}", name_of(id), to_text(timeout() * 2));
+}
+
+void Script::write(NodeId via, Answer answer) {
+    write_padded(via, answer, 0);
+}
+
+void Script::write_padded(NodeId via, Answer answer, std::uint32_t size) {
+    operate(fmt::format("put x {:x>{}}", first_client_ * 100 + operations_, size), via, answer);
+}
+
+void Script::read(NodeId via, Answer answer) {
+    operate("get x", via, answer);
+}
+
+// The clients take turns, because each may still wait for a leader that is cut off.
+void Script::operate(const std::string& operation, NodeId via, Answer answer) {
+    if (setup_.clients < first_client_) return;
+    const std::uint32_t who = first_client_ + operations_++ % (setup_.clients - first_client_ + 1);
+    add("c{} {} via {}", who, operation, via == nobody ? "leader" : name_of(via));
+    if (answer == Answer::awaited)
+        add("await c{} idle within {}", who, to_text(two_digits(trip() * 4)));
+}
+
+}  // namespace whitewater::scenarios

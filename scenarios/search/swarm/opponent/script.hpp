@@ -1,0 +1,117 @@
+// The steps that an opponent writes, and what it expects the cluster to look like after them.
+#pragma once
+
+#include <fmt/format.h>
+
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "scenarios/language/setup.hpp"
+#include "scenarios/search/swarm/draws.hpp"
+
+namespace whitewater::scenarios {
+
+// The state of a cluster, as far as an opponent plans with it.
+struct Position {
+    struct Server {
+        std::uint64_t log = 0;  // a higher number is a more up-to-date log
+        NodeSet voters;         // of the configuration that it uses
+    };
+
+    // The position in which the cluster starts.
+    explicit Position(const Setup& setup);
+
+    Server& operator[](NodeId id) { return servers[id.value]; }
+    const Server& operator[](NodeId id) const { return servers[id.value]; }
+    NodeSet followers_of(NodeId id) const { return (*this)[id].voters - NodeSet::of(id); }
+    // Returns the voters whose logs let them vote for the candidate (§3.6.1).
+    NodeSet supporters_of(NodeId candidate) const;
+    std::uint32_t majority_for(NodeId id) const { return (*this)[id].voters.size() / 2 + 1; }
+    // Notes that the leader appends something, and that these servers get its whole log.
+    void replicate(NodeSet to);
+
+    std::array<Server, max_nodes + 1> servers{};
+    NodeId leader = node(1);
+    NodeId previous = node(1);  // the leader before it
+};
+
+// The steps wait for the real cluster where the moment matters: an election, a message, an answer.
+// But the position is only a guess, so they need `lenient on`. A wrong guess costs a run its aim,
+// and never makes it unfair, because a correct Raft survives these steps in any state.
+class Script {
+  public:
+    // The steps use only the clients from `first_client` on, and none of the `missing` features.
+    Script(const Draws& draws, const Setup& setup, std::set<Feature> missing,
+           std::uint32_t first_client = 1);
+
+    const std::string& text() const { return text_; }
+    const Setup& setup() const { return setup_; }
+    NodeSet servers() const { return NodeSet::first(setup_.machines()); }
+    NodeSet reached() const { return reached_; }  // those that confine() has left together
+    bool may_use(Feature feature) const { return !missing_.contains(feature); }
+    std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
+    bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
+    Duration trip() const;  // of a request and its answer
+    Duration round() const { return setup_.raft.heartbeat + trip(); }  // so all have heard of it
+    Duration timeout() const { return setup_.raft.election.max; }
+
+    // -- Random choices. Each call makes a new one, so never make two in one expression ----------
+    Draws draw();
+    // Returns whether to use a tactic now. Only one of `rarity` scripts has it, but uses it often.
+    bool tries(std::string_view tactic, std::uint64_t rarity);
+    // Returns one of these servers, or of all if there are none.
+    NodeId one_of(NodeSet some);
+    // Adds random servers of `from`, until `group` has `size` of them or there are no more.
+    NodeSet filled(NodeSet group, NodeSet from, std::uint32_t size);
+
+    // -- Steps ------------------------------------------------------------------------------------
+    template <class... Values>
+    void add(fmt::format_string<Values...> step, Values&&... values) {
+        text_ += fmt::format(step, std::forward<Values>(values)...) + "\n";
+    }
+    void wait(Duration time);
+    void wait_up_to(Duration time);
+    // Waits until the `count`-th message of this kind is on its way.
+    void await_message(std::string_view kind, std::uint32_t count);
+    // Lets only these servers take part. Each script has its way to keep the others out.
+    void confine(NodeSet group);
+    // Ends all faults but those of clocks.
+    void repair();
+    void reboot(NodeSet who);
+    // Delays the syncs that the server begins within the next round trip.
+    void delay_syncs(NodeId id, Duration by);
+    void elect(NodeId candidate);
+    // Stops the leader's clock, so it doesn't step down for lack of a quorum.
+    void freeze(NodeId leader);
+    // Makes the election timeout of a server expire soon.
+    void hurry(NodeId id);
+
+    // Via `nobody`, the client asks the latest leader.
+    enum class Answer : std::uint8_t { awaited, ignored };
+    void write(NodeId via, Answer answer);
+    void write_padded(NodeId via, Answer answer, std::uint32_t size);  // of the value, at least
+    void read(NodeId via, Answer answer);
+
+    Position position;
+
+  private:
+    enum class Exclusion : std::uint8_t { partition, isolation, crash, pause };
+
+    void operate(const std::string& operation, NodeId via, Answer answer);
+
+    Draws draws_;
+    Setup setup_;
+    std::set<Feature> missing_;
+    std::uint32_t first_client_;
+    Exclusion exclusion_;
+    NodeSet reached_;
+    std::string text_;
+    std::uint32_t choices_ = 0;
+    std::uint32_t operations_ = 0;
+};
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,234 @@
+// Games with one subject, after which the liveness phase begins at once.
+//
+// In a long game, the next election or restart resets whatever was stuck, and most requests fail.
+#include <vector>
+
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+class ShortGame {
+  public:
+    explicit ShortGame(Script& script)
+        : script_(script),
+          draws_(script.draw()),
+          leader_(script.position.leader),
+          others_(script.servers() - NodeSet::of(leader_)) {}
+
+    // n2 forwards a read to n1, and repeats it for lack of an answer. n2's reply to a heartbeat
+    // confirms the first copy. The second copy and n3's reply arrive when n1 is deposed and has a
+    // newer read, which they must not confirm.
+    void repeat_a_read() {
+        const NodeId reader = script_.one_of(followers());
+        const NodeSet prompt =
+            script_.filled(NodeSet::of(reader), followers(), voters().size() / 2);
+        script_.freeze(leader_);
+        script_.add("hold append_entries_reply {}", to_leader(others_));
+        script_.read(script_.may_use(Feature::follower_reads) ? reader : leader_, ignored);
+        script_.wait(script_.trip() / 2);
+        script_.add("hold any {}", to_leader(others_));
+        script_.wait(script_.round());
+        if (!draws_["unconfirmed"].one_in(4))
+            script_.add("release append_entries_reply {}", to_leader(prompt));
+        script_.wait(script_.trip());
+        script_.add("partition {} | rest", names_of(others_));
+        replace_leader();
+        script_.read(leader_, ignored);
+        script_.wait(script_.trip());
+        for (const char* kind : {"append_entries", "request_vote"})
+            script_.add("drop {} {}", kind, to_leader(others_));
+        script_.add("cut {} -> {}", name_of(leader_), names_of(others_));
+        // This ends the partition. `heal` would free all held messages at once.
+        script_.add("partition {} | rest for 1us\nwait 2us", names_of(others_));
+        for (const NodeSet senders : {prompt, others_}) {
+            script_.add("release any {}", to_leader(senders));
+            script_.wait(script_.trip() / 2);
+        }
+    }
+
+    // The leader takes requests while it is deposed, and then leads again without a restart.
+    void return_with_open_requests() {
+        script_.freeze(leader_);
+        script_.add("isolate {}", name_of(leader_));
+        if (draws_["before"].one_in(2)) ask_leader();
+        replace_leader();
+        ask_leader();
+        script_.add("clock {} mends\nheal", name_of(leader_));
+        script_.wait(script_.round());
+        script_.elect(leader_);
+        ask_everybody();
+    }
+
+    // A server misses changes of members, often its own, and may get them in a snapshot.
+    void change_during_an_absence() {
+        const NodeId absent = script_.one_of(others_);
+        script_.confine(script_.servers() - NodeSet::of(absent));
+        for (std::uint32_t changes = draws_.between(1, 3); changes > 0; --changes) {
+            script_.wait(script_.round() * 2);
+            interrupt_change(script_);
+            script_.write(nobody, awaited);
+            compact();
+        }
+        if (draws_["long"].one_in(2)) script_.wait(script_.timeout() * 2);
+        script_.repair();
+        if (draws_["needed"].one_in(2)) lose(script_.one_of(voters() - NodeSet::of(absent)));
+    }
+
+    // Each change has time to end, unless the servers restart or lose their leader in its middle.
+    void change_step_by_step() {
+        for (std::uint32_t changes = draws_.between(2, 4); changes > 0; --changes) {
+            const Draws draws = script_.draw();
+            const bool is_unconfirmed = draws["unconfirmed"].one_in(3);
+            if (is_unconfirmed)
+                script_.add("drop append_entries_reply from all to leader for {}",
+                            to_text(script_.timeout() * 2));
+            interrupt_change(script_);
+            script_.wait_up_to(script_.round());
+            compact();
+            if (draws["restart"].one_in(3)) script_.reboot(script_.servers());
+            script_.wait(is_unconfirmed ? script_.timeout() * 3 : script_.round() * 3);
+            script_.add("await leader within {}", to_text(script_.timeout() * 3));
+            ask_everybody();
+        }
+    }
+
+    // Appends or their replies are lost until the leader's window is full, and no write follows.
+    void fill_a_window() {
+        const NodeId behind = script_.one_of(others_);
+        if (draws_["replies"].one_in(2))
+            script_.add("{} any {}", draws_.any_of({"drop", "hold"}),
+                        to_leader(NodeSet::of(behind)));
+        else
+            script_.add("{} any from {} to {}", draws_.any_of({"drop", "hold"}), name_of(leader_),
+                        name_of(behind));
+        for (std::uint32_t writes = draws_.between(1, 12); writes > 0; --writes)
+            script_.write(leader_, awaited);
+        compact();
+        if (draws_["restart"].one_in(4)) script_.reboot(NodeSet::of(behind));
+    }
+
+    // The leader hands over to a server whose replies or requests for votes get lost or come late.
+    void hand_over_in_vain() {
+        const NodeId heir = script_.one_of(followers());
+        const char* kind = draws_.any_of({"any", "append_entries_reply", "request_vote"});
+        script_.add("{} {} from {} to all", draws_["how"].any_of({"drop", "hold"}), kind,
+                    name_of(heir));
+        if (draws_["lags"].one_in(2)) script_.write(leader_, awaited);
+        script_.add("transfer leadership to {} for 1ms", name_of(heir));
+        script_.wait_up_to(script_.round());
+        ask_leader();
+        script_.wait_up_to(script_.timeout() * 2);
+    }
+
+    // A server keeps asking for votes but hears no answer, while the others need a new leader.
+    void stand_without_hearing() {
+        const NodeSet deaf = NodeSet::of(script_.one_of(followers()));
+        script_.add("cut {} -> {}", names_of(script_.servers() - deaf), names_of(deaf));
+        lose(leader_);
+        ask_everybody();
+    }
+
+    // Servers get requests before their new leader has committed anything.
+    void ask_after_a_power_cut() {
+        ask_everybody();
+        compact();
+        script_.reboot(script_.servers());
+        script_.add("await leader within {}", to_text(script_.timeout() * 3));
+        ask_everybody();
+    }
+
+  private:
+    static constexpr auto awaited = Script::Answer::awaited;
+    static constexpr auto ignored = Script::Answer::ignored;
+
+    NodeSet voters() const { return script_.position[leader_].voters; }
+    NodeSet followers() const { return script_.position.followers_of(leader_); }
+    std::string to_leader(NodeSet from) const {
+        return fmt::format("from {} to {}", names_of(from), name_of(leader_));
+    }
+
+    void replace_leader() {
+        script_.add("await leader among {} within {}", names_of(others_),
+                    to_text(script_.timeout() * 4));
+        script_.write(nobody, awaited);
+    }
+
+    void lose(NodeId id) {
+        script_.add("crash {} just in case", name_of(id));
+        script_.wait(script_.timeout() * 4);
+    }
+
+    void compact() {
+        if (script_.may_use(Feature::snapshots) && !script_.draw().one_in(3))
+            for (const NodeId id : script_.reached()) script_.add("snapshot {}", name_of(id));
+    }
+
+    void ask_leader() {
+        const Draws draws = script_.draw();
+        script_.read(leader_, ignored);
+        if (draws["write"].one_in(2)) script_.write(leader_, ignored);
+        if (script_.may_use(Feature::membership) && draws["change"].one_in(3))
+            interrupt_change(script_);
+        if (script_.may_use(Feature::transfers) && draws["transfer"].one_in(3))
+            script_.add("transfer leadership to {} for 1ms", name_of(script_.one_of(followers())));
+        script_.wait(script_.trip());
+    }
+
+    void ask_everybody() {
+        for (const NodeId id : script_.filled({}, script_.servers(), clients_of_opponent - 1))
+            script_.read(id, ignored);
+        script_.wait(script_.trip());
+        script_.write(nobody, awaited);
+    }
+
+    Script& script_;
+    Draws draws_;
+    NodeId leader_;  // the first one
+    NodeSet others_;
+};
+
+}  // namespace
+
+void play_short_game(Script& script) {
+    const Draws draws = script.draw();
+    script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
+    write_to(script.servers(), 1, script);
+    ShortGame game(script);
+    if (script.servers().size() == 1) return game.ask_after_a_power_cut();
+
+    std::vector subjects{&ShortGame::fill_a_window, &ShortGame::ask_after_a_power_cut};
+    if (script.may_use(Feature::membership)) {
+        subjects.insert(subjects.end(), 2, &ShortGame::change_during_an_absence);
+        subjects.insert(subjects.end(), 2, &ShortGame::change_step_by_step);
+    }
+    if (script.setup().nodes >= 2 && script.may_use(Feature::transfers))
+        subjects.push_back(&ShortGame::hand_over_in_vain);
+    if (script.setup().nodes >= 3) {
+        subjects.push_back(&ShortGame::stand_without_hearing);
+        subjects.insert(subjects.end(), 2, &ShortGame::return_with_open_requests);
+        if (script.setup().raft.reads != ReadMode::log)
+            subjects.insert(subjects.end(), 3, &ShortGame::repeat_a_read);
+    }
+    (game.*subjects[draws.index_below(subjects.size())])();
+}
+
+// The client's retry would be a later write, so that is lost, too.
+void lose_last_write(Script& script) {
+    if (script.setup().clients == 0 || script.servers().size() == 1) return;
+    const std::string all = names_of(script.servers());
+    script.repair();
+    if (!script.has_leases()) script.add("clock {} mends", all);
+    for (std::uint32_t client = 1; client <= script.setup().clients; ++client)
+        script.add("await c{} idle within {}", client, to_text(script.setup().timeout));
+    script.add("await converged within {}", to_text(script.timeout() * 4));
+    script.add("drop {0} from {1} to {1} for {2}",
+               script.draw().any_of({"append_entries", "append_entries_reply"}), all,
+               to_text(two_digits(script.trip() * 3 / 2)));
+    script.add("c1 put x last via leader");
+    script.wait(script.trip());
+    script.add("drop request from c1 to {}", all);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,216 @@
+// One term of an opponent's game: an election, the leader's work, and its end.
+
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+class TermOfGame {
+  public:
+    explicit TermOfGame(Script& script) : script_(script), position_(script.position) {}
+
+    void hold_election() {
+        const NodeId candidate = choose_candidate();
+        const NodeSet alone = NodeSet::of(candidate);
+        // A correct Raft refuses a hopeless candidate, and a broken one may not.
+        const bool is_hopeless = script_.tries("hopeless candidates", 4);
+        if (candidate == position_.leader) script_.reboot(alone);
+        if (!is_hopeless && !can_win(candidate))  // so it first catches up
+            write_to(script_.reached() | leader() | alone, 0, script_);
+        const std::uint32_t size =
+            position_.majority_for(candidate) - (script_.tries("too few voters", 8) ? 1 : 0);
+        NodeSet voters = alone;
+        if (!is_hopeless) {
+            const NodeSet supporters = position_.supporters_of(candidate);
+            voters = script_.filled(voters, (supporters - leader()) | alone, size);
+            voters = script_.filled(voters, supporters, size);
+        }
+        voters = script_.filled(voters, position_[candidate].voters, size);
+        script_.confine(voters);
+        if (script_.tries("voters restart", 3)) script_.reboot(voters - alone);
+        if (script_.tries("late votes", 6))
+            script_.add("hold request_vote_reply #{} from {} to {}", script_.draw().between(1, 2),
+                        names_of(script_.servers()), name_of(candidate));
+        script_.elect(candidate);
+    }
+
+    // Lets the leader work with some servers, and perhaps then with others.
+    void lead() {
+        const Draws draws = script_.draw();
+        if (draws["settles"].one_in(3)) settle(group_of(majority()));
+        script_.confine(audience());
+        if (draws["at once"].one_in(5)) return;
+        work();
+        if (draws["again"].one_in(4)) {
+            script_.confine(audience());
+            work();
+        }
+        if (script_.tries("power cuts", 4))
+            script_.reboot(script_.filled({}, script_.reached(), draws.between(1, majority())));
+    }
+
+    void settle(NodeSet group) {
+        script_.confine(group);
+        script_.write(position_.leader, Script::Answer::awaited);
+        script_.wait(script_.round());
+        position_.replicate(group);
+    }
+
+  private:
+    NodeSet leader() const { return NodeSet::of(position_.leader); }
+    NodeSet voters() const { return position_[position_.leader].voters; }
+    std::uint32_t majority() const { return position_.majority_for(position_.leader); }
+    NodeSet group_of(std::uint32_t size) { return script_.filled(leader(), voters(), size); }
+    bool can_win(NodeId id) const {
+        return position_.supporters_of(id).size() >= position_.majority_for(id);
+    }
+
+    NodeId choose_candidate() {
+        const Draws draws = script_.draw();
+        if (draws["same"].one_in(12)) return position_.leader;
+        if (position_.previous != position_.leader && draws["returns"].one_in(2))
+            return position_.previous;
+        NodeSet others;
+        NodeSet rivals;  // they would overwrite something
+        for (const NodeId id : script_.servers() - leader()) {
+            if (!position_[id].voters.contains(id)) continue;
+            others.insert(id);
+            if (can_win(id) && position_[id].log < position_[position_.leader].log)
+                rivals.insert(id);
+        }
+        return script_.one_of(rivals.is_empty() || draws["any"].one_in(5) ? others : rivals);
+    }
+
+    NodeSet audience() {
+        const Draws draws = script_.draw();
+        const NodeSet learners = script_.servers() - voters();
+        const std::uint32_t size = draws.any_of(
+            {1U, majority() - 1, majority() - 1, majority(), majority(), voters().size()});
+        NodeSet group = leader();
+        if (size > 1 && draws["previous"].one_in(3)) group.insert(position_.previous);
+        group = script_.filled(group, voters(), size);
+        return draws["learners"].one_in(3) ? group : group | learners;
+    }
+
+    void work() {
+        const Draws draws = script_.draw();
+        const NodeId at = position_.leader;
+        hinder();
+        if (script_.may_use(Feature::membership) && script_.tries("changes", 1))
+            interrupt_change(script_);
+        if (script_.tries("early reads", 2)) script_.read(at, Script::Answer::ignored);
+        if (script_.setup().raft.follower_reads)
+            script_.read(script_.one_of(script_.servers() - leader()), Script::Answer::ignored);
+        for (int writes = draws["writes"].any_of({0, 1, 1, 2, 4}); writes > 0; --writes)
+            script_.write(at, Script::Answer::ignored);
+        if (draws["briefly"].one_in(3))
+            script_.wait_up_to(script_.trip() * 2);
+        else
+            script_.wait(script_.round() + script_.trip());
+        if (script_.tries("late answers", 2)) {
+            script_.add("release any from {} to {}", names_of(script_.servers()), name_of(at));
+            script_.wait(script_.trip());
+        }
+        position_.replicate(script_.reached());
+        if (script_.tries("stale reads", script_.has_leases() ? 1 : 2)) read_from_the_past(script_);
+    }
+
+    // Held messages wait for a later term, in which their receiver may lead again.
+    void hinder() {
+        const Draws draws = script_.draw();
+        const std::string at = name_of(position_.leader);
+        const std::string peer = name_of(script_.one_of(script_.reached() - leader()));
+        if (script_.tries("late answers", 2))
+            script_.add("hold append_entries_reply from {} to {}",
+                        draws["all"].one_in(3) ? names_of(script_.servers()) : peer, at);
+        if (script_.tries("late requests", 4))
+            script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2), at,
+                        peer, to_text(draws.any_of({script_.trip() * 2, script_.timeout() * 2})));
+        if (script_.tries("slow disks", 3)) {
+            const Duration by = draws["by"].any_of({script_.trip() * 3, script_.timeout() * 2});
+            script_.add("disk {} slow by {} for {}", draws["own"].one_in(2) ? at : peer,
+                        to_text(by), to_text(by * 2));
+        }
+    }
+
+    Script& script_;
+    Position& position_;
+};
+
+void interrupt_something(Script& script) {
+    if (script.servers().size() < 2) return;
+    if (script.may_use(Feature::transfers) && script.tries("transfers", 1))
+        interrupt_transfer(script);
+    if (script.may_use(Feature::snapshots) && script.tries("snapshots", 1))
+        interrupt_snapshot(script);
+    if (script.tries("candidates", 5)) interrupt_candidate(script);
+    if (script.tries("voters", 8)) interrupt_voter(script);
+    if (script.tries("followers", 6)) interrupt_follower(script);
+    if (script.tries("writes", 4)) interrupt_writes(script);
+}
+
+}  // namespace
+
+// The read may be confirmed by answers that were sent before the write.
+void read_from_the_past(Script& script) {
+    const NodeId previous = script.position.previous;
+    script.write(script.position.leader, Script::Answer::awaited);
+    script.read(previous, Script::Answer::ignored);
+    script.wait(script.trip() / 2);
+    if (script.draw().one_in(2))
+        script.add("release any from {} to {}", names_of(script.servers()), name_of(previous));
+    script.wait(script.trip());
+}
+
+void play_terms(Script& script, std::uint32_t count) {
+    for (; count > 0; --count) {
+        TermOfGame(script).hold_election();
+        TermOfGame(script).lead();
+        interrupt_something(script);
+    }
+}
+
+void play_game(Script& script) {
+    const Draws draws = script.draw();
+    const NodeId first = script.one_of(NodeSet::first(script.setup().nodes));
+    script.position.leader = script.position.previous = first;
+    // The other clocks are then faster than this one by exactly the bound.
+    if (const Ratio bound = script.setup().raft.drift_bound;
+        script.has_leases() && script.setup().clock.drift == Range<Ratio>())
+        script.add("clock {} drift {}", name_of(first),
+                   to_text(Ratio{-bound.ppm * Ratio::one / (Ratio::one + bound.ppm)}));
+    script.elect(first);
+    if (!draws["unsettled"].one_in(6)) TermOfGame(script).settle(script.servers());
+    const bool may_change = script.may_use(Feature::membership);
+    if (may_change && script.setup().liveness == LivenessScope::core && draws["ends"].one_in(2))
+        return leave_change_open(script);  // a mere majority must recover from that
+    if (may_change && script.setup().raft.reads == ReadMode::index && draws["demotions"].one_in(2))
+        read_during_demotions(script);
+    if (script.may_use(Feature::transfers) && draws["transfer"].one_in(3)) {
+        interrupt_transfer(script);
+    } else if (script.has_leases() && draws["restart"].one_in(5)) {
+        restart_under_lease(script);
+    } else if (draws["unnoticed"].one_in(8) != script.has_leases()) {
+        depose_unnoticed(script);  // usual with leases, else rare
+    } else if (may_change && draws["open change"].one_in(4)) {
+        leave_change_open(script);
+    } else if (draws["follow"].one_in(may_change ? 2 : 8)) {
+        bring_leader_back_to_follow(script);
+    } else if (draws["return"].one_in(3)) {
+        bring_leader_back(script);
+    } else if (draws["race"].one_in(2)) {
+        race_candidates(script);
+    } else if (draws["voter"].one_in(2)) {
+        interrupt_voter(script);
+    }
+    if (script.tries("candidates", 5)) interrupt_candidate(script);
+    TermOfGame(script).lead();
+    interrupt_something(script);
+    play_terms(script, draws["terms"].between(1, 5));
+    if (!script.has_leases() && script.tries("clocks", 4)) interrupt_time(script);
+    if (may_change && script.may_use(Feature::replacement) && script.tries("lives", 2))
+        interrupt_life(script);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,283 @@
+// Puts a random setup, random steps, and the steps of the base together.
+#include "scenarios/search/swarm/random_scenario.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "scenarios/search/swarm/openings.hpp"
+#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/search/swarm/shares.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// The random steps either follow those of the base, or begin between two of them.
+std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
+                              const Draws& draws) {
+    const auto size = static_cast<std::uint32_t>(base.size());
+    std::uint32_t at = draws.one_in(2) ? size : draws.between(0, size);
+    while (at < size && base[at].depth > 0) ++at;
+    if (at < size) random.pop_back();  // so the base goes on during the last faults
+    base.insert(base.begin() + at, random.begin(), random.end());
+    return base;
+}
+
+// An opponent needs a few servers to choose from, and clients that soon give up on a lost leader.
+Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
+    if (swarm.fixed.insert(Setting::nodes).second)
+        swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
+    if (swarm.fixed.insert(Setting::clients).second) swarm.base.setup.clients = clients_of_opponent;
+    // A learner matters most if a voter never returns.
+    if (uses(Feature::learners, draws, swarm) && draws["needs learner"].one_in(3) &&
+        swarm.base.setup.machines() < max_nodes) {
+        if (swarm.fixed.insert(Setting::learners).second) swarm.base.setup.learners = 1;
+        if (swarm.fixed.insert(Setting::liveness).second)
+            swarm.base.setup.liveness = LivenessScope::core;
+    }
+    Setup setup = random_setup(draws, swarm);
+    if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
+    return setup;
+}
+
+Scenario game_of(const Script& script) {
+    Scenario head;
+    head.setup = script.setup();
+    head.setup.is_lenient = true;
+    Result<Scenario> game =
+        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
+    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
+    return std::move(game.value());
+}
+
+// Some servers lag during the whole game, so they vote and lead with entries still to apply.
+void play_with_slow_applying(Script& script, const Draws& draws) {
+    if (script.may_use(Feature::membership) && script.setup().nodes >= 3 &&
+        draws["old members"].one_in(3)) {
+        script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
+        return stand_with_old_members(script);
+    }
+    const NodeSet slow = script.filled({}, script.servers(), draws.between(1, 3));
+    const Duration by = draws.any_of({script.trip(), script.timeout(), script.timeout() * 3});
+    script.add("apply {} slow by {}", names_of(slow), to_text(two_digits(by)));
+    play_game(script);
+}
+
+// Returns the start of a game that may use all features, because it has too few steps for one to
+// hide another.
+Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
+    const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
+    if (base.machines() + 7 <= max_nodes) {
+        if (has(Feature::learners) && is_free(Setting::learners))
+            base.learners = draws["learners"].between(0, 1);
+        if (has(Feature::membership) && is_free(Setting::spares))
+            base.spares = draws["spares"].between(0, 1);
+    }
+    if (has(Feature::snapshots) && is_free(Setting::raft_keep))
+        base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    if (swarm.fixed.contains(Setting::raft_snapshot_every))
+        swarm.missing.insert(Feature::snapshots);
+    return {draws["game"], setup, swarm.missing};
+}
+
+// Libraries have shortcuts for one voter, and two voters need each other for everything.
+Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    if (draws["few voters"].one_in(4) && !swarm.missing.contains(Feature::two_voters) &&
+        swarm.fixed.insert(Setting::nodes).second)
+        swarm.base.setup.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
+    Script script = script_with_all_features(draws, swarm, seed);
+    play_short_game(script);
+    return script;
+}
+
+// A check of a lasting fault would take longer than the game.
+Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    if (swarm.fixed.insert(Setting::nodes).second) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
+    // A leader with two learners has three of five members, which a Raft may take for a quorum.
+    if (draws["two learners"].one_in(6) && !swarm.missing.contains(Feature::learners) &&
+        base.nodes == 3 && swarm.fixed.insert(Setting::learners).second)
+        base.learners = 2;
+    if (!swarm.missing.contains(Feature::follower_reads) &&
+        swarm.fixed.insert(Setting::raft_follower_reads).second)
+        base.raft.follower_reads = draws["follower reads"].one_in(2);
+    swarm.fixed.insert(Setting::liveness);
+    Script script = script_with_all_features(draws, swarm, seed);
+    play_single_fault(script);
+    return script;
+}
+
+// More servers would only cost time. Large values in tiny chunks would, too.
+Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    if (swarm.fixed.insert(Setting::nodes).second) base.nodes = 3;
+    swarm.fixed.insert(
+        {Setting::learners, Setting::spares, Setting::raft_chunk, Setting::liveness});
+    if (swarm.fixed.contains(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+        swarm.missing.insert(Feature::snapshots);
+    if (!swarm.missing.contains(Feature::snapshots) &&
+        swarm.fixed.insert(Setting::raft_keep).second)
+        base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    Script script(draws["game"], setup, swarm.missing);
+    play_against_stores(script);
+    return script;
+}
+
+// A single server has shortcuts of its own, and nobody repairs what it loses.
+Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
+    const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
+    if (is_free(Setting::nodes))
+        base.nodes = has(Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
+    if (is_free(Setting::clients)) base.clients = 3;
+    if (is_free(Setting::spares) && has(Feature::membership) && draws["spare"].one_in(5) &&
+        base.machines() < max_nodes)
+        base.spares = 1;
+    swarm.fixed.insert({Setting::learners, Setting::raft_chunk, Setting::liveness});
+    if (!is_free(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+        swarm.missing.insert(Feature::snapshots);
+    if (has(Feature::snapshots)) {
+        base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
+        if (is_free(Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
+    }
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    Script script(draws["game"], setup, swarm.missing);
+    play_against_application(script, swarm.operations);
+    return script;
+}
+
+// Our own Raft is checked for an uncommitted write only with `each-voter`.
+Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
+    const bool is_checked =
+        is_for_guest(swarm) || script.setup().liveness == LivenessScope::each_voter;
+    if (is_checked && draws["last write"].one_in(5)) lose_last_write(script);
+    return game_of(script);
+}
+
+// Games would change what the steps of a base mean, so a swarm with such steps draws only chaos.
+bool allows_games(const Swarm& swarm) {
+    return swarm.base.steps.empty() &&
+           (!swarm.fixed.contains(Setting::lenient) || swarm.base.setup.is_lenient);
+}
+
+bool has_own_state(const Swarm& swarm) {
+    return swarm.missing.contains(Feature::sessions);
+}
+
+// Returns a game against the storage or the state machine of a guest, or nullopt for another kind.
+std::optional<Scenario> game_against_own_code(const Draws& draws, const Swarm& swarm,
+                                              std::uint64_t seed) {
+    const bool hides_log = swarm.missing.contains(Feature::visible_log);
+    if (has_own_state(swarm) && !draws["not the application"].one_in(hides_log ? 5 : 2))
+        return game_of(game_against_application(draws, swarm, seed));
+    if (!hides_log && swarm.has_files && draws["against stores"].one_in(2))
+        return game_of(game_against_stores(draws, swarm, seed));
+    return std::nullopt;
+}
+
+// Returns nullopt for chaos. Libraries have more of the bugs for which the short games were made.
+std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm,
+                                          std::uint64_t seed) {
+    const bool is_chaos = draws["only chaos"].one_in(2);
+    if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))
+        return with_ending(short_game(draws, swarm, seed), draws, swarm);
+    if (is_chaos) return std::nullopt;
+    if (!has_own_state(swarm) && draws["has opening"].one_in(4))
+        if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
+    Setup setup = setup_for_opponent(draws, swarm);
+    setup.seed = seed;
+    Script script(draws["game"], setup, unused_features(draws, swarm));
+    if (swarm.applies_late && draws["slow apply"].one_in(4))
+        play_with_slow_applying(script, draws["slow apply"]);
+    else
+        play_game(script);
+    return with_ending(std::move(script), draws, swarm);
+}
+
+Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
+    const std::string name = fmt::format("swarm {}", seed);
+    Scenario head;
+    head.setup = random_setup(draws, swarm);
+    head.setup.seed = seed;
+    Result<Scenario> drawn =
+        parse(print(head) + "\n" + random_steps(draws, head.setup, swarm), name);
+    if (!drawn || swarm.base.steps.empty()) return drawn;
+    head.steps = interleaved(swarm.base.steps, std::move(drawn.value().steps), draws["position"]);
+    label(head);
+    return parse(print(head), name);
+}
+
+// A server's own timeout was chosen for this cluster and its other timeouts. It breaks every lease.
+Swarm around_own_election(Swarm swarm) {
+    using enum Setting;
+    if (!swarm.base.setup.raft.has_own_election()) return swarm;
+    swarm.fixed.insert({nodes, learners, spares, raft_election, raft_own_election});
+    swarm.missing.insert(Feature::leases);
+    return swarm;
+}
+
+Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
+    const Draws draws(Key(seed).with("swarm"));
+    if (!allows_games(swarm)) return chaos(draws, swarm, seed);
+    if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
+        return std::move(*game);
+    // The other games need elections and kinds of messages.
+    if (swarm.missing.contains(Feature::visible_log)) return chaos(draws, swarm, seed);
+    std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
+    Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
+    const bool is_alone = swarm.fixed.contains(Setting::nodes) && swarm.base.setup.nodes == 1;
+    if (!drawn || is_alone || is_kept(drawn.value(), draws, swarm)) return drawn;
+    return game_of(game_with_single_fault(draws["single fault"], swarm, seed));
+}
+
+}  // namespace
+
+// The steps of a base may name voters or change clocks, so they get neither churn nor leases.
+bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
+    if (swarm.missing.contains(feature)) return false;
+    if (feature == Feature::snapshots) return draws["snapshots"].one_in(3);
+    if (feature == Feature::transfers)  // they are the one way around a lease
+        return draws["transfers"].one_in(uses(Feature::leases, draws, swarm) ? 2 : 4);
+    if (!swarm.base.steps.empty()) return false;
+    return feature == Feature::leases ? draws["leases"].one_in(6) : draws["members"].one_in(3);
+}
+
+std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm) {
+    std::set<Feature> unused = swarm.missing;
+    for (const Feature feature : {Feature::snapshots, Feature::transfers, Feature::membership})
+        if (!uses(feature, draws, swarm)) unused.insert(feature);
+    if (swarm.fixed.contains(Setting::raft_snapshot_every)) unused.insert(Feature::snapshots);
+    return unused;
+}
+
+// NOLINTNEXTLINE(performance-unnecessary-value-param): programs depend on this signature
+Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing) {
+    Script script(draws, setup, missing);
+    play_game(script);
+    return game_of(script);
+}
+
+Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
+    Swarm fitted = around_own_election(swarm);
+    Result<Scenario> scenario = draw(seed, fitted);
+    if (!scenario) {  // the base names a machine that the random cluster lacks
+        fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
+        scenario = draw(seed, fitted);
+    }
+    CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",
+          to_text(scenario.errors().front()));
+    scenario.value().source.is_random = true;
+    return std::move(scenario.value());
+}
+
+}  // namespace whitewater::scenarios

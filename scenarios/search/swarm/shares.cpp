@@ -1,0 +1,79 @@
+// Estimates the events of a scenario, and compares them with its allowance.
+#include "scenarios/search/swarm/shares.hpp"
+
+#include <algorithm>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Games find more in a second than chaos, and the long ones reach states that nothing else does.
+constexpr std::int64_t allowance_of_games = 5'000;
+constexpr std::int64_t allowance_of_chaos = 2'000;
+// Some bugs that are planted in our own Raft need a busy cluster, such as sessions that expire.
+constexpr std::int64_t allowance_of_own_chaos = 3'500;
+// Some bugs need a long log or an idle minute, so even the longest scenarios stay this frequent.
+constexpr std::int64_t rarest = 10;
+
+// Events for each server. They were fitted to our own Raft, etcd's, hashicorp's, and raft-rs, and
+// the estimate is within a factor of two for most runs.
+constexpr std::int64_t of_start_and_recovery = 250;
+constexpr std::int64_t of_heartbeat = 4;
+constexpr std::int64_t of_operation = 4;
+constexpr std::int64_t of_step = 6;
+
+std::int64_t operations_of(const Load& load, const Setup& setup) {
+    if (load.operations) return static_cast<std::int64_t>(*load.operations);
+    std::int64_t clients = 0;
+    for (const Range<NodeId>& some : load.clients) clients += some.max.value - some.min.value + 1;
+    const Duration cycle = (load.every.min + load.every.max + round_trip(setup)) / 2;
+    return clients * load.lasting.value_or(Duration{}).us / cycle.us;
+}
+
+// Returns how long the checks after the recovery usually take. Many libraries never give up on a
+// leader whose disk has stalled, or never let some voter lead, and then the check lasts to its
+// limit.
+Duration time_of_service_check(const Setup& setup, const Swarm& swarm) {
+    using enum LivenessScope;
+    if (setup.liveness == all || setup.liveness == core || setup.liveness == off) return {};
+    const bool is_long = setup.liveness == stalled_disk || setup.liveness == each_voter;
+    return setup.raft.election.max * (is_long && is_for_guest(swarm) ? 40 : 4);
+}
+
+std::int64_t events_of_one_server(const Scenario& scenario, const Swarm& swarm) {
+    const Setup& setup = scenario.setup;
+    std::int64_t events = of_start_and_recovery;
+    Duration time = setup.raft.election.max * 4 + time_of_service_check(setup, swarm);
+    std::int64_t rounds = 1;  // of the latest `repeat`
+    for (const Step& step : scenario.steps) {
+        if (step.depth == 0) rounds = 1;
+        events += of_step * rounds;
+        if (const auto* repeat = std::get_if<Repeat>(&step.action))
+            rounds = static_cast<std::int64_t>(repeat->times);
+        if (const auto* wait = std::get_if<Wait>(&step.action))
+            time = time + wait->lasting * rounds;
+        if (const auto* load = std::get_if<Load>(&step.action))
+            events += of_operation * operations_of(*load, setup);
+    }
+    // Libraries also have timers that no setting changes, such as hashicorp/raft's CommitTimeout.
+    const Duration beat = is_for_guest(swarm) ? std::min(setup.raft.heartbeat, milliseconds(100))
+                                              : setup.raft.heartbeat;
+    return events + of_heartbeat * time.us / beat.us;
+}
+
+}  // namespace
+
+bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm) {
+    const Setup& setup = scenario.setup;
+    // If the user has chosen a large cluster, no other scenario is smaller.
+    const std::int64_t servers = (swarm.fixed.contains(Setting::nodes) ? 3 : setup.nodes) +
+                                 setup.learners + setup.spares / 2;
+    const std::int64_t for_chaos =
+        is_for_guest(swarm) ? allowance_of_chaos : allowance_of_own_chaos;
+    const std::int64_t allowance = setup.is_lenient ? allowance_of_games : for_chaos;
+    const std::int64_t events =
+        std::min(servers * events_of_one_server(scenario, swarm), allowance * rarest);
+    return draws["kept"].between(1, static_cast<std::uint32_t>(events)) <= allowance;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,23 @@
+// Shares out the time of a search by events, and not by runs.
+//
+// Seven servers under a long chaos take a hundred times as long as a short game, but don't find a
+// hundred times as much. So a scenario that would exceed its allowance of events is kept only by
+// chance, and otherwise its seed plays a game with a single fault. A scenario of four allowances is
+// kept by every fourth seed that draws it, so it gets as much time as one that just fits. No run is
+// cut short, because only the time limit can tell a stall from a library that backs off.
+//
+// The events are estimated from the text, so a seed's scenario depends on no other run.
+#pragma once
+
+#include "scenarios/search/swarm/random_scenario.hpp"
+
+namespace whitewater::scenarios {
+
+inline bool is_for_guest(const Swarm& swarm) {
+    return swarm.missing.contains(Feature::own_raft);
+}
+
+// Returns whether the seed of these draws keeps this scenario.
+bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm);
+
+}  // namespace whitewater::scenarios
