@@ -74,15 +74,14 @@ whitewater_write_openings(${openings})
 whitewater_layer(swarm FOLDER scenarios/search/swarm GENERATED ${openings}
   LINKS whitewater::language)
 whitewater_layer(budgets FOLDER scenarios/search/budgets LINKS whitewater::scenarios)
-whitewater_layer(failure FOLDER scenarios/failure scenarios/cause scenarios/project
-  WITHOUT scenarios/project/toml
+whitewater_layer(failure FOLDER scenarios/failure WITHOUT scenarios/failure/project/toml
   LINKS whitewater::shrink whitewater::swarm whitewater::trace)
 target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 # Only its headers are used. Without them, everything works except whitewater.toml.
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h ${required})
 if(TOMLPLUSPLUS_INCLUDE)
-  target_sources(whitewater_failure PRIVATE scenarios/project/toml/project_parser.cpp)
-  set_source_files_properties(scenarios/project/toml/project_parser.cpp
+  target_sources(whitewater_failure PRIVATE scenarios/failure/project/toml/project_parser.cpp)
+  set_source_files_properties(scenarios/failure/project/toml/project_parser.cpp
     PROPERTIES COMPILE_OPTIONS -O1)
   target_include_directories(whitewater_failure SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
   target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_HAS_TOML)

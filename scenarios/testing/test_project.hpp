@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/project/retrial.hpp"
+#include "scenarios/failure/project/retrial.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 
 namespace whitewater::testing {

@@ -19,8 +19,6 @@ function(whitewater_group_of path group)
     set(name raft_checks)
   elseif(path MATCHES "^scenarios/(judge|runner)/")
     set(name scenarios_runner)
-  elseif(path MATCHES "^scenarios/(cause|failure|project)/")
-    set(name scenarios_failure)
   elseif(path MATCHES "^tools/whitewater/(histories|inputs|traces)/")
     set(name tools_traces)
   elseif(path MATCHES "^tools/whitewater/(commands|glossary|libraries|project|report)/"

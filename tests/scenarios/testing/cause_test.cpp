@@ -4,9 +4,9 @@
 
 #include <deque>
 
-#include "scenarios/cause/event_keeper.hpp"
-#include "scenarios/cause/grouping.hpp"
-#include "scenarios/cause/separation.hpp"
+#include "scenarios/failure/cause/event_keeper.hpp"
+#include "scenarios/failure/cause/grouping.hpp"
+#include "scenarios/failure/cause/separation.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "scenarios/failure/project/retrial.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/project/retrial.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/missing_features.hpp"

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/project/project.hpp"
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/project/project.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/campaign/workers/crew.hpp"
 #include "tools/whitewater/guest/guest.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cause/failed_runs.hpp"
+#include "scenarios/failure/cause/failed_runs.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/report/digest.hpp"

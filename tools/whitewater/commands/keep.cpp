@@ -7,7 +7,7 @@
 #include <cctype>
 #include <filesystem>
 
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/failure/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep.hpp"

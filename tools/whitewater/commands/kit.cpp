@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/cause/cause.hpp"
+#include "scenarios/failure/cause/cause.hpp"
 #include "scenarios/failure/files.hpp"
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/project/project.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/cause/rate.hpp"
+#include "scenarios/failure/cause/rate.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
 
 namespace whitewater::tools {

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "scenarios/failure/common_name.hpp"
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/failure/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/project/portable_files.hpp"
 #include "tools/whitewater/support/files.hpp"

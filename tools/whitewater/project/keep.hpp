@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/project/project.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::tools {

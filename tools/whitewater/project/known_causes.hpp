@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/project/retrial.hpp"
+#include "scenarios/failure/project/retrial.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
 #include "tools/whitewater/report/digest.hpp"
 

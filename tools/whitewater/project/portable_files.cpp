@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "scenarios/cause/cause.hpp"
+#include "scenarios/failure/cause/cause.hpp"
 #include "sim/base/lines.hpp"
 #include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/project/project.hpp"
 
 namespace whitewater::tools {
 

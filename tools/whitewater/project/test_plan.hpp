@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/failure/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/project/baseline.hpp"
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/project/project.hpp"
 #include "tools/whitewater/guest/guest.hpp"
 
 namespace whitewater::tools {

@@ -4,7 +4,7 @@
 #include <functional>
 #include <vector>
 
-#include "scenarios/cause/grouping.hpp"
+#include "scenarios/failure/cause/grouping.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 
 namespace whitewater::tools {

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/project/project.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -5,8 +5,8 @@
 #include <tuple>
 #include <type_traits>
 
-#include "scenarios/cause/failed_runs.hpp"
 #include "scenarios/failure/call_tap.hpp"
+#include "scenarios/failure/cause/failed_runs.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {

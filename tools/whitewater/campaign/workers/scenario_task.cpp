@@ -4,7 +4,7 @@
 #include <exception>
 #include <optional>
 
-#include "scenarios/cause/event_keeper.hpp"
+#include "scenarios/failure/cause/event_keeper.hpp"
 #include "scenarios/judge/audit_order.hpp"
 #include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"

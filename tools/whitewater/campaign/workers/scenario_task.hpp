@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "scenarios/cause/separation.hpp"
 #include "scenarios/failure/call_tap.hpp"
+#include "scenarios/failure/cause/separation.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/cause/signs.hpp"
+#include "scenarios/failure/cause/signs.hpp"
 #include "scenarios/runner/tally.hpp"
 
 namespace whitewater::scenarios {

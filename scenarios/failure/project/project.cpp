@@ -1,5 +1,5 @@
 // Finds and opens the files of a project.
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/project/project.hpp"
 
 #include <cerrno>
 #include <cstring>

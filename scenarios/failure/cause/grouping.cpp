@@ -1,5 +1,5 @@
 // Splits the runs of one symptom by the features that their shrunk examples need.
-#include "scenarios/cause/grouping.hpp"
+#include "scenarios/failure/cause/grouping.hpp"
 
 #include <algorithm>
 #include <map>

@@ -8,8 +8,8 @@
 #include <set>
 #include <string>
 
-#include "scenarios/cause/rate.hpp"
-#include "scenarios/cause/signs.hpp"
+#include "scenarios/failure/cause/rate.hpp"
+#include "scenarios/failure/cause/signs.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::scenarios {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cause/failed_runs.hpp"
+#include "scenarios/failure/cause/failed_runs.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Reads the folders of kept failures.
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/failure/project/kept_failure.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cause/cause.hpp"
-#include "scenarios/project/project.hpp"
+#include "scenarios/failure/cause/cause.hpp"
+#include "scenarios/failure/project/project.hpp"
 
 namespace whitewater::scenarios {
 

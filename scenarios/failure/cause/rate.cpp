@@ -1,5 +1,5 @@
 // Compares two rates with Fisher's exact test.
-#include "scenarios/cause/rate.hpp"
+#include "scenarios/failure/cause/rate.hpp"
 
 #include <algorithm>
 #include <cmath>

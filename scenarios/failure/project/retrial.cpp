@@ -1,11 +1,11 @@
 // Looks for a kept failure in its own scenarios, and notes whatever else goes wrong in them.
-#include "scenarios/project/retrial.hpp"
+#include "scenarios/failure/project/retrial.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "scenarios/cause/separation.hpp"
+#include "scenarios/failure/cause/separation.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/runner/findings.hpp"
 

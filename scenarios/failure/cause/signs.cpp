@@ -1,5 +1,5 @@
 // Orders the findings of a run in time.
-#include "scenarios/cause/signs.hpp"
+#include "scenarios/failure/cause/signs.hpp"
 
 #include <algorithm>
 #include <tuple>

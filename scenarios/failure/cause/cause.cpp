@@ -1,5 +1,5 @@
 // Compares a run with a cause, and writes and reads a cause.
-#include "scenarios/cause/cause.hpp"
+#include "scenarios/failure/cause/cause.hpp"
 
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/saved_json.hpp"

@@ -9,8 +9,8 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/cause/cause.hpp"
-#include "scenarios/cause/failed_runs.hpp"
+#include "scenarios/failure/cause/cause.hpp"
+#include "scenarios/failure/cause/failed_runs.hpp"
 
 namespace whitewater::scenarios {
 

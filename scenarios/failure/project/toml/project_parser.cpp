@@ -11,8 +11,8 @@
 #include <algorithm>
 
 #include "raft/safety/names.hpp"
+#include "scenarios/failure/project/project.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/project/project.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/cause/failed_runs.hpp"
-#include "scenarios/project/kept_failure.hpp"
+#include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/failure/project/kept_failure.hpp"
 #include "scenarios/search/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {

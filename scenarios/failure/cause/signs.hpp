@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/cause/ingredients.hpp"
+#include "scenarios/failure/cause/ingredients.hpp"
 
 namespace whitewater::scenarios {
 

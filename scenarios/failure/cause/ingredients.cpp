@@ -1,5 +1,5 @@
 // The table of ingredients, and those that a setup has.
-#include "scenarios/cause/ingredients.hpp"
+#include "scenarios/failure/cause/ingredients.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include "kv/observe/membership.hpp"
 #include "kv/trace_schema.hpp"
 #include "raft/consensus.hpp"
-#include "scenarios/cause/ingredients.hpp"
+#include "scenarios/failure/cause/ingredients.hpp"
 #include "sim/fault.hpp"
 
 namespace whitewater::scenarios {

@@ -1,5 +1,5 @@
 // Makes one finding after the other known, until the run has none left.
-#include "scenarios/cause/separation.hpp"
+#include "scenarios/failure/cause/separation.hpp"
 
 #include <algorithm>
 
