@@ -12,9 +12,9 @@
 // Two neighbors forgive nothing by themselves. follows.hpp establishes the fact that a finding
 // follows from a known one. liveness_phase.hpp says which servers must recover, and by when.
 //
-// The table lies in this layer because a SafetyChecker works alone, too. scenarios/judge applies
-// it to whole runs. A new family of Rafts gets a row here, and a trait only if no general rule
-// describes it.
+// The table lies in this layer because a SafetyChecker works alone, too. scenarios/runner/judge
+// applies it to whole runs. A new family of Rafts gets a row here, and a trait only if no general
+// rule describes it.
 #include "raft/judge/table.hpp"
 #include "raft/safety/names.hpp"
 

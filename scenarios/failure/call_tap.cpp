@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

@@ -10,7 +10,7 @@
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_json.hpp"
 #include "scenarios/failure/words.hpp"
-#include "scenarios/judge/trace_judgement.hpp"
+#include "scenarios/runner/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/search/shrink/shrunk_text.hpp"
 #include "sim/base/printable.hpp"

@@ -9,12 +9,12 @@
 #include <set>
 
 #include "kv/explanation/claims/phrases.hpp"
-#include "scenarios/judge/loss.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/loss.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

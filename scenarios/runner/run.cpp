@@ -7,8 +7,6 @@
 
 #include "raft/judge/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
-#include "scenarios/judge/audit_order.hpp"
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/adapters/fitted_scenario.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
@@ -19,6 +17,8 @@
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/audit_order.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/observers/feature_watch.hpp"
 #include "scenarios/runner/observers/figures.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"

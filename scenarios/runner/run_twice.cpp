@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/base/printable.hpp"
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/observers/own_files.hpp"
 #include "sim/base/printable.hpp"
 

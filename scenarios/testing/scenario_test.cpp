@@ -11,12 +11,12 @@
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/judge/substance.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
+#include "scenarios/runner/substance.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/test_project.hpp"

@@ -9,8 +9,8 @@
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "scenarios/search/budgets/run_meter.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"

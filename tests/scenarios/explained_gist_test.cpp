@@ -4,8 +4,8 @@
 #include "kv/explanation/gist.hpp"
 #include "kv/explanation/guest_log.hpp"
 #include "scenarios/failure/report/sections.hpp"
-#include "scenarios/judge/loss.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/loss.hpp"
 #include "tests/scenarios/explained_run.hpp"
 
 namespace whitewater::scenarios::explained_gist_test {

@@ -17,8 +17,6 @@ function(whitewater_group_of path group)
     set(name no_bugs)
   elseif(path MATCHES "^raft/(audit|guest|judge|safety)/")
     set(name raft_checks)
-  elseif(path MATCHES "^scenarios/(judge|runner)/")
-    set(name scenarios_runner)
   elseif(path MATCHES "^tools/whitewater/(histories|inputs|traces)/")
     set(name tools_traces)
   elseif(path MATCHES "^tools/whitewater/(commands|glossary|libraries|project|report)/"

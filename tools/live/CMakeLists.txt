@@ -38,7 +38,7 @@ add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
-  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/judge/*.cpp)
+  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp)
 list(FILTER sources EXCLUDE REGEX
   "/(raft/guest|runner/folder|linearizability/readers)/|/sim/trace/(deflate|json(_reader)?)\\.cpp$")
 list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp)

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "raft/judge/follows.hpp"
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/run.hpp"
 
 namespace whitewater::scenarios {

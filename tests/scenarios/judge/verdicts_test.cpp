@@ -1,11 +1,11 @@
 // The rows of the judge's table that are about steps, recovery, and whole runs.
 #include <gtest/gtest.h>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/tally.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"

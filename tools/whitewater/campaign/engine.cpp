@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "tools/whitewater/campaign/workers/crew_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/search/budgets/counts.hpp"
 #include "scenarios/search/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan.hpp"

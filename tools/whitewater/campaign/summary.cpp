@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "raft/safety/findings.hpp"
-#include "scenarios/judge/judge.hpp"
-#include "scenarios/judge/substance.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/runner/substance.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "tools/whitewater/campaign/saved/campaign_folder.hpp"
 #include "tools/whitewater/report/digest.hpp"
 #include "tools/whitewater/report/junit.hpp"

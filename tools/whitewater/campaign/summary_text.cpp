@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "scenarios/judge/substance.hpp"
 #include "scenarios/runner/observers/own_files.hpp"
+#include "scenarios/runner/substance.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/text_lines.hpp"

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/failure/files.hpp"
-#include "scenarios/judge/loss.hpp"
+#include "scenarios/runner/judge/loss.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/report/digest.hpp"

@@ -5,7 +5,7 @@
 
 #include "raft/safety/logged_read.hpp"
 #include "raft/safety/names.hpp"
-#include "scenarios/judge/loss.hpp"
+#include "scenarios/runner/judge/loss.hpp"
 #include "scenarios/runner/report.hpp"
 
 namespace whitewater::tools {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"

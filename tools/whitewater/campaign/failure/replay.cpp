@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/failure/whose_failure.hpp"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "tools/whitewater/campaign/workers/crew_task.hpp"
 
 namespace whitewater::tools {

@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 

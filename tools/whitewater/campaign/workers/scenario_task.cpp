@@ -5,9 +5,9 @@
 #include <optional>
 
 #include "scenarios/failure/cause/event_keeper.hpp"
-#include "scenarios/judge/audit_order.hpp"
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/audit_order.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"

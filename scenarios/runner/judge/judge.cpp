@@ -1,5 +1,5 @@
 // Carries out the rulings of the table, and finds the known findings and what follows from them.
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Repeats a run without the audit, which changes no event, to see whether harm follows.
-#include "scenarios/judge/audit_order.hpp"
+#include "scenarios/runner/judge/audit_order.hpp"
 
 #include "scenarios/runner/findings.hpp"
 

@@ -1,5 +1,5 @@
 // Finds what no run has done, and describes it.
-#include "scenarios/judge/substance.hpp"
+#include "scenarios/runner/substance.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

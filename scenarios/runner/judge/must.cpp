@@ -1,7 +1,7 @@
 // Compares a run with the `must violate` line of its scenario.
 #include <algorithm>
 
-#include "scenarios/judge/judge.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/runner/run.hpp"
 
 namespace whitewater::scenarios {

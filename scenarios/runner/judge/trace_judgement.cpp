@@ -1,5 +1,5 @@
 // Runs the checkers on a trace and collects their findings.
-#include "scenarios/judge/trace_judgement.hpp"
+#include "scenarios/runner/judge/trace_judgement.hpp"
 
 #include <fmt/format.h>
 
@@ -9,8 +9,8 @@
 #include "kv/observe/offline.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
-#include "scenarios/judge/judge.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

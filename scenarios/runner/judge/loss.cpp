@@ -1,5 +1,5 @@
 // Shortens the sentence of a finding.
-#include "scenarios/judge/loss.hpp"
+#include "scenarios/runner/judge/loss.hpp"
 
 #include <fmt/format.h>
 
