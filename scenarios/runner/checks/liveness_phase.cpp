@@ -8,12 +8,12 @@
 
 #include "raft/configuration.hpp"
 #include "raft/judge/table.hpp"
-#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/save_time.hpp"
 #include "scenarios/runner/selection.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 

@@ -8,8 +8,8 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "raft/configuration.hpp"
-#include "scenarios/runner/checks/save_time.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/runner/save_time.hpp"
 
 namespace whitewater::scenarios {
 

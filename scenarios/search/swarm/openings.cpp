@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/runner/checks/save_time.hpp"
+#include "scenarios/runner/save_time.hpp"
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 
 namespace whitewater::scenarios {

@@ -6,7 +6,7 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/runner/checks/save_time.hpp"
+#include "scenarios/runner/save_time.hpp"
 #include "scenarios/search/swarm/random_scenario.hpp"
 #include "sim/base/check.hpp"
 

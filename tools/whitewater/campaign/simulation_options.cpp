@@ -10,7 +10,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
-#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"

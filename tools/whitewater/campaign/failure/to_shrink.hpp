@@ -7,7 +7,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
 #include "scenarios/search/shrink/shrinker.hpp"
-#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "scenarios/failure/folder_writer.hpp"
 #include "tools/whitewater/campaign/base/first_difference.hpp"
-#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

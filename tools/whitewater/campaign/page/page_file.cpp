@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"

@@ -17,8 +17,8 @@
 #include <optional>
 #include <string>
 
-#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 
 namespace whitewater::tools {
 

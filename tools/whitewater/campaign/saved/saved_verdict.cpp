@@ -1,5 +1,5 @@
 // Reads verdict.json, looks for the files of its Raft, and compares the names of two Rafts.
-#include "tools/whitewater/campaign/failure/saved_verdict.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
