@@ -13,10 +13,10 @@
 #include <vector>
 
 #include "raft/configuration_log.hpp"
-#include "raft/judge/ledger.hpp"
 #include "raft/observation.hpp"
 #include "raft/safety/entries.hpp"
 #include "raft/safety/findings.hpp"
+#include "raft/safety/known/ledger.hpp"
 #include "raft/safety/observed_server.hpp"
 #include "raft/safety/quorums/quorums.hpp"
 #include "raft/safety/safety.hpp"

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "raft/judge/follows.hpp"
+#include "raft/safety/known/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/runner/adapters/fitted_scenario.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"

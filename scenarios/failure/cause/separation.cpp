@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "raft/judge/follows.hpp"
+#include "raft/safety/known/follows.hpp"
 #include "scenarios/runner/judge/judge.hpp"
 
 namespace whitewater::scenarios {

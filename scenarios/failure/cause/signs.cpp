@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "raft/judge/follows.hpp"
+#include "raft/safety/known/follows.hpp"
 #include "scenarios/search/shrink/draft.hpp"
 #include "sim/base/hash.hpp"
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "raft/judge/follows.hpp"
+#include "raft/safety/known/follows.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/findings.hpp"

@@ -1,5 +1,5 @@
 // Lists which rules break which others, and what each hazard puts at risk.
-#include "raft/judge/follows.hpp"
+#include "raft/safety/known/follows.hpp"
 
 #include <algorithm>
 #include <utility>

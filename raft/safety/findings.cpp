@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/judge/follows.hpp"
 #include "raft/judge/table.hpp"
+#include "raft/safety/known/follows.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 

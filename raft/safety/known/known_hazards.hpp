@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/judge/follows.hpp"
+#include "raft/safety/known/follows.hpp"
 #include "raft/safety/observed_server.hpp"
 #include "raft/safety/safety.hpp"
 

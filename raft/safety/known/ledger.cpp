@@ -1,5 +1,5 @@
 // Applies the table to violations, and finds those that follow from known ones.
-#include "raft/judge/ledger.hpp"
+#include "raft/safety/known/ledger.hpp"
 
 #include "raft/judge/table.hpp"
 

@@ -1,5 +1,5 @@
 // Compares the term and the entries of a violation with those that known hazards have put at risk.
-#include "raft/judge/known_hazards.hpp"
+#include "raft/safety/known/known_hazards.hpp"
 
 #include <algorithm>
 

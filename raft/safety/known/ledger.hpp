@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "raft/judge/fact_set.hpp"
-#include "raft/judge/known_hazards.hpp"
 #include "raft/judge/traits.hpp"
 #include "raft/safety/findings.hpp"
+#include "raft/safety/known/known_hazards.hpp"
 
 namespace whitewater::raft {
 
