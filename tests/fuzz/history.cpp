@@ -10,9 +10,9 @@
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
-#include "tools/whitewater/histories/timeline_html.hpp"
-#include "tools/whitewater/histories/unknown_fields.hpp"
-#include "tools/whitewater/histories/workloads.hpp"
+#include "tools/whitewater/recordings/histories/timeline_html.hpp"
+#include "tools/whitewater/recordings/histories/unknown_fields.hpp"
+#include "tools/whitewater/recordings/histories/workloads.hpp"
 #include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::fuzz {

@@ -2,7 +2,7 @@
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
 #include "tests/fuzz/fuzz.hpp"
-#include "tools/whitewater/traces/journals/merge.hpp"
+#include "tools/whitewater/recordings/traces/journals/merge.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;

@@ -13,9 +13,9 @@
 #include "sim/trace/json.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/fuzz/trace_checksums.hpp"
-#include "tools/whitewater/traces/diff/diff.hpp"
-#include "tools/whitewater/traces/export/export.hpp"
-#include "tools/whitewater/traces/show/show.hpp"
+#include "tools/whitewater/recordings/traces/diff/diff.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/show/show.hpp"
 
 namespace whitewater::fuzz {
 namespace {

@@ -70,9 +70,9 @@ const std::vector<Folders>& command_line_rows() {
     static const std::vector<Folders> rows = {
         {"tools/whitewater/commands/"},
         {"tools/whitewater/project/"},
-        {"tools/whitewater/campaign/", "tools/whitewater/inputs/"},
-        {"tools/whitewater/report/", "tools/whitewater/guest/", "tools/whitewater/traces/",
-         "tools/whitewater/histories/", "tools/whitewater/glossary/"},
+        {"tools/whitewater/campaign/"},
+        {"tools/whitewater/report/", "tools/whitewater/guest/", "tools/whitewater/recordings/",
+         "tools/whitewater/glossary/"},
         {"tools/whitewater/libraries/"},
         {"tools/whitewater/support/"},
     };

@@ -103,7 +103,9 @@ TEST(DependencyRule, KeepsTheCheckMacroOutOfInstalledHeaders) {
     EXPECT_NE(found(broken_dependencies, "kv/linearizability/models/queue.hpp", include), "");
     EXPECT_EQ(found(broken_dependencies, "sim/base/result.cpp", include), "");
     EXPECT_NE(found(broken_dependencies, "raft/log.hpp", include), "");
-    EXPECT_EQ(found(broken_dependencies, "tools/whitewater/traces/show/show.hpp", include), "");
+    EXPECT_EQ(
+        found(broken_dependencies, "tools/whitewater/recordings/traces/show/show.hpp", include),
+        "");
 }
 
 TEST(BannedWords, FindsEachInCode) {

@@ -45,12 +45,12 @@ list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
   ${root}/tools/whitewater/report/replay_report.cpp)
 # The words for events, and the exports.
-list(APPEND sources ${root}/tools/whitewater/traces/event_filter.cpp)
+list(APPEND sources ${root}/tools/whitewater/recordings/traces/event_filter.cpp)
 foreach(name event_formatter events/event_phrases message_words words)
   list(APPEND sources ${root}/scenarios/failure/${name}.cpp)
 endforeach()
 foreach(name history perfetto shiviz)
-  list(APPEND sources ${root}/tools/whitewater/traces/export/${name}.cpp)
+  list(APPEND sources ${root}/tools/whitewater/recordings/traces/export/${name}.cpp)
 endforeach()
 
 # Each page carries the module, so code that runs only before or after a run is made small. So are

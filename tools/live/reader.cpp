@@ -13,7 +13,7 @@
 #include "sim/trace/numbers.hpp"
 #include "sim/trace/parts.hpp"
 #include "tools/live/exchange.hpp"
-#include "tools/whitewater/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
 
 namespace whitewater::live {
 

@@ -8,8 +8,8 @@
 #include "scenarios/runner/run.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/live/exchange.hpp"
+#include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/report/replay_report.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::live {
 

@@ -1,5 +1,5 @@
 // The comparison of two runs: equal events, the first difference, and its consequences.
-#include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/whitewater/recordings/traces/diff/diff.hpp"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@
 #include "tests/support/transcript.hpp"
 #include "tests/tools/support.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/traces/diff/names.hpp"
+#include "tools/whitewater/recordings/traces/diff/names.hpp"
 
 namespace whitewater::tools::diff_test {
 namespace {

@@ -1,6 +1,6 @@
 // Explanations as text, and the verdict in the header of a trace.
 #include "sim/trace/upgrade/upgrade.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -13,8 +13,8 @@
 #include "sim/base/utf8.hpp"
 #include "sim/trace/names.hpp"
 #include "tests/support/project_file.hpp"
+#include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/support/load.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::tools::explanation_test {
 namespace {

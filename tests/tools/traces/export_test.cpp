@@ -1,5 +1,5 @@
 // Traces converted to histories and to Mermaid diagrams.
-#include "tools/whitewater/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@
 #include "kv/observe/trace_words.hpp"
 #include "tests/tools/support.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/histories/judge_log.hpp"
+#include "tools/whitewater/recordings/histories/judge_log.hpp"
 
 namespace whitewater::tools::export_test {
 namespace {

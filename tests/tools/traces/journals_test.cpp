@@ -3,7 +3,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "kv/transactions/transaction.hpp"
-#include "tools/whitewater/traces/journals/merge.hpp"
+#include "tools/whitewater/recordings/traces/journals/merge.hpp"
 
 namespace whitewater::tools::journals_test {
 namespace {

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/traces/server_logs/judge.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
 
 namespace whitewater::tools::mixed_logs_test {
 namespace {

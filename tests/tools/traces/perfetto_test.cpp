@@ -10,7 +10,7 @@
 
 #include "tests/tools/support.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
 
 namespace whitewater::tools::perfetto_test {
 namespace {

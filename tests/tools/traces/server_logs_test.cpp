@@ -7,7 +7,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/traces/server_logs/judge.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
 
 namespace whitewater::tools::server_logs_test {
 namespace {

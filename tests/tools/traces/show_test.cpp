@@ -1,5 +1,5 @@
 // Runs as text: the levels of detail, the filter, and the layout.
-#include "tools/whitewater/traces/show/show.hpp"
+#include "tools/whitewater/recordings/traces/show/show.hpp"
 
 #include <gtest/gtest.h>
 
@@ -10,8 +10,8 @@
 #include "sim/fault.hpp"
 #include "tests/support/transcript.hpp"
 #include "tests/tools/traces/trace_builder.hpp"
+#include "tools/whitewater/recordings/traces/show/columns.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/traces/show/columns.hpp"
 
 namespace whitewater::tools::show_test {
 namespace {

@@ -10,12 +10,12 @@
 #include "scenarios/runner/report.hpp"
 #include "sim/trace/json.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::tools {
 

@@ -14,8 +14,8 @@
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
 #include "tools/whitewater/support/progress.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 

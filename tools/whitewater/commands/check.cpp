@@ -9,17 +9,17 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/histories/history.hpp"
-#include "tools/whitewater/histories/judge_log.hpp"
-#include "tools/whitewater/inputs/inputs.hpp"
+#include "tools/whitewater/recordings/histories/history.hpp"
+#include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/whitewater/recordings/inputs.hpp"
+#include "tools/whitewater/recordings/traces/check.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
+#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/traces/check.hpp"
-#include "tools/whitewater/traces/server_logs/names.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 

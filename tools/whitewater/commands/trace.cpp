@@ -12,15 +12,15 @@
 #include "sim/base/printable.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/recordings/traces/event_filter_options.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/traces/event_filter_options.hpp"
-#include "tools/whitewater/traces/export/export.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 

@@ -10,12 +10,12 @@
 
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/recordings/traces/journals/merge.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/traces/journals/merge.hpp"
 
 namespace whitewater::tools {
 

@@ -7,15 +7,15 @@
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/recordings/traces/judge.hpp"
+#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
-#include "tools/whitewater/traces/judge.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 

@@ -11,9 +11,9 @@
 #include "tools/whitewater/campaign/base/trials.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "tools/whitewater/campaign/saved/saved_verdict.hpp"
+#include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 
 namespace whitewater::tools {
 

@@ -1,0 +1,240 @@
+// Checks a history and prints the result as text or JSON.
+#include "tools/whitewater/recordings/histories/history.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <system_error>
+
+#include "scenarios/runner/report.hpp"
+#include "scenarios/runner/verdict.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/histories/initial_value.hpp"
+#include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/whitewater/recordings/histories/reading_report.hpp"
+#include "tools/whitewater/recordings/histories/spellings.hpp"
+#include "tools/whitewater/recordings/histories/timeline_html.hpp"
+#include "tools/whitewater/recordings/histories/unknown_fields.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using linearizability::Log;
+
+namespace {
+
+// Returns the width of a text that is indented by 2.
+std::size_t columns() {
+    return std::clamp<std::size_t>(terminal_width() == 0 ? 80 : terminal_width(), 20, 80) - 2;
+}
+
+bool has_ending(const Log& log, linearizability::Ending ending) {
+    return std::any_of(log.operations.begin(), log.operations.end(),
+                       [ending](const auto& logged) { return logged.ending == ending; });
+}
+
+std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
+    std::string lines;
+    for (const std::size_t index : indices) lines += printable(log.operations[index].id) + '\n';
+    return lines;
+}
+
+// A verdict, and what keeps it from being final.
+struct HistoryResult {
+    const Log& log;
+    LogVerdict found;
+    std::vector<linearizability::Omission> doubts;
+
+    // Returns the verdict on what was read.
+    scenarios::Verdict as_read() const {
+        if (found.judgement == linearizability::Judgement::not_linearizable)
+            return scenarios::Verdict::not_linearizable;
+        if (!has_ending(log, linearizability::Ending::ok)) return scenarios::Verdict::vacuous;
+        return found.judgement == linearizability::Judgement::ok ? scenarios::Verdict::passed
+                                                                 : scenarios::Verdict::undecided;
+    }
+    scenarios::Verdict verdict() const {
+        return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
+    }
+};
+
+const char* name_for_history(scenarios::Verdict verdict) {
+    return verdict == scenarios::Verdict::passed ? "linearizable" : name_of(verdict);
+}
+
+void print_headline(const HistoryResult& result) {
+    const Log& log = result.log;
+    const LogVerdict& verdict = result.found;
+    const std::string what = fmt::format(
+        "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
+    if (!result.doubts.empty())
+        print_out("undecided         {}  {} as read, but something was ignored\n", what,
+                  name_for_history(result.as_read()));
+    else if (result.verdict() == scenarios::Verdict::vacuous)
+        print_out("nothing to check  {}  no operation succeeded\n", log.file);
+    else if (result.verdict() == scenarios::Verdict::undecided)
+        print_out("undecided         {}  after {} steps; try a larger --budget, or {}\n", what,
+                  verdict.steps, verdict.advice);
+    else
+        print_out(
+            "{:<18}{}  ({})\n",
+            result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
+            what, verdict.path);
+    print_out("  {}\n", reading_text(log));
+    if (!log.parts.empty() && !log.has_times)
+        print_out(
+            "  The events have no times, so each file follows the one before, and lines are "
+            "counted through.\n");
+    for (const linearizability::Omission& doubt : result.doubts)
+        print_out("  {}\n", doubt_text(log, doubt));
+}
+
+// Says what the file calls the clients of the core, unless that is obvious.
+void print_process_names(const Log& log, const LogVerdict& verdict) {
+    std::set<std::uint32_t> named;
+    for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i) {
+        const auto name = log.process_names.find(log.operations[verdict.core[i]].process);
+        if (name == log.process_names.end() || name->second == fmt::format("c{}", name->first))
+            continue;
+        if (named.insert(name->first).second)
+            print_out("  c{} is process {}\n", name->first, name->second);
+    }
+}
+
+void print_violation(const Log& log, const LogVerdict& verdict) {
+    print_lines(
+        fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns(), 2)));
+    print_lines(to_text(verdict.timeline));
+    print_process_names(log, verdict);
+    if (!verdict.edges.empty()) print_out("\n");
+    for (const std::string& edge : verdict.edges) print_out("  {}\n", edge);
+    if (verdict.settled > 0)
+        print_out("\n  The conflict also needs {}; --json lists them.\n",
+                  counted(verdict.settled, "earlier answer"));
+    if (verdict.failed_cas > 0)
+        print_out(
+            "\n  This assumes that {} other cas operations really failed, as they reported.\n",
+            verdict.failed_cas);
+    if (!verdict.hint.empty())
+        print_lines(fmt::format("\n  {}\n", wrapped(printable(verdict.hint), columns(), 2)));
+}
+
+void print_json(const HistoryResult& result, const CheckHistoryOptions& options) {
+    const Log& log = result.log;
+    const LogVerdict& verdict = result.found;
+    nlohmann::ordered_json line;
+    line["file"] = log.file;
+    line["format"] = log.format_name();
+    line["model"] = verdict.model;
+    line["operations"] = log.operations.size();
+    line["verdict"] = name_for_history(result.verdict());
+    if (!result.doubts.empty()) line["verdict_as_read"] = name_for_history(result.as_read());
+    line["path"] = verdict.path;
+    line["steps"] = verdict.steps;
+    line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
+    line["judged_apart"] = options.is_one_of_several;
+    line["ignored"] = ignored_json(log, result.doubts);
+    if (verdict.judgement == linearizability::Judgement::not_linearizable) {
+        line["sentence"] = verdict.timeline.sentence;
+        line["core_is_minimal"] = verdict.is_core_minimal;
+        line["failed_cas_given"] = verdict.failed_cas;
+        line["edges"] = verdict.edges;
+        if (!verdict.hint.empty()) line["hint"] = verdict.hint;
+        const std::size_t listed = verdict.core.size() - verdict.settled;
+        for (std::size_t i = 0; i < listed; ++i) {
+            const std::size_t index = verdict.core[i];
+            const linearizability::Logged& logged = log.operations[index];
+            const Place place = log.place_of(logged.call_line);
+            line["core"].push_back({{"id", logged.id},
+                                    {"process", logged.process},
+                                    {"what", verdict.timeline.bars[index].label},
+                                    {"line", place.line}});
+            if (!log.parts.empty()) line["core"].back()["file"] = place.file;
+            if (log.process_names.contains(logged.process))
+                line["core"].back()["process_name"] = log.process_names.at(logged.process);
+        }
+        line["settled"] = nlohmann::ordered_json::array();
+        for (std::size_t i = listed; i < verdict.core.size(); ++i)
+            line["settled"].push_back(log.operations[verdict.core[i]].id);
+    }
+    print_json_lines(scenarios::json_line(line));
+}
+
+// Writes the linearization. If there is none, deletes the file, which may hold the linearization of
+// an earlier check.
+void write_order(const std::string& file, const Log& log, const LogVerdict& verdict) {
+    namespace fs = std::filesystem;
+    if (verdict.judgement == linearizability::Judgement::ok) {
+        write_file(file, ids_of(log, verdict.order));
+        return;
+    }
+    std::error_code error;
+    const bool is_left = fs::is_regular_file(file, error);
+    if (is_left && !fs::remove(file, error))
+        return print_unwritten(
+            fmt::format("'{}' holds the linearization of another history and cannot be deleted: {}",
+                        file, error.message()));
+    print_err("whitewater: there is no linearization, so '{}' was {}\n", file,
+              is_left ? "deleted" : "not written");
+}
+
+}  // namespace
+
+bool is_history(std::string_view text) {
+    // The start of a trace in JSON Lines. A truncated file may hold only part of it.
+    constexpr std::string_view start_of_trace = "{\"format\":";
+    if (text.starts_with(start_of_trace) || start_of_trace.starts_with(text)) return false;
+    return linearizability::detect_format(text).has_value();
+}
+
+scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
+    if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
+    // These styles write a missing value as an empty one.
+    if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
+    for (const linearizability::Logged& each : log.operations)
+        log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();
+    const std::optional<Log> exact = settle_spellings(log, options);
+    const TimelineOf timeline_of =
+        options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
+    const bool has_answers = has_ending(log, linearizability::Ending::ok) ||
+                             has_ending(log, linearizability::Ending::fail);
+    Result<LogVerdict> judged =
+        has_answers ? judge_log(log, options.model, options.budget, timeline_of) : LogVerdict();
+    if (!judged) {
+        report_errors(judged.errors());
+        return scenarios::Verdict::usage;
+    }
+    HistoryResult result{log, std::move(judged.value()), {}};
+    const LogVerdict& verdict = result.found;
+    if (verdict.judgement != linearizability::Judgement::undecided) {
+        if (exact) {
+            const auto other =
+                judge_log(*exact, options.model, options.budget, TimelineOf::violations);
+            if (!other || other.value().judgement != verdict.judgement)
+                log.omissions = exact->omissions;
+        }
+        result.doubts = doubts_about(log, verdict.judgement, options.ignore);
+        for (const auto& field : doubtful_fields(log, verdict, options))
+            result.doubts.push_back(field);
+    }
+    if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
+        !log.has_whole_operations && log.format != linearizability::Format::etcd_report)
+        print_err(
+            "{}: the lines are not in the order of their times, so the events were "
+            "sorted\n",
+            log.file);
+    options.json ? print_json(result, options) : print_headline(result);
+    if (!options.json && verdict.judgement == linearizability::Judgement::not_linearizable)
+        print_violation(log, verdict);
+    if (!options.html_file.empty() && has_answers)
+        write_file(options.html_file, to_html(verdict.timeline));
+    if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
+    return result.verdict();
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,192 @@
+// Chooses a model, searches within the budget, and translates the result back to the log.
+#include "tools/whitewater/recordings/histories/judge_log.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "kv/linearizability/explain/observed.hpp"
+#include "kv/linearizability/models/logged_words.hpp"
+#include "kv/linearizability/models/transactions.hpp"
+#include "kv/linearizability/readers/jepsen/events.hpp"
+#include "kv/linearizability/readers/store_history.hpp"
+#include "tools/whitewater/recordings/histories/deadline.hpp"
+#include "tools/whitewater/recordings/histories/initial_value.hpp"
+#include "tools/whitewater/recordings/histories/workloads.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+using namespace linearizability;
+
+namespace {
+
+// Returns a mark for each disturbance, at the call of the next operation.
+std::vector<Mark> marks_of(const Log& log, const std::vector<Bar>& bars) {
+    std::vector<Mark> marks;
+    std::size_t next = 0;
+    for (const Disturbance& disturbance : log.disturbances) {
+        while (next < bars.size() && log.operations[next].called < disturbance.at) ++next;
+        const bool is_late = next == bars.size();
+        marks.push_back({disturbance.what, is_late ? bars.back().from : bars[next].from});
+    }
+    return marks;
+}
+
+std::string edge_text(const History& history, const Edge& edge) {
+    const auto label = [&](OperationId id) {
+        const Operation& operation = history.operations()[*history.find(id)];
+        return fmt::format("{} {}", client_name(operation.client), label_of(operation));
+    };
+    if (edge.reason == Edge::Reason::was_read)
+        return fmt::format("{}  after  {}: it saw that value", label(edge.to), label(edge.from));
+    return fmt::format("{}  before  {}: it returned before the other began", label(edge.from),
+                       label(edge.to));
+}
+
+// Counts the failed cas operations that the core takes as given: see Violation::core.
+std::size_t failed_cas(const History& history, const Violation& violation) {
+    const auto failed = [](const Operation& one) {
+        return one.response.outcome == Outcome::failed ||
+               one.response.outcome == Outcome::failed_seeing;
+    };
+    std::size_t count = 0;
+    for (const Operation& one : history.operations())
+        count += one.request.key == violation.key && failed(one) ? 1 : 0;
+    for (const OperationId id : violation.core)
+        count -= failed(history.operations()[*history.find(id)]) ? 1 : 0;
+    return count;
+}
+
+// Returns a hint if the history is linearizable provided that a write which was recorded as failed
+// did write what the wrong answer shows. Otherwise returns an empty string. `culprit` is the index
+// of that answer in the log.
+std::string hint_at_failed_write(const Log& log, StoreModel model, std::size_t culprit,
+                                 const Deadline& deadline) {
+    const History history = store_history(log, model).value();
+    const Operation& wrong = history.operations()[culprit];
+    const Operation* failed = shows_value(wrong) ? failed_write_shown_by(history, wrong) : nullptr;
+    if (failed == nullptr) return {};
+    const auto index = static_cast<std::size_t>(failed - history.operations().data());
+    Log doubting = log;
+    doubting.operations[index].ending = Ending::info;
+    const History other = store_history(doubting, model).value();
+    const auto verdict = until(deadline.explanation(),
+                               [&](const SearchBudget& search) { return judge(other, search); });
+    if (verdict.judgement != Judgement::ok) return {};
+    return fmt::format(
+        "If {}, which was recorded as failed {}, had taken effect, this history would be "
+        "linearizable. After a timeout, nobody knows that, so record it as info.",
+        describe(*failed), when_ended(log.operations[index]));
+}
+
+// Returns a hint if Knossos would accept this wrong answer, or else an empty string.
+std::string hint_at_knossos(const Log& log, const Operation& culprit) {
+    if (!is_of_jepsen(log) || culprit.request.kind != Kind::get || culprit.response.value)
+        return {};
+    return "Knossos takes a read of nil for unknown, so it accepts this one. Here, nil means that "
+           "nothing was there.";
+}
+
+template <StoreModel model>
+Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
+    const Deadline deadline(options.budget);
+    const Result<History> history = store_history(log, model);
+    if (!history) return history.errors();
+    const linearizability::Verdict found = until(deadline.verdict, [&](const SearchBudget& search) {
+        return check(history.value(), search);
+    });
+    LogVerdict verdict;
+    verdict.judgement = found.judgement;
+    verdict.path = name_of(found.path);
+    verdict.steps = found.steps;
+    verdict.advice =
+        "record a history in which no value is written twice and a failed cas reports what it "
+        "found";
+    for (const OperationId id : found.order) verdict.order.push_back(id.value - 1);
+    if (found.violation || options.timeline_of == TimelineOf::everything)
+        verdict.timeline = timeline_of(history.value(), found);
+    if (!found.violation) return verdict;
+    verdict.is_core_minimal = found.violation->is_core_minimal;
+    verdict.settled = found.violation->superseded_count;
+    verdict.failed_cas = failed_cas(history.value(), *found.violation);
+    for (const OperationId id : found.violation->core) verdict.core.push_back(id.value - 1);
+    for (const Edge& edge : found.violation->edges)
+        verdict.edges.push_back(edge_text(history.value(), edge));
+    const Operation& culprit = history.value().operations()[verdict.core.front()];
+    verdict.hint = hint_at_failed_write(log, model, verdict.core.front(), deadline);
+    if (!log.initial && verdict.hint.empty())
+        verdict.hint = hint_at_start(log, model, culprit, deadline);
+    if (const std::string more = hint_at_knossos(log, culprit); !more.empty())
+        verdict.hint += (verdict.hint.empty() ? "" : " ") + more;
+    return verdict;
+}
+
+using Judge = Result<LogVerdict> (*)(const Log&, const JudgeOptions&);
+
+constexpr std::array<std::pair<const char*, Judge>, 8> judges = {{
+    {"kv", judge_store<StoreModel::kv>},
+    {"register", judge_store<StoreModel::one_register>},
+    {"cas-register", judge_store<StoreModel::cas_register>},
+    {"append", judge_store<StoreModel::append>},
+    {"mutex", judge_mutex},
+    {"queue", judge_queue},
+    {"stack", judge_stack},
+    {"multi-register", judge_registers},
+}};
+
+Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOptions& options) {
+    model = in_lower_case(model);
+    // Elle's names for models that we have.
+    if (model == "list-append" || model == "rw-register") model = "multi-register";
+    for (const auto& [name, judge] : judges) {
+        if (model != name) continue;
+        Result<LogVerdict> verdict = judge(log, options);
+        if (verdict) verdict.value().model = model;
+        return verdict;
+    }
+    if (const std::string refusal = refusal_of_model(model); !refusal.empty())
+        return about(log.file, refusal);
+    return about(log.file,
+                 fmt::format("there is no model '{}'; choose one of {}", model, model_names()));
+}
+
+Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
+    if (const std::optional<Log> plain =
+            log.model.empty() ? as_plain_operations(log) : std::nullopt) {
+        Result<LogVerdict> verdict = judge_named(*plain, "kv", options);
+        if (!verdict || verdict.value().judgement == Judgement::ok) return verdict;
+        std::optional<LogVerdict> of_lists = judge_lists(log);
+        if (!of_lists) return verdict;
+        of_lists->model = "kv";
+        return *of_lists;
+    }
+    const Result<std::string> model = suggested_model(log);
+    if (!model) return model.errors();
+    return judge_named(log, model.value(), options);
+}
+
+}  // namespace
+
+std::string model_names() {
+    std::string names;
+    for (const auto& [name, judge] : judges)
+        names += (names.empty() ? "" : ", ") + std::string(name);
+    return names;
+}
+
+Result<LogVerdict> judge_log(const Log& log, const std::string& model,
+                             std::chrono::milliseconds budget, TimelineOf timeline_of) {
+    const JudgeOptions options{budget, timeline_of};
+    Result<LogVerdict> verdict =
+        model.empty() ? judge_unnamed(log, options) : judge_named(log, model, options);
+    if (!verdict) return log.located(verdict.errors().front());
+    Timeline& timeline = verdict.value().timeline;
+    timeline.title = log.file;
+    if (!timeline.bars.empty()) timeline.marks = marks_of(log, timeline.bars);
+    if (verdict.value().judgement == Judgement::undecided)
+        timeline.sentence = "undecided within the budget";
+    return verdict;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,107 @@
+// Sums up the omissions of a log.
+#include "tools/whitewater/recordings/histories/reading_report.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "sim/base/utf8.hpp"
+#include "tools/whitewater/recordings/histories/initial_value.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using namespace linearizability;
+
+namespace {
+
+constexpr std::array<const char*, 3> kinds_of_omissions = {"line", "operation", "field"};
+
+const char* kind_of(const Omission& omission) {
+    return kinds_of_omissions[static_cast<std::size_t>(omission.kind)];
+}
+
+std::uint64_t count_of_kind(const Log& log, std::string_view kind) {
+    std::uint64_t count = 0;
+    for (const Omission& each : log.omissions.all())
+        count += kind_of(each) == kind ? each.count : 0;
+    return count;
+}
+
+std::string first_place(const Log& log, const Omission& omission) {
+    return fmt::format("line {}{}", omission.line,
+                       omission.file == log.file ? "" : " of " + omission.file);
+}
+
+// Returns "'node' in line 1", or "line 7, cut-off".
+std::string first_text(const Log& log, const Omission& omission) {
+    constexpr std::size_t longest = 60;
+    const std::string_view name = utf8_prefix(omission.name, longest);
+    if (omission.kind == Ignored::Kind::line)
+        return fmt::format("{}, {}", first_place(log, omission), name);
+    return fmt::format("'{}' in {}", name, first_place(log, omission));
+}
+
+}  // namespace
+
+bool is_named_in(const std::vector<std::string>& names, const Omission& omission) {
+    return std::any_of(names.begin(), names.end(), [&omission](const std::string& name) {
+        return name == omission.name || name == ':' + omission.name;
+    });
+}
+
+std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
+                                   const std::vector<std::string>& ignore) {
+    const Doubt least =
+        judgement == Judgement::not_linearizable ? Doubt::of_violation : Doubt::of_any_verdict;
+    std::vector<Omission> doubts;
+    for (const Omission& each : log.omissions.all())
+        if (each.doubt >= least && !is_named_in(ignore, each)) doubts.push_back(each);
+    return doubts;
+}
+
+std::string reading_text(const Log& log) {
+    const std::vector<Omission>& all = log.omissions.all();
+    std::string ignored;
+    for (const char* kind : kinds_of_omissions) {
+        const auto first = std::find_if(all.begin(), all.end(), [kind](const Omission& each) {
+            return kind_of(each) == std::string_view(kind);
+        });
+        if (first == all.end()) continue;
+        ignored += fmt::format("{}{} (first: {})", ignored.empty() ? "" : ", ",
+                               counted(count_of_kind(log, kind), kind), first_text(log, *first));
+    }
+    const bool is_log = log.format == Format::etcd;
+    return fmt::format("read as {}; ignored {}", is_log ? "Jepsen's log" : log.format_name(),
+                       ignored.empty() ? "nothing" : ignored);
+}
+
+std::string doubt_text(const Log& log, const Omission& doubt) {
+    const bool is_line = doubt.kind == Ignored::Kind::line;
+    return fmt::format("{} {}; if it doesn't matter, add --ignore {}",
+                       is_line ? first_place(log, doubt) : first_text(log, doubt), doubt.why,
+                       as_argument(doubt.name));
+}
+
+nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>& doubts) {
+    nlohmann::ordered_json ignored;
+    for (const char* kind : kinds_of_omissions)
+        ignored[fmt::format("{}s", kind)] = count_of_kind(log, kind);
+    ignored["first"] = nlohmann::ordered_json::array();
+    for (const Omission& each : log.omissions.all()) {
+        const bool matters = std::any_of(doubts.begin(), doubts.end(), [&](const Omission& doubt) {
+            return doubt.name == each.name && doubt.doubt == each.doubt;
+        });
+        ignored["first"].push_back({{"kind", kind_of(each)},
+                                    {"name", each.name},
+                                    {"count", each.count},
+                                    {"file", each.file},
+                                    {"line", each.line},
+                                    {"matters", matters}});
+    }
+    return ignored;
+}
+
+}  // namespace whitewater::tools

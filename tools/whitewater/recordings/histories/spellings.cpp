@@ -1,0 +1,142 @@
+// Groups values by what they may mean, and rewrites those whose group has several spellings.
+//
+// A client writes 4 and reads "4". Either the store has changed the type, which Knossos calls a
+// violation, or the logger has. Nothing in the file says which.
+#include "tools/whitewater/recordings/histories/spellings.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <set>
+
+#include "kv/linearizability/models/logged_words.hpp"
+#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::tools {
+
+using namespace linearizability;
+
+namespace {
+
+// Calls `change` for all in the value but nil and collections. Both return true for a change.
+bool change_within(Datum& value, DataStore& store, const auto& change) {
+    if (value.items.empty()) return !is_blank(value) && change(value, "value ");
+    std::vector<Datum> items(value.items.begin(), value.items.end());
+    bool is_changed = false;
+    for (Datum& item : items) is_changed |= change_within(item, store, change);
+    if (is_changed) value.items = store.keep(Datum::Items(items.data(), items.size()));
+    return is_changed;
+}
+
+// In Jepsen's histories, the key is still a part of the value: [key value].
+std::string key_of(const Logged& operation) {
+    const bool is_pair = !operation.has_key && operation.argument.is_list_of(2);
+    return is_pair ? text_of(operation.argument.items[0]) : std::string(operation.key);
+}
+
+// Returns the keys whose values are text, whatever they look like. After appends of 0 and 7, a read
+// of "07" is right, and has nothing to do with the number 7.
+std::set<std::string> keys_with_joined_digits(const Log& log) {
+    std::set<std::string> keys;
+    for (const Logged& each : log.operations)
+        if (const Datum& added =
+                each.argument.is_list_of(2) ? each.argument.items[1] : each.argument;
+            each.f == "append" && (added.kind == Datum::Kind::integer || log.style == "csv"))
+            keys.insert(key_of(each));
+    return keys;
+}
+
+void change_all(Log& log, const auto& change) {
+    const std::set<std::string> joined = keys_with_joined_digits(log);
+    if (log.initial) change_within(*log.initial, *log.store, change);
+    for (Logged& each : log.operations) {
+        if (!joined.empty() && joined.contains(key_of(each))) continue;
+        Datum key{each.key_kind, each.call_line, 0, 0, each.key, {}};
+        if (each.has_key && change(key, "key ")) each.key = key.text;
+        change_within(each.argument, *log.store, change);
+        change_within(each.result, *log.store, change);
+    }
+}
+
+// Returns "7" for 7, "7", 7.0, 07, and 7e0.
+std::string meaning_of(const Datum& value) {
+    std::string text = text_of(value);
+    const std::size_t sign = text.starts_with('-') ? 1 : 0;
+    while (text[sign] == '0' && is_digit(text[sign + 1])) text.erase(sign, 1);
+    return is_json_number(text) ? plain_number(text) : text_of(value);
+}
+
+std::string spelling_of(const Datum& value) {
+    const bool is_written = value.kind != Datum::Kind::text && !value.text.empty();
+    return is_written ? printable(value.text) : short_text(value);
+}
+
+// Two strings such as "7" and "07" always differ. But a table has no types, and a spreadsheet turns
+// 07 into 7.
+bool is_string(const Datum& value, const Log& log) {
+    return value.kind == Datum::Kind::text &&
+           !(log.style == "csv" && looks_like_a_number(value.text));
+}
+
+// Most histories have only strings, or only plain integers. They needn't pay for a map of values.
+bool may_have_spellings(Log& log) {
+    unsigned forms[2] = {};  // of words, and of numbers: 1 for strings, 2 for others, or both
+    change_all(log, [&](const Datum& value, const char*) {
+        const bool is_number =
+            value.kind == Datum::Kind::integer || looks_like_a_number(value.text);
+        const bool is_plain = value.text.find_first_not_of("0123456789") == std::string::npos &&
+                              (value.text.size() < 2 || value.text[0] != '0');
+        forms[is_number ? 1 : 0] |= is_string(value, log) ? 1 : is_plain || !is_number ? 2 : 3;
+        return false;
+    });
+    return forms[0] == 3 || forms[1] == 3;
+}
+
+}  // namespace
+
+std::optional<Log> settle_spellings(Log& log, const CheckHistoryOptions& options) {
+    if (!may_have_spellings(log)) return std::nullopt;
+    std::map<std::string, Datum> first;  // by meaning
+    std::map<std::string, Datum> other;  // the second spelling
+    change_all(log, [&](const Datum& value, const std::string& role) {
+        // `--init 0` has no line, and may also mean "0". The :w of a transaction stays an
+        // operation, even if "w" is among the values.
+        if (value.line == 0 || is_known_operation(in_lower_case(value.text))) return false;
+        const auto& [meaning, known] = *first.try_emplace(role + meaning_of(value), value).first;
+        const bool differs = value.kind != known.kind || value.text != known.text;
+        if (differs && !(is_string(value, log) && is_string(known, log)))
+            other.emplace(meaning, value);
+        return false;
+    });
+    if (other.empty()) return std::nullopt;
+    Log exact = log;
+    change_all(exact, [&](Datum& value, const std::string& role) {
+        if (value.kind == Datum::Kind::text || !other.contains(role + meaning_of(value)))
+            return false;
+        const char* type = looks_like_a_number(to_text(value)) ? " (number)" : " (keyword)";
+        value.text = log.store->keep(spelling_of(value) + type);
+        value.kind = Datum::Kind::name;
+        return true;
+    });
+    if (options.is_exact) {
+        log = std::move(exact);
+        return std::nullopt;
+    }
+    change_all(log, [&](Datum& value, const std::string& role) {
+        const std::string meaning = role + meaning_of(value);
+        if (other.contains(meaning)) value = first.at(meaning);
+        return other.contains(meaning);
+    });
+    const auto& [meaning, example] = *other.begin();
+    const Place place = log.place_of(example.line);
+    const std::string_view why =
+        log.store->keep(fmt::format("decides the verdict: if {} and {} are different, add --exact",
+                                    spelling_of(first.at(meaning)), spelling_of(example)));
+    exact.omissions.note({Ignored::Kind::field, "spelling", Doubt::of_any_verdict, why}, place.file,
+                         place.line);
+    return exact;
+}
+
+}  // namespace whitewater::tools

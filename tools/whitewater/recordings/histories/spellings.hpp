@@ -1,0 +1,17 @@
+// Finds values and keys of a history that may be equal, although they are written differently.
+#pragma once
+
+#include <optional>
+
+#include "tools/whitewater/recordings/histories/history.hpp"
+
+namespace whitewater::tools {
+
+// Makes 7, "7", 7.0, and 07 one value of the log or, with `options.is_exact`, different values.
+//
+// If it has made some equal, returns a copy in which they differ. That has one more omission, which
+// is the doubt to raise if its verdict is another.
+std::optional<linearizability::Log> settle_spellings(linearizability::Log& log,
+                                                     const CheckHistoryOptions& options);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,117 @@
+// Tries each unknown field as the time, as a result, as a flag, and as a part of the key.
+#include "tools/whitewater/recordings/histories/unknown_fields.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "kv/linearizability/readers/ignored/other_fields.hpp"
+#include "tools/whitewater/recordings/histories/reading_report.hpp"
+
+namespace whitewater::tools {
+
+using namespace linearizability;
+
+namespace {
+
+// Returns true if clients switch between two values, and only a few times. If they often switched
+// between tables with equal keys, the history wouldn't pass as that of one table.
+bool is_seldom_switched(const Log& log, const UnknownField& field) {
+    constexpr std::size_t most_switches = 3;
+    std::map<std::uint32_t, std::uint32_t> latest;  // by client
+    std::set<std::uint32_t> values;
+    std::size_t switches = 0;
+    for (const Logged& each : log.operations) {
+        const std::uint32_t value = field.values[each.number];
+        const std::uint32_t before = value == 0 ? 0 : std::exchange(latest[each.process], value);
+        if (before == value) continue;
+        values.insert(value);
+        if (values.size() > 2 || (before != 0 && ++switches > most_switches)) return false;
+    }
+    return switches > 0;
+}
+
+// Returns true if the field sets some operations apart, as "stale":true or "error":"timeout" does,
+// and one of those is in the core.
+bool is_flag_in_core(const Log& log, const UnknownField& field, const LogVerdict& verdict) {
+    constexpr std::size_t most_values = 4;
+    std::set<std::uint32_t> values;
+    for (const Logged& each : log.operations)
+        if (each.ending == Ending::ok && values.size() <= most_values)
+            values.insert(field.values[each.number]);
+    const auto has_it = [&](std::size_t i) { return field.values[log.operations[i].number] != 0; };
+    return values.size() > 1 && values.size() <= most_values &&
+           (field.is_boolean || values.contains(0)) &&
+           std::any_of(verdict.core.begin(), verdict.core.end(), has_it);
+}
+
+// Numbers the events without gaps, so that a small part takes little time.
+void renumber_events(Log& part) {
+    std::map<std::uint32_t, std::uint32_t*> events;
+    for (Logged& each : part.operations) {
+        events[each.called] = &each.called;
+        if (each.ending) events[each.ended] = &each.ended;
+    }
+    part.events = 0;
+    for (const auto& [old, event] : events) *event = part.events++;
+}
+
+// Returns true if the operations with one value of the field aren't linearizable by themselves.
+bool fails_apart(const Log& log, const UnknownField& field, const std::string& model,
+                 std::chrono::milliseconds budget) {
+    std::map<std::uint32_t, std::vector<Logged>> parts;
+    for (const Logged& each : log.operations) parts[field.values[each.number]].push_back(each);
+    Log part;
+    part.format = log.format;
+    part.initial = log.initial;
+    for (auto& [value, operations] : parts) {
+        part.operations = std::move(operations);
+        renumber_events(part);
+        const bool is_plain = model == "kv" && part.operations[0].f == "txn";
+        const Result<LogVerdict> verdict =
+            judge_log(part, is_plain ? "" : model, budget, TimelineOf::violations);
+        if (!verdict || verdict.value().judgement != linearizability::Judgement::ok) return true;
+    }
+    return false;
+}
+
+// Returns the role in words, or "".
+std::string_view role_of(const UnknownField& field, const Log& log, const LogVerdict& verdict,
+                         std::chrono::milliseconds budget) {
+    const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
+    if (field.may_be_time)
+        return "may be the time (--field time=NAME), and then the lines are not in the order of "
+               "the events";
+    const auto shows_value = [](const Logged& each) {
+        return (is_read_operation(each.f) || each.f == "txn") && each.ending == Ending::ok &&
+               !shows_nothing(each);
+    };
+    if (field.is_in_empty_read && !field.is_in_full_read && !field.is_boolean &&
+        (!field.is_of_calls || log.has_whole_operations) &&
+        (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
+        return "may be what the operation read (--field result=NAME)";
+    if (fails && is_flag_in_core(log, field, verdict)) return "may change what the operation means";
+    if (field.is_of_calls && (fails || is_seldom_switched(log, field)) &&
+        fails_apart(log, field, verdict.model, budget) != fails)
+        return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
+                                                : "may be a part of the key";
+    return {};
+}
+
+}  // namespace
+
+std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
+                                      const CheckHistoryOptions& options) {
+    std::vector<Omission> doubts;
+    for (const UnknownField& field : log.unknown_fields)
+        for (Omission each : log.omissions.all()) {
+            if (each.kind != Ignored::Kind::field || each.name != field.name ||
+                each.doubt != Doubt::none || is_named_in(options.ignore, each))
+                continue;
+            each.why = role_of(field, log, verdict, options.budget);
+            if (!each.why.empty()) doubts.push_back(each);
+        }
+    return doubts;
+}
+
+}  // namespace whitewater::tools

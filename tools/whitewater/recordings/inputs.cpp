@@ -1,0 +1,242 @@
+// Recognizes each file by its content, and joins those that belong together.
+#include "tools/whitewater/recordings/inputs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <map>
+#include <utility>
+
+#include "kv/linearizability/readers/records/records.hpp"
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/recordings/histories/history.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/input.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using linearizability::Format;
+using linearizability::Log;
+using linearizability::NamedText;
+
+bool has_call(std::string_view text) {
+    return has_word(text, ":invoke") || has_word(text, "\"invoke\"") ||
+           has_word(text, "\"ClientId\"");
+}
+
+bool has_operation(std::string_view text) {
+    return has_word(text.substr(0, text.find('}')), "\"op\":");
+}
+
+// Returns true for names such as history.edn, n1.log.2, run.jsonl.xz, or stdout.
+bool is_named_like_a_recording(const std::string& file) {
+    constexpr std::array<std::string_view, 8> endings = {".edn", ".json", ".jsonl", ".ndjson",
+                                                         ".log", ".txt",  ".out",   ".trace"};
+    const std::string name = std::filesystem::path(file).filename().string() + '.';
+    if (name == "results.edn.") return false;
+    return name.find('.') + 1 == name.size() ||
+           std::any_of(endings.begin(), endings.end(), [&name](std::string_view ending) {
+               return name.find(std::string(ending) + '.') != std::string::npos;
+           });
+}
+
+// A folder also holds settings, results, and sources, which may be JSON or EDN, too. But a history
+// that can't be read must be an error, or its violation would go unnoticed.
+bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes,
+                     const linearizability::Renamings& renamings) {
+    if (!bytes) return is_named_like_a_recording(file);
+    const std::string_view text = as_text(bytes.value());
+    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
+    if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
+        is_server_log(text, renamings) || linearizability::is_csv_history(text, renamings))
+        return true;
+    return ((has_call(text) || has_operation(text)) && is_named_like_a_recording(file)) ||
+           linearizability::read_renamed_logs({{text, file}}, std::nullopt, renamings);
+}
+
+// Returns true for a log whose "INFO" or "[10:00]" only looks like the beginning of a history.
+bool is_other_text(std::string_view text) {
+    const std::optional<Format> format = linearizability::detect_format(text);
+    return (format == Format::etcd || format == Format::jepsen_edn) && !has_call(text) &&
+           !has_word(text, ":ok") && !has_word(text, "{:");
+}
+
+// Says what a text seems to be by its first line, and what to do.
+const char* advice_for(std::string_view text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 1; };
+    if (text.find('\0') != std::string_view::npos) return "binary data; export it as text";
+    if (has_several('='))
+        return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected. A history "
+               "must be JSON or CSV";
+    if (line.find(':') == std::string_view::npos &&
+        (has_several(',') || has_several(';') || has_several('\t')))
+        return "a table; a history needs a header such as client,op,key,value,start,end, or "
+               "--field op=NAME. A server's log must be JSON or logfmt";
+    return "plain text, without an election of etcd's raft, hashicorp/raft, raft-rs, or KRaft; "
+           "leave "
+           "it out, or log the events that tools/docs/formats.md lists";
+}
+
+// Says what the file isn't, and which of its first lines is in the way, such as a title or a
+// comment.
+Diagnostic unknown_file(std::string_view text, const std::string& file) {
+    constexpr int max_lines = 20;
+    const std::string advice = advice_for(text);
+    for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
+        text.remove_prefix(text.find('\n') + 1);
+        const std::string_view next = text.substr(0, text.find('\n'));
+        if ((has_call(next) || has_operation(next)) && is_history(next))
+            return {{file, 1, 0, 1},
+                    fmt::format("this is no event; remove all before line {}", line + 1),
+                    ""};
+    }
+    return about(
+        file,
+        "this is not a trace of Whitewater, not a log of a Raft server, and not a history in a "
+        "known format (jsonl, edn, json, porcupine, etcd, etcd-report, or CSV). It seems to be " +
+            advice);
+}
+
+// Returns the folder of the report with this file, such as r for r/client-1/operations.json.
+std::string report_with(const std::string& file) {
+    std::error_code none;
+    const std::filesystem::path client =
+        std::filesystem::absolute(file, none).lexically_normal().parent_path();
+    return client.filename().string().starts_with("client-") ? client.parent_path() : "";
+}
+
+// Without times, files can only follow each other. That is wrong for one file per client.
+bool has_unknown_order(const Log& log) {
+    if (log.has_times || log.parts.empty()) return false;
+    std::map<std::uint32_t, std::string> file_of;  // by process
+    for (const linearizability::Logged& operation : log.operations)
+        for (const int line :
+             {operation.call_line, std::max(operation.call_line, operation.end_line)}) {
+            const std::string file = log.place_of(line).file;
+            if (file_of.try_emplace(operation.process, file).first->second != file) return false;
+        }
+    return true;
+}
+
+class InputsReader {
+  public:
+    InputsReader(std::optional<Format> format, Histories histories, const LogOptions& options)
+        : format_(format), histories_(histories), options_(options) {}
+
+    void add(const std::string& name) {
+        std::error_code none;
+        if (name == "-" || !std::filesystem::is_directory(name, none)) {
+            if (Result<Bytes> bytes = read_input(name); is_fine(bytes))
+                take(std::move(bytes.value()), name);
+            return;
+        }
+        const Result<Words> files = files_in_folder(name);
+        if (!is_fine(files)) return;
+        const std::size_t before = all_.files.size() + all_.errors.size();
+        for (const std::string& file : files.value()) {
+            Result<Bytes> bytes = read_input(file);
+            if (!is_worth_taking(file, bytes, options_.renamings))
+                all_.skipped.push_back(file);
+            else if (is_fine(bytes))
+                take(std::move(bytes.value()), file);
+        }
+        if (all_.files.size() + all_.errors.size() == before)
+            all_.errors.push_back(
+                about(name, "this folder has no trace, history, or log of a server"));
+    }
+
+    Inputs finish() {
+        for (const auto& [report, files] : joined_) take_history(files);
+        if (all_.logs.excuses.size() == 1 && contains(all_.logs.excuses[0].what, "several Rafts"))
+            try_groups(all_.logs.excuses[0].name);
+        return std::move(all_);
+    }
+
+  private:
+    // n1 and n2 both lead term 3 with shard=1. That is a violation whether or not shards are
+    // groups.
+    void try_groups(const std::string& field) {
+        LogOptions options = options_;
+        options.renamings.emplace_back("group", field);
+        ServerLogs apart;
+        for (const NamedText& log : logs_)
+            if (add_server_log(log.text, log.file, apart, options)) return;
+        if (apart.excuses.empty() && apart.doubts.empty() &&
+            !judge_server_logs(apart, raft::Gravity::hazard).findings.is_empty())
+            all_.logs = std::move(apart);
+    }
+
+    template <class T>
+    bool is_fine(const Result<T>& result) {
+        if (!result)
+            all_.errors.insert(all_.errors.end(), result.errors().begin(), result.errors().end());
+        return result.is_ok();
+    }
+
+    void take(Bytes bytes, const std::string& file) {
+        all_.files.push_back(file);
+        if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
+        if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
+            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, options_))
+                all_.errors.push_back(*problem);
+            return logs_.push_back({as_text(all_.texts.emplace_back(std::move(bytes))), file});
+        }
+        if (!format_ && !linearizability::is_csv_history(as_text(bytes), options_.renamings)) {
+            if (!is_history(as_text(bytes))) return take_trace(bytes, file);
+            if (is_other_text(as_text(bytes)))
+                return all_.errors.push_back(unknown_file(as_text(bytes), file));
+        }
+        const NamedText text{as_text(all_.texts.emplace_back(std::move(bytes))), file};
+        if (histories_ == Histories::together)
+            joined_[""].push_back(text);
+        else if ((format_ ? format_ : linearizability::detect_format(text.text)) ==
+                 Format::etcd_report)
+            joined_[report_with(file)].push_back(text);
+        else
+            take_history({text});
+    }
+
+    void take_trace(ByteView bytes, const std::string& file) {
+        if (sim::is_unknown_file(bytes))
+            return all_.errors.push_back(unknown_file(as_text(bytes), file));
+        Result<sim::Trace> trace = sim::read_trace(bytes, file);
+        if (is_fine(trace)) all_.each.push_back({file, std::move(trace.value())});
+    }
+
+    void take_history(const std::vector<NamedText>& files) {
+        Result<Log> log = linearizability::read_renamed_logs(files, format_, options_.renamings);
+        if (!is_fine(log)) return;
+        if (has_unknown_order(log.value()))
+            all_.errors.push_back(about(log.value().file,
+                                        "these have different clients and not every event has a "
+                                        "time, so nobody knows which operations overlapped"));
+        all_.each.push_back({log.value().file, std::move(log.value())});
+    }
+
+    const std::optional<Format> format_;
+    const Histories histories_;
+    const LogOptions& options_;
+    std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
+    std::vector<NamedText> logs_;                           // of servers
+    Inputs all_;
+};
+
+}  // namespace
+
+Inputs read_inputs(const Words& names, std::optional<Format> format, Histories histories,
+                   const LogOptions& options) {
+    InputsReader reader(format, histories, options);
+    for (const std::string& name : names) reader.add(name);
+    return reader.finish();
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,40 @@
+// Reads all that `whitewater check` is given: traces, histories, and the logs of servers.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "kv/linearizability/readers/log.hpp"
+#include "sim/base/bytes.hpp"
+#include "sim/trace.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+struct TraceOrHistory {
+    std::string file;
+    std::variant<sim::Trace, linearizability::Log> contents;
+};
+
+struct Inputs {
+    std::deque<Bytes> texts;  // which the histories refer to
+    std::vector<TraceOrHistory> each;
+    ServerLogs logs;  // of one cluster
+    Words files;      // all that were read
+    Words skipped;    // files in folders that are none of these
+    std::vector<Diagnostic> errors;
+};
+
+enum class Histories : std::uint8_t { apart, together };
+
+// Reads the files, and those in the folders. If there is a `format`, all are histories in it. Even
+// apart, the files of one report of etcd form one history.
+Inputs read_inputs(const Words& names, std::optional<linearizability::Format> format,
+                   Histories histories, const LogOptions& options);
+
+}  // namespace whitewater::tools

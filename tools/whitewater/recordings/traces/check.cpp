@@ -1,0 +1,166 @@
+// Prints the verdict on a trace as text or as a line of JSON.
+#include "tools/whitewater/recordings/traces/check.hpp"
+
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/report.hpp"
+#include "scenarios/runner/substance.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Finding;
+using scenarios::Verdict;
+
+namespace {
+
+bool was_ended(const sim::Trace& trace) {
+    return !trace.findings.empty() && trace.findings.front().id == scenarios::ended_by_known;
+}
+
+Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
+    if (!judged.findings.empty()) return judged.findings.front().verdict;
+    return trace.records.empty() || was_ended(trace) ? Verdict::vacuous : Verdict::passed;
+}
+
+// n1 panics at 2 ms. No checker can see that in the events, but the header has it. The checkers
+// have the last word on their own checks, and a scenario's expectations say nothing about safety.
+void add_crashes(const sim::Trace& trace, Judgement& judged) {
+    if (!judged.findings.empty()) return;
+    for (const Finding& each : scenarios::findings_of(trace))
+        if ((each.verdict == Verdict::safety || each.verdict == Verdict::internal_error) &&
+            !raft::check_named(each.name))
+            judged.findings.push_back(each);
+}
+
+std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
+    std::vector<scenarios::Exemption> list;
+    scenarios::exempt_void(trace, list);
+    exempt_skipped(judged.skipped, list);
+    list.insert(list.end(), judged.known.begin(), judged.known.end());
+    return list;
+}
+
+// Returns the lines about all that didn't fail.
+std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
+    scenarios::RunResult result;
+    result.exemptions = exemptions_of(trace, judged);
+    result.figures.checked = judged.checked;
+    scenarios::Tally tally;
+    tally.add(result);
+    return exemption_lines(result.exemptions) + "  " + coverage_line(tally) +
+           advice_lines(judged.advice);
+}
+
+// Returns the failure in the trace's header, unless the checkers have found it, and let it pass.
+std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& judged) {
+    std::optional<Finding> reported = finding_of_header(trace);
+    for (const Finding& each : judged.advice)
+        if (reported && reported->name == each.name) return std::nullopt;
+    return reported;
+}
+
+void print_text(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
+    const std::optional<Finding> reported = failure_of_run(trace, judged);
+    const bool failed = !judged.findings.empty() || reported.has_value();
+    const std::string explanation =
+        tools::to_text(judged.explanation, trace, title_of_explanation(failed));
+    const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
+    const std::string run =
+        fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
+    if (verdict_of(trace, judged) == Verdict::vacuous) {
+        print_out("vacuous  {}  {}: {}\n", file, run,
+                  was_ended(trace) ? trace.findings.front().sentence
+                                   : "the trace has no events, so nothing was checked");
+        return;
+    }
+    const std::string exemptions = notes_on(trace, judged);
+    if (!judged.findings.empty()) {
+        print_out("FAILED  {}  {}\n", file, run);
+        for (const Finding& each : scenarios::distinct_findings(judged.findings))
+            print_out(
+                "  {}: {}{}{}\n", name_of(each.verdict), printable(each.name),
+                scenarios::is_told(each, judged.explanation) ? "" : ": " + printable(each.sentence),
+                gravity_and_event(each));
+        print_wrapped(exemptions + explanation);
+        if (explanation.empty())
+            print_out("next, read how it happened\n  whitewater check {} --explain\n",
+                      shell_word(file));
+        return;
+    }
+    print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
+              judged.observations, judged.operations, trace.records.size());
+    print_wrapped(exemptions);
+    if (reported)
+        print_out(
+            "  The trace shows no violation, but the run failed a check that needs more than its "
+            "trace:\n  {}: {}: {}\n",
+            name_of(reported->verdict), printable(reported->name), printable(reported->sentence));
+    print_lines(explanation);
+}
+
+void print_json(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
+    using Ordered = nlohmann::ordered_json;
+    Ordered line;
+    line["file"] = file;
+    line["format"] = "trace";
+    line["scenario"] = trace.scenario_file;
+    line["seed"] = trace.seed;
+    if (!trace.raft.empty()) line["raft"] = trace.raft;
+    line["events"] = trace.records.size();
+    line["observations"] = judged.observations;
+    line["operations"] = judged.operations;
+    line["verdict"] = name_of(verdict_of(trace, judged));
+    line["exit"] = exit_code(verdict_of(trace, judged));
+    line["verdict_of_run"] = trace.verdict;
+    line["exemptions"] = exemptions_json(exemptions_of(trace, judged));
+    line["findings"] = scenarios::findings_json(judged.findings);
+    line["advice"] = scenarios::findings_json(judged.advice);
+    line["known"] = scenarios::excused_json(judged.excused);
+    line["checked"] = scenarios::checks_json(judged.checked);
+    line["not_checked"] = scenarios::skipped_json(judged.skipped);
+    line["void"] = scenarios::void_json(scenarios::void_reason(trace));
+    line["explanation"] = scenarios::sentences_json(judged.explanation.sentences);
+    print_json_lines(scenarios::json_line(line));
+}
+
+}  // namespace
+
+std::string gravity_and_event(const Finding& finding) {
+    const std::string_view gravity = gravity_of(finding);
+    if (gravity.empty()) return {};
+    return finding.event == 0 ? fmt::format(" ({})", gravity)
+                              : fmt::format(" ({}, event {})", gravity, finding.event);
+}
+
+std::string advice_lines(const std::vector<Finding>& advice) {
+    std::string text;
+    for (const Finding& each : advice)
+        text += fmt::format("  advice: {}: {}\n", each.id, printable(each.sentence));
+    return text;
+}
+
+Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
+                    ResultFormat format) {
+    Result<Judgement> judged = judge(trace, file, explain);
+    if (!judged) {
+        report_errors(judged.errors());
+        return Verdict::usage;
+    }
+    add_crashes(trace, judged.value());
+    report_refuted_steps(judged.value().explanation, file);
+    format == ResultFormat::json ? print_json(trace, file, judged.value())
+                                 : print_text(trace, file, judged.value());
+    return verdict_of(trace, judged.value());
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,31 @@
+// The part of `whitewater check` that checks traces and the logs of servers.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scenarios/runner/verdict.hpp"
+#include "sim/trace.hpp"
+#include "tools/whitewater/recordings/traces/judge.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+
+namespace whitewater::tools {
+
+enum class ResultFormat : std::uint8_t { text, json };
+
+// Returns " (hazard, event 17)", which follows the sentence of a finding.
+std::string gravity_and_event(const scenarios::Finding& finding);
+// Returns an indented line for each.
+std::string advice_lines(const std::vector<scenarios::Finding>& advice);
+
+// Checks the trace, prints the result, and returns the verdict. A trace without events is vacuous.
+scenarios::Verdict check_trace(const sim::Trace& trace, const std::string& file,
+                               ExplainMode explain, ResultFormat format);
+
+// Checks the logs of one cluster, prints the result, and returns the verdict. Logs that let no
+// property be checked are vacuous.
+scenarios::Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on,
+                                     ResultFormat format);
+
+}  // namespace whitewater::tools

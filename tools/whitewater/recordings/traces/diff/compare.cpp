@@ -1,0 +1,218 @@
+// Pairs the events of two traces and separates root differences from their consequences.
+#include <algorithm>
+#include <array>
+#include <map>
+#include <vector>
+
+#include "kv/linearizability/probe_table.hpp"
+#include "tools/whitewater/recordings/traces/diff/diff.hpp"
+#include "tools/whitewater/recordings/traces/diff/names.hpp"
+
+namespace whitewater::tools {
+
+using linearizability::ProbeTable;
+using sim::Kind;
+using sim::Record;
+using sim::Trace;
+
+namespace {
+
+// An event of A, of B, or of both.
+struct Pair {
+    Time time;  // the earlier of the two times
+    std::uint32_t a = 0;
+    std::uint32_t b = 0;
+
+    // Returns the lower of the two numbers.
+    std::uint32_t order() const { return a == 0 || b == 0 ? a + b : std::min(a, b); }
+};
+
+// Returns the events of both traces, sorted by time. Causes come before their effects.
+std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names_a,
+                         const EventNames& names_b) {
+    ProbeTable in_b;
+    in_b.reserve(b.records.size());
+    for (std::uint32_t i = 0; i < b.records.size(); ++i) in_b.insert(names_b.names[i], i);
+    std::vector<bool> is_paired(b.records.size(), false);
+    std::vector<Pair> pairs;
+    pairs.reserve(a.records.size() + b.records.size());
+    for (const Record& record : a.records) {
+        Pair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
+        const std::uint32_t at =
+            in_b.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
+        if (at != ProbeTable::absent && !is_paired[at]) {
+            const Record& other = b.records[at];
+            is_paired[at] = true;
+            pair.b = at + 1;
+            pair.time = std::min(pair.time, other.time);
+        }
+        pairs.push_back(pair);
+    }
+    for (const Record& record : b.records)
+        if (!is_paired[record.seq - 1])
+            pairs.push_back({record.time, 0, static_cast<std::uint32_t>(record.seq)});
+    in_b = {};
+    std::stable_sort(pairs.begin(), pairs.end(), [](const Pair& one, const Pair& other) {
+        return one.time != other.time ? one.time < other.time : one.order() < other.order();
+    });
+    return pairs;
+}
+
+// An event that no root difference has reached.
+constexpr std::uint32_t unreached = from_scenario;
+
+// One of the two runs, and how far the differences have spread in it.
+struct Side {
+    const Trace& trace;
+    EventNames names;
+    // By event: the root that may have led to it.
+    std::vector<std::uint32_t> reached =
+        std::vector<std::uint32_t>(trace.records.size() + 1, unreached);
+    std::map<std::uint64_t, std::uint32_t> faults{};  // roots of those that only it has, by ordinal
+
+    const Record& at(sim::Seq seq) const { return trace.records[seq - 1]; }
+    std::uint64_t name_of_cause(sim::Seq seq) const {
+        return at(seq).cause == 0 ? 0 : names.names[at(seq).cause - 1];
+    }
+};
+
+class Comparer {
+  public:
+    Comparer(const Trace& a, const Trace& b)
+        : a_{a, event_names(a)},
+          b_{b, event_names(b, replaced_operations(a, b))},
+          is_same_a_(a.records.size() + 1, false) {
+        reached_nodes_.fill(unreached);
+    }
+
+    Comparison compare() {
+        const std::vector<Pair> pairs = paired(a_.trace, b_.trace, a_.names, b_.names);
+        result_.differences.reserve(pairs.size());
+        for (const Pair& pair : pairs) {
+            if (is_same(pair)) {
+                ++result_.same;
+                is_same_a_[pair.a] = true;
+                reach(pair, explanation(pair));
+            } else {
+                differ(pair);
+            }
+        }
+        if (!result_.roots.empty())
+            find_input_of(result_.differences[result_.roots.front()], pairs);
+        return std::move(result_);
+    }
+
+  private:
+    // An action that only one run has may be paired with a later one of the other run. So the
+    // earlier of the two counts.
+    void find_input_of(const Difference& root, const std::vector<Pair>& pairs) {
+        const bool is_of_a =
+            root.b == 0 || (root.a != 0 && a_.at(root.a).time <= b_.at(root.b).time);
+        const sim::Seq action = is_of_a ? root.a : root.b;
+        const Side& side = is_of_a ? a_ : b_;
+        const sim::Seq input = input_of(side.trace, action);
+        if (input == action || !is_node(side.at(action).node)) return;
+        for (const Pair& pair : pairs)
+            if ((is_of_a ? pair.a : pair.b) == input && pair.a != 0 && is_same_a_[pair.a])
+                result_.input_of_first_root = {Difference::Kind::changed, pair.a, pair.b};
+    }
+
+    Difference::Kind kind_of(const Pair& pair) const {
+        if (pair.b == 0) return Difference::Kind::only_a;
+        if (pair.a == 0) return Difference::Kind::only_b;
+        const bool is_changed = a_.names.contents[pair.a - 1] != b_.names.contents[pair.b - 1];
+        return is_changed ? Difference::Kind::changed : Difference::Kind::moved;
+    }
+    bool is_same(const Pair& pair) const {
+        return kind_of(pair) == Difference::Kind::moved &&
+               a_.at(pair.a).time == b_.at(pair.b).time &&
+               (a_.name_of_cause(pair.a) == b_.name_of_cause(pair.b) || is_script(pair));
+    }
+    // Returns true if the event is a step or a fault of the scenario.
+    bool is_script(const Pair& pair) const {
+        const Side& side = pair.a != 0 ? a_ : b_;
+        const Kind kind = side.at(pair.a != 0 ? pair.a : pair.b).kind;
+        return kind == Kind::fault_on || kind == Kind::fault_off ||
+               name_of(kind, side.trace.schema) == "step";
+    }
+
+    // Returns the node that the event affects. The trace records a loss at the sender, but only the
+    // receiver misses the message.
+    static NodeId place_of(const Record& record) {
+        return record.kind == Kind::drop ? record.peer : record.node;
+    }
+
+    // Returns true if a message was sent at the same time in both runs, but arrived or was lost
+    // differently. Only the network decides that, unless the receiver was down.
+    bool is_fate(const Pair& pair) const {
+        const auto is_by_network = [](const Record& record) {
+            const bool is_of_receiver =
+                record.kind == Kind::drop &&
+                record.b == static_cast<std::uint64_t>(sim::DropCause::down);
+            return ends_earlier_message(record) && !is_of_receiver;
+        };
+        return pair.a != 0 && pair.b != 0 && is_by_network(a_.at(pair.a)) &&
+               is_by_network(b_.at(pair.b)) && is_same_a_[a_.at(pair.a).msg];
+    }
+
+    void differ(const Pair& pair) {
+        Difference difference{kind_of(pair), pair.a, pair.b, explanation(pair)};
+        if (is_script(pair)) {
+            difference.root = explanation_of_script(pair, difference.root);
+        } else if (difference.root == unreached || is_fate(pair)) {
+            difference.root = static_cast<std::uint32_t>(result_.roots.size());
+            result_.roots.push_back(result_.differences.size());
+        }
+        result_.differences.push_back(difference);
+        reach(pair, difference.root);
+    }
+
+    // Returns the root of a difference in a step or fault. An await that ends at a different time
+    // follows from the first difference. The end of a fault has the same root as its start.
+    std::uint32_t explanation_of_script(const Pair& pair, std::uint32_t explained) {
+        if (pair.a != 0 && pair.b != 0)
+            return explained == unreached && !result_.roots.empty() ? 0 : explained;
+        Side& side = pair.a != 0 ? a_ : b_;
+        const Record& record = side.at(pair.order());
+        if (record.kind == Kind::fault_on) side.faults[record.a] = explained;
+        const auto begun = side.faults.find(record.a);
+        const bool is_end = record.kind == Kind::fault_off && begun != side.faults.end();
+        return is_end ? begun->second : explained;
+    }
+
+    // Returns the earliest root that may have led to the event.
+    std::uint32_t explanation(const Pair& pair) const {
+        return std::min(explanation(a_, pair.a), explanation(b_, pair.b));
+    }
+    // The scenario causes events without a cause, and it waits for earlier events.
+    std::uint32_t explanation(const Side& side, sim::Seq seq) const {
+        if (seq == 0) return unreached;
+        const Record& record = side.at(seq);
+        const std::uint32_t cause =
+            record.cause == 0 ? reached_nodes_[nobody.value] : side.reached[record.cause];
+        return std::min(cause, reached_nodes_[place_of(record).value]);
+    }
+
+    void reach(const Pair& pair, std::uint32_t root) {
+        for (const auto& [side, seq] : {std::pair(&a_, pair.a), std::pair(&b_, pair.b)}) {
+            if (seq == 0) continue;
+            side->reached[seq] = root;
+            std::uint32_t& at_node = reached_nodes_[place_of(side->at(seq)).value];
+            at_node = std::min(at_node, root);
+        }
+    }
+
+    Side a_;
+    Side b_;
+    std::vector<bool> is_same_a_;  // by event of A
+    std::array<std::uint32_t, max_addresses> reached_nodes_{};
+    Comparison result_;
+};
+
+}  // namespace
+
+Comparison compare(const Trace& a, const Trace& b) {
+    return Comparer(a, b).compare();
+}
+
+}  // namespace whitewater::tools

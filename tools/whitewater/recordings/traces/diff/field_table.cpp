@@ -1,0 +1,106 @@
+// Formats one event of each run field by field.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+#include "tools/whitewater/recordings/traces/diff/diff.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::word_or_number;
+using sim::Names;
+using sim::Record;
+
+namespace {
+
+using NamedValue = std::pair<std::string, std::string>;  // name and value
+
+std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
+    if (seq == 0) return {};
+    const Record& record = run.at(seq);
+    const Names& names = run.formatter.names();
+    const Names::KindNames& kind = names.of(record.kind);
+    const sim::Seq cause = record.cause;
+    std::vector<NamedValue> fields = {
+        {"event", std::to_string(seq)},
+        {"time", full_time(record.time)},
+        {"kind", word_or_number(&names.kinds(), static_cast<std::uint64_t>(record.kind))},
+        {"in words", run.describe(seq)},
+        {"cause", cause == 0 ? "-" : fmt::format("{}: {}", cause, run.describe(cause))},
+    };
+    if (record.node != nobody) fields.emplace_back("node", name_of(record.node));
+    if (record.peer != nobody) fields.emplace_back("peer", name_of(record.peer));
+    const auto column = [&](const Names::Column& meaning, std::uint64_t number) {
+        if (meaning.is_named || number != 0)
+            fields.emplace_back(printable(meaning.key), word_or_number(meaning.words, number));
+    };
+    column(kind.label, record.label);
+    if (record.term != 0) fields.emplace_back("term", std::to_string(record.term));
+    if (record.op != OperationId{})
+        fields.emplace_back("op", fmt::format("0x{:x}", record.op.value));
+    column(kind.a, record.a);
+    column(kind.b, record.b);
+    const std::string text = printable(run.trace.text_of(seq));
+    if (run.describe(seq).find(text) == std::string::npos) fields.emplace_back("text", text);
+    for (const sim::Fact& fact : run.trace.facts) {
+        if (fact.seq != seq) continue;
+        const scenarios::FactWords words = run.formatter.describe(fact);
+        fields.emplace_back("sets " + words.field, words.before + " -> " + words.after);
+    }
+    return fields;
+}
+
+std::string value_in(const std::vector<NamedValue>& fields, const std::string& name) {
+    for (const auto& [each, value] : fields)
+        if (each == name) return value;
+    return fields.empty() ? "" : "-";
+}
+
+std::string padded(const std::string& text, std::size_t width) {
+    return text + std::string(width - std::min(width, count_characters(text)), ' ');
+}
+
+}  // namespace
+
+std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
+                                     const Difference& difference) {
+    constexpr std::size_t widest = 56;  // keeps a line below 140 characters
+    const std::vector<NamedValue> in_a = fields_of(a, difference.a);
+    const std::vector<NamedValue> in_b = fields_of(b, difference.b);
+    std::vector<std::string> names;
+    for (const auto* fields : {&in_a, &in_b})
+        for (const auto& [name, value] : *fields)
+            if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+    std::size_t name_width = 0;
+    std::size_t value_width = std::string_view("not in A").size();
+    for (const std::string& name : names) {
+        name_width = std::max(name_width, count_characters(name));
+        value_width =
+            std::max(value_width, std::min(widest, count_characters(value_in(in_a, name))));
+    }
+    std::vector<std::string> rows;
+    rows.push_back(padded("", name_width + 4) +
+                   padded(in_a.empty() ? "not in A" : "A", value_width) + "  " +
+                   (in_b.empty() ? "not in B" : "B"));
+    for (const std::string& name : names) {
+        const std::string value_a = value_in(in_a, name);
+        const std::string value_b = value_in(in_b, name);
+        const bool is_different = value_a != value_b && name != "event" && difference.is_in_both();
+        rows.push_back((is_different ? "* " : "  ") + padded(name, name_width) + "  " +
+                       padded(value_a, value_width));
+        if (count_characters(value_a) > value_width)
+            rows.push_back(padded("", name_width + 4 + value_width));
+        rows.back() += "  " + value_b;
+    }
+    const auto has_star = [](const std::string& row) { return row.starts_with('*'); };
+    if (!difference.is_in_both() || std::any_of(rows.begin(), rows.end(), has_star)) return rows;
+    return {fmt::format("{}; 'whitewater trace --to jsonl' shows how the events {} and {} differ",
+                        a.describe(difference.a), difference.a, difference.b)};
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,193 @@
+// Selects the events of a trace that a filter asks for.
+#include "tools/whitewater/recordings/traces/event_filter.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "kv/observe/membership.hpp"
+#include "kv/trace_schema.hpp"
+#include "scenarios/language/parse/suggest.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Importance;
+using sim::Record;
+using sim::Seq;
+using sim::Trace;
+
+namespace {
+
+// Returns what sets a message apart from others with the same index: its outcome, or where its
+// entries or its chunk begin. A heartbeat has nothing of the kind.
+std::optional<std::uint64_t> distinction_of(const Record& sent, sim::Details details) {
+    using enum kv::TraceDetail;
+    if (const auto previous = details.find(prev_index); previous && previous != sent.a)
+        return previous;
+    return details.find(outcome) ? details.find(outcome) : details.find(offset);
+}
+
+// Finds messages that repeat an earlier one, such as heartbeats: same kind, sender, receiver, term,
+// index, and operation, and no new distinction.
+class RepeatedMessages {
+  public:
+    explicit RepeatedMessages(const Trace& trace) : trace_(trace) {}
+
+    // Returns true if the message of this event repeats no earlier one. Call it for each event in
+    // order.
+    bool is_new(const Record& record) {
+        if (record.kind != sim::Kind::send) return new_messages_.contains(record.msg);
+        auto& distinctions =
+            seen_[{record.label, record.node, record.peer, record.term, record.a, record.op}];
+        const auto distinction = distinction_of(record, trace_.details_of(record.seq));
+        const bool is_first = distinctions.insert(distinction).second;
+        distinctions.insert(std::nullopt);
+        if (is_first) new_messages_.insert(record.msg);
+        return is_first;
+    }
+    // Returns true if a guest's text at this event differs from its last one at such an event.
+    bool has_new_text(const Record& record) {
+        const std::string_view text = trace_.text_of(record.seq);
+        if (text.empty() || trace_.raft.empty()) return false;
+        // A whole server has many ports and paths. All other texts are its own log.
+        if (hides_log_)
+            return record.kind != sim::Kind::send && record.kind != sim::Kind::file_call;
+        return std::exchange(texts_[{record.kind, record.node, record.peer}], text) != text;
+    }
+    bool was_new(std::uint64_t message) const { return new_messages_.contains(message); }
+
+  private:
+    using Message =
+        std::tuple<std::uint8_t, NodeId, NodeId, std::uint64_t, std::uint64_t, OperationId>;
+    const Trace& trace_;
+    bool hides_log_ = kv::traits_in(trace_).hides_log;
+    std::map<Message, std::set<std::optional<std::uint64_t>>> seen_;
+    std::set<std::uint64_t> new_messages_;
+    std::map<std::tuple<sim::Kind, NodeId, NodeId>, std::string_view> texts_;
+};
+
+// Selects a chain of causes, and what each cause did before it led to the next one. For example, a
+// node's vote explains its reply, although the trace doesn't name the vote as the reply's cause.
+std::vector<bool> causes_with_side_effects(const Trace& trace, Seq last,
+                                           const EventFormatter& formatter) {
+    std::vector<bool> selected(trace.records.size(), false);
+    for (Seq seq = last; seq != 0; seq = trace.records[seq - 1].cause) {
+        selected[seq - 1] = true;
+        const Seq cause = trace.records[seq - 1].cause;
+        for (Seq other = cause + 1; cause != 0 && other < seq; ++other) {
+            const Record& record = trace.records[other - 1];
+            if (record.cause == cause && formatter.is_notable(record)) selected[other - 1] = true;
+        }
+    }
+    return selected;
+}
+
+// Returns true if the filter's level of detail includes the event. Call it for each event in order,
+// because repeated messages depend on earlier ones.
+bool is_at_detail_level(const Record& record, const EventFilter& filter,
+                        const EventFormatter& formatter, RepeatedMessages& messages) {
+    if (filter.detail == EventFilter::Detail::everything || !filter.kinds.empty()) return true;
+    const Importance importance = formatter.importance(record);
+    if (filter.detail == EventFilter::Detail::summary) return importance == Importance::milestone;
+    if (importance == Importance::unless_repeated && messages.is_new(record)) return true;
+    // The text of a heartbeat may have a counter, which doesn't make it a new message.
+    if (filter.with_remarks && messages.has_new_text(record) &&
+        (record.kind != sim::Kind::send || formatter.is_unknown_message(record)))
+        return true;
+    if (importance == Importance::unless_repeated) return false;
+    if (importance != Importance::minor) return formatter.is_notable(record);
+    return filter.with_arrivals && record.kind == sim::Kind::deliver &&
+           messages.was_new(record.msg);
+}
+
+// Finds the first calls after an error of a file, which show how the store handles that.
+class CallsAfterErrors {
+  public:
+    // Call it for each event in order.
+    bool has(const Record& record) {
+        constexpr int events_per_error = 4;
+        if (record.kind == sim::Kind::file_error) left_[record.node] = events_per_error;
+        if (record.kind == sim::Kind::crash) left_.erase(record.node);
+        return (record.kind == sim::Kind::file_call || record.kind == sim::Kind::file_synced) &&
+               left_[record.node]-- > 0;
+    }
+
+  private:
+    std::map<NodeId, std::int64_t> left_;
+};
+
+// Returns all nodes and clients that take part in an event.
+NodeSet addresses_in(const Trace& trace) {
+    NodeSet all;
+    for (const Record& record : trace.records) {
+        all.insert(record.node);
+        all.insert(record.peer);
+    }
+    return all;
+}
+
+// Suggests a similar name or, if there is none, lists all kinds.
+std::string unknown_kind(const std::string& kind, const std::vector<std::string_view>& names) {
+    const std::string hint = scenarios::did_you_mean(kind, names);
+    return fmt::format(
+        "the trace has no event kind '{}'{}", kind,
+        hint.empty() ? fmt::format("; its kinds are {}", fmt::join(names, " ")) : hint);
+}
+
+}  // namespace
+
+std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
+                                  const EventFormatter& formatter) {
+    std::vector<bool> kinds(256, filter.kinds.empty());
+    for (const sim::Schema::KindRow& row : trace.schema.kinds)
+        if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
+            kinds[static_cast<std::size_t>(row.kind)] = true;
+    std::vector<bool> result = filter.why ? causes_with_side_effects(trace, *filter.why, formatter)
+                                          : std::vector<bool>(trace.records.size(), true);
+    RepeatedMessages messages(trace);
+    CallsAfterErrors after_errors;
+    for (const Record& record : trace.records) {
+        const bool has_detail =
+            filter.why ||
+            (filter.detail != EventFilter::Detail::summary && after_errors.has(record)) ||
+            is_at_detail_level(record, filter, formatter, messages);
+        // Steps and faults happen at no node, so every selection of nodes includes them.
+        const bool is_at_nodes = filter.nodes.is_empty() || record.node == nobody ||
+                                 filter.nodes.contains(record.node) ||
+                                 filter.nodes.contains(record.peer);
+        const bool is_wanted = has_detail && is_at_nodes &&
+                               kinds[static_cast<std::size_t>(record.kind)] &&
+                               record.time >= filter.from && record.time <= filter.to;
+        if (!is_wanted) result[record.seq - 1] = false;
+    }
+    return result;
+}
+
+std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& filter,
+                                      const std::string& file) {
+    std::vector<Diagnostic> errors;
+    const std::size_t events = trace.records.size();
+    if (filter.why && *filter.why > events)
+        errors.push_back(about(file, fmt::format("there is no event {}; the trace has {} events",
+                                                 *filter.why, events)));
+    const NodeSet strangers =
+        filter.nodes.is_empty() ? NodeSet{} : filter.nodes - addresses_in(trace);
+    for (const NodeId stranger : strangers)
+        errors.push_back(about(file, fmt::format("{} is not part of this run", name_of(stranger))));
+    std::vector<std::string_view> names;
+    for (const sim::Schema::KindRow& row : trace.schema.kinds) names.push_back(row.name);
+    for (const std::string& kind : filter.kinds)
+        if (std::find(names.begin(), names.end(), kind) == names.end())
+            errors.push_back(about(file, unknown_kind(kind, names)));
+    return errors;
+}
+
+}  // namespace whitewater::tools

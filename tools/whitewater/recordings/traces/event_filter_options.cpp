@@ -1,0 +1,88 @@
+// Defines and reads the options of the event filter.
+#include "tools/whitewater/recordings/traces/event_filter_options.hpp"
+
+#include <fmt/format.h>
+
+#include <string>
+
+#include "scenarios/language/quantity.hpp"
+#include "sim/trace/names.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/words.hpp"
+
+namespace whitewater::tools {
+
+namespace po = boost::program_options;
+
+namespace {
+
+// Splits lists and joins repeated options: --node n1,n2 --node c1 gives three parts.
+Words items_of(const po::variables_map& given, const char* name) {
+    Words parts;
+    if (given.count(name) == 0) return parts;
+    for (const std::string& list : given[name].as<Words>()) {
+        std::size_t begin = 0;
+        while (begin <= list.size()) {
+            const std::size_t end = std::min(list.find(',', begin), list.size());
+            parts.push_back(list.substr(begin, end - begin));
+            begin = end + 1;
+        }
+    }
+    return parts;
+}
+
+}  // namespace
+
+void add_filter_options(po::options_description& options) {
+    const auto list = [](const char* name) {
+        return po::value<Words>()->composing()->value_name(name);
+    };
+    options.add_options()(
+        "all,a", "include every event, even timers, disk traffic, and repeated heartbeats")(
+        "brief,b", "include only role changes, faults, crashes, and steps of the scenario")(
+        "from", text_value("TIME"), "leave out events before this time: 1.5s, 200ms")(
+        "until", text_value("TIME"), "leave out events after this time")(
+        "node", list("NODES"),
+        "include only events at these nodes or clients, and messages to them: n2 or n2,c1")(
+        "kind", list("KINDS"), "include only events of these kinds, and all of them: role,drop")(
+        "why", text_value("EVENT"), "include only the event with this number and what led to it");
+}
+
+std::vector<Diagnostic> read_filter_options(const po::variables_map& given, EventFilter& filter) {
+    std::vector<Diagnostic> errors;
+    const auto read_time = [&](const std::string& name, Time& time) {
+        if (given.count(name) == 0) return;
+        const auto duration = scenarios::read_duration(given[name].as<std::string>());
+        if (!duration.value)
+            errors.push_back(about("--" + name, duration.problem));
+        else if (duration.value->us < 0)
+            errors.push_back(about("--" + name, "the time cannot be negative"));
+        else
+            time = Time{0} + *duration.value;
+    };
+    if (given.count("brief") != 0 && given.count("all") != 0)
+        errors.push_back(about("--all", "cannot be combined with --brief"));
+    if (given.count("brief") != 0) filter.detail = EventFilter::Detail::summary;
+    if (given.count("all") != 0) filter.detail = EventFilter::Detail::everything;
+    read_time("from", filter.from);
+    read_time("until", filter.to);
+    if (filter.to < filter.from) errors.push_back(about("--until", "this time is before --from"));
+    for (const std::string& name : items_of(given, "node")) {
+        if (const NodeId id = sim::address_named(name).value_or(nobody); id != nobody)
+            filter.nodes.insert(id);
+        else
+            errors.push_back(
+                about("--node", fmt::format("'{}' is not a node (n1) or a client (c1)", name)));
+    }
+    filter.kinds = items_of(given, "kind");
+    if (given.count("why") != 0) {
+        filter.why = scenarios::read_count(given["why"].as<std::string>()).value;
+        if (filter.why.value_or(0) == 0)
+            errors.push_back(
+                about("--why", "give the number of an event, as printed by 'whitewater show'"));
+    }
+    return errors;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,86 @@
+// Writes what the clients of a run saw, for checkers of histories.
+#include <fmt/format.h>
+
+#include "kv/observe/trace_words.hpp"
+#include "kv/trace_schema.hpp"
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+#include "sim/trace/json_text.hpp"
+#include "sim/trace/names.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+using kv::OperationKind;
+using kv::TraceKind;
+using sim::Record;
+
+namespace {
+
+void begin_history_line(const Record& event, const char* what, std::string& out) {
+    out += fmt::format("{{\"t\":{},\"p\":{},\"e\":\"{}\",\"id\":", event.time.us,
+                       event.node.value - client(0).value, what);
+    sim::append_hex(out, event.op.value);
+}
+
+// These append the line of an event. They return what is wrong with it, or an empty string.
+std::string append_call(const Record& event, std::string_view text, std::string& out) {
+    constexpr std::array functions = {"get", "put", "remove", "append", "cas"};
+    const auto request = kv::parse_request(text);
+    if (!request || !is_client(event.node))
+        return fmt::format("does not call an operation: '{}'", printable(utf8_prefix(text, 80)));
+    begin_history_line(event, "invoke", out);
+    out += fmt::format(R"(,"f":"{}","k":{})", name_in<OperationKind::cas>(functions, request->kind),
+                       json_string(request->key));
+    if (request->kind == OperationKind::put || request->kind == OperationKind::append)
+        out += R"(,"v":)" + json_string(request->argument);
+    if (request->kind == OperationKind::cas)
+        out += fmt::format(R"(,"v":[{},{}])", json_string(request->expected),
+                           json_string(request->argument));
+    out += "}\n";
+    return {};
+}
+
+// The outcome of a refused operation is unknown if another server may still receive it.
+std::string append_end(const Record& event, std::string_view text, std::string& out) {
+    using enum kv::ResultWord;
+    if (!is_client(event.node)) return "ends an operation, but not at a client";
+    const auto word = static_cast<kv::ResultWord>(event.label);
+    const char* if_known = word == refused ? "fail" : "ok";
+    begin_history_line(event, kv::response_of(word, text) ? if_known : "info", out);
+    if (word == failed || word == failed_seeing_value || word == failed_seeing_none)
+        out += R"(,"r":false)";
+    if (word == value || word == failed_seeing_value) out += R"(,"v":)" + json_string(text);
+    if (word == none || word == failed_seeing_none) out += R"(,"v":null)";
+    out += "}\n";
+    return {};
+}
+
+}  // namespace
+
+std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
+                                        const TextOut& out) {
+    if (name_of(static_cast<sim::Kind>(TraceKind::invoke), trace.schema) != "invoke")
+        return about(file,
+                     "this trace is not of the key-value store, so it has no known operations");
+    std::string lines = "{\"meta\":{\"model\":\"kv\"}}\n";
+    bool has_calls = false;
+    for (const Record& event : trace.records) {
+        const bool is_call = has_kind(event, TraceKind::invoke);
+        if (!is_call && !has_kind(event, TraceKind::result)) continue;
+        has_calls |= is_call;
+        const std::string wrong =
+            (is_call ? append_call : append_end)(event, trace.text_of(event.seq), lines);
+        if (!wrong.empty()) return about(file, fmt::format("event {} {}", event.seq, wrong));
+        if (lines.size() < 65'536) continue;
+        out(lines);
+        lines.clear();
+    }
+    if (!has_calls)
+        return about(file, "no client called an operation in this run, so there is no history");
+    out(lines);
+    return std::nullopt;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,289 @@
+// Writes a trace as slices, instants, counters, and arrows for Perfetto.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <vector>
+
+#include "kv/explanation/files/file_words.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/export/perfetto_events.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::word_in;
+using sim::Fact;
+using sim::Kind;
+using sim::Record;
+using sim::Trace;
+
+namespace {
+
+// Follows a trace from its beginning. Writes slices for roles, syncs, and operations, and counters
+// for the logs. A slice is written when it ends, cut to the selected time. The filter must select
+// its node and a kind of event that begins or ends it. With `why`, there are no slices.
+class PerfettoStates {
+  public:
+    // Keeps references to all arguments.
+    PerfettoStates(const EventFormatter& formatter, const EventFilter& filter,
+                   PerfettoEvents& events)
+        : formatter_(formatter), filter_(filter), events_(events) {}
+
+    // `text` is the text of the event.
+    void follow(const Record& record, std::string_view text) {
+        const std::string label(word_in(names().of(record.kind).label.words, record.label));
+        const Time now = record.time;
+        const Key sync{record.node, record.label, record.b};
+        if (record.kind == Kind::sync_begun) begin(syncs_, sync, record, "sync " + label);
+        if (record.kind == Kind::sync_done) end(syncs_.extract(sync), now, "durable");
+        if (record.kind == Kind::sync_failed) end(syncs_.extract(sync), now, "failed");
+        if (record.kind == Kind::file_call && kv::is_file_sync(record))
+            begin(syncs_, {record.node, record.label, record.seq}, record,
+                  fmt::format("sync {}", text));
+        if (record.kind == Kind::file_synced || record.kind == Kind::file_error)
+            end(syncs_.extract({record.node, record.label, record.cause}), now,
+                record.kind == Kind::file_synced ? "durable" : "failed");
+        if (record.kind == Kind::crash)
+            for (auto at = syncs_.lower_bound({record.node, 0, 0});
+                 at != syncs_.end() && at->second.spot.node == record.node;)
+                end(syncs_.extract(at++), now, "cut short by a crash");
+        const Key operation{nobody, 0, record.op.value};
+        if (formatter_.kind_of(record) == "invoke") begin(operations_, operation, record, text);
+        if (formatter_.kind_of(record) == "result")
+            end(operations_.extract(operation), now,
+                text.empty() ? label : label + " " + printable(text));
+        const bool is_start = record.kind == Kind::resume || record.kind == Kind::boot;
+        if (!is_node(record.node) || (record.kind != Kind::pause && !is_start)) return;
+        servers_[record.node].is_paused = record.kind == Kind::pause;
+        update_role(record.node, now);
+    }
+
+    void follow(const Fact& fact, Time now) {
+        if (!is_node(fact.entity)) return;
+        const std::string_view field = names().fields().word(fact.field);
+        Server& server = servers_[fact.entity];
+        if (field == "up") server.is_up = fact.after != 0;
+        if (field == "role") server.role = fact.after;
+        if (field == "term") server.term = fact.after;
+        const bool is_role = field == "role" && (roles_ == nullptr || !role_of(server).empty());
+        if (field == "up" || field == "term" || is_role) update_role(fact.entity, now);
+        const bool is_counted =
+            field == "last" || field == "durable" || field == "committed" || field == "applied";
+        const bool is_in_time = now >= filter_.from && now <= filter_.to;
+        if (is_counted && is_in_time && is_shown(fact.entity, "commit", "apply"))
+            events_.counter({fact.entity, Track::role, now}, field, fact.after);
+    }
+
+    // Ends all open slices.
+    void finish(Time now) {
+        while (!syncs_.empty()) end(syncs_.extract(syncs_.begin()), now, "not ended");
+        while (!operations_.empty())
+            end(operations_.extract(operations_.begin()), now, "not answered");
+        for (const auto& [id, server] : servers_) write_role(id, server, now);
+    }
+
+    // Returns the number of lanes that the slices of `id` needed.
+    std::size_t lanes(NodeId id) { return taken_lanes_[id].size(); }
+
+  private:
+    // A sync or operation that has not ended.
+    struct Open {
+        Spot spot;
+        std::string name;
+        sim::Seq event = 0;
+    };
+    // A sync has its node, file, and ticket. An operation has only its ID, in the last place.
+    using Key = std::tuple<NodeId, std::uint8_t, std::uint64_t>;
+    using OpenSlices = std::map<Key, Open>;
+
+    struct Server {
+        bool is_up = false;
+        bool is_paused = false;
+        std::uint64_t role = 0;
+        std::uint64_t term = 0;
+        std::string state;  // the name of its slice; empty until something is known
+        Time since;
+    };
+
+    const sim::Names& names() const { return formatter_.names(); }
+    std::string role_of(const Server& server) const {
+        return printable(word_in(roles_, server.role));
+    }
+
+    bool is_shown(NodeId id, const char* first_kind, const char* last_kind) const {
+        if (filter_.why || (!filter_.nodes.is_empty() && !filter_.nodes.contains(id))) return false;
+        const auto is_kind = [&](const std::string& kind) {
+            return kind == first_kind || kind == last_kind;
+        };
+        return filter_.kinds.empty() ||
+               std::any_of(filter_.kinds.begin(), filter_.kinds.end(), is_kind);
+    }
+
+    // Gives each open slice of a process its own lane, because viewers require that the slices of a
+    // track nest.
+    void begin(OpenSlices& slices, const Key& key, const Record& record, std::string_view name) {
+        if (slices.contains(key)) return;
+        std::vector<bool>& taken = taken_lanes_[record.node];
+        std::uint32_t lane = 0;
+        while (lane < taken.size() && taken[lane]) ++lane;
+        if (lane == taken.size()) taken.push_back(false);
+        taken[lane] = true;
+        slices[key] = {{record.node, Track::lanes, record.time, lane}, printable(name), record.seq};
+    }
+
+    // Does nothing if the slice never began.
+    void end(const OpenSlices::node_type& slice, Time now, const std::string& ending) {
+        if (slice.empty()) return;
+        const Open& open = slice.mapped();
+        const NodeId id = open.spot.node;
+        taken_lanes_[id][open.spot.lane] = false;
+        if (!(is_node(id) ? is_shown(id, "sync_begun", "sync_done") ||
+                                is_shown(id, "file_call", "file_synced")
+                          : is_shown(id, "invoke", "result")))
+            return;
+        const std::string args = fmt::format(R"({{"event":{},"ending":{}}})", open.event,
+                                             json_string(printable(ending)));
+        write(open.spot, now, {open.name, is_node(id) ? "disk" : "operation", args});
+    }
+
+    void update_role(NodeId id, Time now) {
+        Server& server = servers_[id];
+        std::string state = fmt::format("{}, term {}", role_of(server), server.term);
+        if (server.is_paused) state = "paused: " + state;
+        if (!server.is_up) state = "down";
+        if (state == server.state) return;
+        write_role(id, server, now);
+        server.state = std::move(state);
+        server.since = now;
+    }
+
+    void write_role(NodeId id, const Server& server, Time now) {
+        if (!server.state.empty() && server.since != now && is_shown(id, "role", "term"))
+            write({id, Track::role, server.since}, now, {server.state, "role"});
+    }
+
+    void write(Spot spot, Time until, const PerfettoLabel& label) {
+        spot.time = std::max(spot.time, filter_.from);
+        until = std::min(until, filter_.to);
+        if (until >= spot.time) events_.slice(spot, until - spot.time, label);
+    }
+
+    const EventFormatter& formatter_;
+    const EventFilter& filter_;
+    PerfettoEvents& events_;
+    std::optional<std::uint64_t> role_field_ = names().fields().number("role");
+    const sim::WordList* roles_ =
+        role_field_ ? names().values_of_field(static_cast<std::uint8_t>(*role_field_)) : nullptr;
+    std::map<NodeId, std::vector<bool>> taken_lanes_;
+    OpenSlices syncs_;
+    OpenSlices operations_;
+    std::map<NodeId, Server> servers_;
+};
+
+// An arrow leads from the sending of a message to one of its deliveries or losses.
+using Arrow = std::pair<sim::Seq, sim::Seq>;
+
+// Returns the arrows whose two events are selected, sorted.
+std::vector<Arrow> arrows_in(const Trace& trace, const std::vector<bool>& wanted) {
+    std::vector<Arrow> arrows;
+    for (const Record& end : trace.records)
+        if (scenarios::ends_message(end) && end.msg != 0 && end.msg < end.seq &&
+            wanted[end.seq - 1] && wanted[end.msg - 1] &&
+            trace.records[end.msg - 1].kind == Kind::send)
+            arrows.emplace_back(end.msg, end.seq);
+    std::sort(arrows.begin(), arrows.end());
+    return arrows;
+}
+
+std::string args_of(const Record& record, const std::string& words) {
+    std::string args = fmt::format(R"({{"event":{},"cause":{})", record.seq, record.cause);
+    if (record.msg != 0) args += fmt::format(R"(,"message":{})", record.msg);
+    if (record.term != 0) {
+        args += R"(,"term":)";
+        sim::append_number(args, record.term);
+    }
+    if (record.op != OperationId{}) {
+        args += R"(,"operation":)";
+        sim::append_hex(args, record.op.value);
+    }
+    return args + fmt::format(R"(,"words":{}}})", json_string(words));
+}
+
+// A message is a slice of one microsecond, because arrows connect slices. Slices of the same
+// instant nest. Any other event is an instant.
+void write_event(const Record& record, const EventFormatter& formatter,
+                 const std::vector<Arrow>& arrows, PerfettoEvents& events) {
+    std::string kind(formatter.kind_of(record));
+    for (char& c : kind)
+        if (c == ' ' || c == '"' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '_';
+    const PerfettoLabel label{formatter.describe_at_node(record), kind,
+                              args_of(record, formatter.describe(record))};
+    if (record.kind != Kind::send && !scenarios::ends_message(record)) {
+        using enum PerfettoEvents::Scope;
+        const Track own = record.kind == Kind::disk_write || record.kind == Kind::file_call
+                              ? Track::disk
+                              : Track::happenings;
+        return events.instant({record.node, own, record.time},
+                              kind == "violation" ? all_tracks : track, label);
+    }
+    const Spot spot{record.node, Track::messages, record.time};
+    events.slice(spot, microseconds(1), label);
+    for (auto at = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
+         at != arrows.end() && at->first == record.seq; ++at)
+        events.arrow_begin(spot, at->second);
+    if (std::binary_search(arrows.begin(), arrows.end(), Arrow{record.msg, record.seq}))
+        events.arrow_end(spot, record.seq);
+}
+
+void write_names(NodeId id, std::size_t lanes, PerfettoEvents& events) {
+    events.name({id}, id == nobody ? "scenario" : name_of(id));
+    events.name({id, Track::happenings}, id == nobody ? "steps and faults" : "events");
+    if (id == nobody) return;
+    events.name({id, Track::messages}, "messages");
+    if (is_node(id)) events.name({id, Track::role}, "role and term");
+    if (is_node(id)) events.name({id, Track::disk}, "disk writes");
+    const char* const what = is_node(id) ? "syncs" : "operations";
+    for (std::uint32_t lane = 0; lane < lanes; ++lane)
+        events.name({id, Track::lanes, {}, lane},
+                    lane == 0 ? what : fmt::format("{} {}", what, lane + 1));
+}
+
+void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffer& buffer) {
+    const EventFormatter formatter(trace);
+    const std::vector<bool> wanted = selected_events(trace, filter, formatter);
+    const std::vector<Arrow> arrows = arrows_in(trace, wanted);
+    PerfettoEvents events(buffer);
+    PerfettoStates states(formatter, filter, events);
+    std::set<NodeId> processes;
+    auto fact = trace.facts.begin();
+    for (; fact != trace.facts.end() && fact->seq == 0; ++fact) states.follow(*fact, Time{0});
+    for (const Record& record : trace.records) {
+        processes.insert(record.node);
+        states.follow(record, trace.text_of(record.seq));
+        for (; fact != trace.facts.end() && fact->seq == record.seq; ++fact)
+            states.follow(*fact, record.time);
+        if (wanted[record.seq - 1]) write_event(record, formatter, arrows, events);
+    }
+    states.finish(trace.records.empty() ? Time{0} : trace.records.back().time);
+    // The names of processes and tracks come last, because the number of lanes is known only at the
+    // end, and the format allows names anywhere.
+    for (const NodeId id : processes) write_names(id, states.lanes(id), events);
+}
+
+}  // namespace
+
+void write_perfetto(const Trace& trace, const EventFilter& filter, const TextOut& out) {
+    TextBuffer buffer(out);
+    buffer.text() +=
+        fmt::format(R"({{"displayTimeUnit":"ms","otherData":{{"scenario":{},"seed":"{}",)"
+                    R"("fingerprint":"{:016x}","whitewater":{},"verdict":{}}},"traceEvents":[)",
+                    json_string(trace.scenario_file), trace.seed, trace.fingerprint,
+                    json_string(trace.version), json_string(trace.verdict));
+    write_trace_events(trace, filter, buffer);
+    buffer.text() += "\n]}\n";
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,108 @@
+// Writes a trace as a log with vector clocks for ShiViz.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tools/whitewater/support/text_buffer.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using sim::Record;
+using sim::Seq;
+using sim::Trace;
+
+const std::string_view shiviz_expression =
+    R"((?<number>\d+) (?<time>\d+\.\d+s) (?<kind>\S+) (?<host>\S+) (?<clock>\{\S*\}) (?<event>.*))";
+
+namespace {
+
+using VectorClock = std::vector<std::uint32_t>;  // by host
+
+// Returns the nodes and clients in the order of their first events.
+std::vector<NodeId> hosts_in(const Trace& trace) {
+    std::vector<NodeId> hosts;
+    for (const Record& record : trace.records)
+        if (std::find(hosts.begin(), hosts.end(), record.node) == hosts.end())
+            hosts.push_back(record.node);
+    return hosts;
+}
+
+// Calls `visit` with each event that is `counted`, and with the clock after it.
+template <class Visit>
+void for_each_clock(const Trace& trace, const std::vector<NodeId>& hosts,
+                    const std::vector<bool>& counted, Visit visit) {
+    const auto is_from_elsewhere = [&trace](const Record& record) {
+        return record.cause != 0 && trace.records[record.cause - 1].node != record.node;
+    };
+    std::map<Seq, VectorClock> kept;  // the clocks of events that cause events on other hosts
+    for (const Record& record : trace.records)
+        if (is_from_elsewhere(record)) kept.try_emplace(record.cause);
+    std::vector<VectorClock> known(hosts.size(), VectorClock(hosts.size(), 0));  // by host
+    for (const Record& record : trace.records) {
+        const auto host = static_cast<std::size_t>(
+            std::find(hosts.begin(), hosts.end(), record.node) - hosts.begin());
+        VectorClock& clock = known[host];
+        if (is_from_elsewhere(record)) {
+            const VectorClock& before = kept.at(record.cause);
+            for (std::size_t i = 0; i < clock.size(); ++i) clock[i] = std::max(clock[i], before[i]);
+        }
+        if (counted[record.seq - 1]) {
+            ++clock[host];
+            visit(record, clock);
+        }
+        if (const auto needed = kept.find(record.seq); needed != kept.end()) needed->second = clock;
+    }
+}
+
+std::string host_name(NodeId id) {
+    return id == nobody ? "scenario" : name_of(id);
+}
+
+// Replaces spaces, which the regular expression does not allow in a kind.
+std::string one_word(std::string_view name) {
+    std::string word = name.empty() ? "-" : printable(name);
+    std::replace(word.begin(), word.end(), ' ', '_');
+    return word;
+}
+
+// JavaScript also ends lines at U+2028 and U+2029, so the rest of a text could pass for an event.
+std::string one_line(std::string text) {
+    for (const std::string_view end : {"\xE2\x80\xA8", "\xE2\x80\xA9"})
+        for (std::size_t at = text.find(end); at != std::string::npos; at = text.find(end, at))
+            text.replace(at, end.size(), "   ");
+    return text;
+}
+
+}  // namespace
+
+void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& out) {
+    const EventFormatter formatter(trace);
+    const std::vector<bool> wanted = selected_events(trace, filter, formatter);
+    const std::vector<NodeId> hosts = hosts_in(trace);
+    TextBuffer buffer(out);
+    // ShiViz takes the first line of an uploaded file for the expression, and the second for what
+    // separates several runs.
+    buffer.text() += fmt::format("{}\n\n", shiviz_expression);
+    for_each_clock(trace, hosts, wanted, [&](const Record& record, const VectorClock& clock) {
+        std::string& line = buffer.text();
+        fmt::format_to(std::back_inserter(line), "{} {} {} {} ", record.seq, full_time(record.time),
+                       one_word(formatter.kind_of(record)), host_name(record.node));
+        char separator = '{';
+        for (std::size_t host = 0; host < clock.size(); ++host) {
+            if (clock[host] == 0) continue;
+            fmt::format_to(std::back_inserter(line), "{}\"{}\":{}", separator,
+                           host_name(hosts[host]), clock[host]);
+            separator = ',';
+        }
+        fmt::format_to(std::back_inserter(line), "}} {}\n", one_line(formatter.describe(record)));
+        buffer.flush_if_large();
+    });
+}
+
+}  // namespace whitewater::tools

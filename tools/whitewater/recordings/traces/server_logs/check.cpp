@@ -1,0 +1,165 @@
+// Prints the verdict on server logs as text or as a line of JSON.
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "scenarios/failure/words.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/report.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/traces/check.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Verdict;
+
+namespace {
+
+// The judge assumes nothing about ignored lines, so those can't undo a violation.
+Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    if (!judged.findings.is_empty())
+        return logs.excuses.empty() ? Verdict::safety : Verdict::undecided;
+    if (!logs.doubts.empty()) return Verdict::undecided;
+    return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
+}
+
+// Lists the checks that better logs would allow, and counts the others.
+std::string coverage(const ServerLogVerdict& judged) {
+    std::string text = fmt::format(
+        "checked: {} of {}; not checked: ", raft::check_count - judged.not_checked.size(),
+        raft::check_count);
+    std::size_t others = 0;
+    for (const NotChecked& each : judged.not_checked) {
+        if (each.reason == beyond_server_logs)
+            ++others;
+        else
+            text += fmt::format("{} ({}), ", name_of(each.check), each.reason);
+    }
+    return text + fmt::format("{} that need more than server logs", others);
+}
+
+std::vector<scenarios::Finding> advice_of(const ServerLogVerdict& judged) {
+    std::vector<scenarios::Finding> advice;
+    for (const raft::Violation& each : judged.findings.advice())
+        advice.push_back(scenarios::finding_of(each));
+    return advice;
+}
+
+// The servers of logs have their own names.
+nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
+                               const ServerLogs& logs) {
+    nlohmann::ordered_json list = scenarios::findings_json(findings);
+    for (std::size_t i = 0; i < findings.size(); ++i) {
+        nlohmann::ordered_json& names = list[i]["servers"] = nlohmann::ordered_json::array();
+        for (const NodeId id : findings[i].servers)
+            names.push_back(logs.servers[id.value - 1].name);
+    }
+    return list;
+}
+
+std::vector<IgnoredInLogs> doubts_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    std::vector<IgnoredInLogs> doubts = logs.doubts;
+    if (!judged.findings.is_empty())
+        doubts.insert(doubts.end(), logs.excuses.begin(), logs.excuses.end());
+    return doubts;
+}
+
+std::string place_of(const IgnoredInLogs& ignored, const ServerLogs& logs) {
+    return fmt::format("{}:{}", logs.files[ignored.file], ignored.line);
+}
+
+void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    std::vector<std::string> parts;
+    if (logs.lines.count > 0)
+        parts.push_back(fmt::format("{} (first: {})", counted(logs.lines.count, "line"),
+                                    place_of(logs.lines, logs)));
+    if (logs.fields.count > 0)
+        parts.push_back(fmt::format("{} (first: '{}' in {})", counted(logs.fields.count, "field"),
+                                    printable(logs.fields.name), place_of(logs.fields, logs)));
+    if (parts.empty()) parts.emplace_back("nothing");
+    std::string style =
+        logs.styles.empty() ? "" : fmt::format(" ({})", fmt::join(logs.styles, ", "));
+    if (!logs.groups.empty()) style += " of " + counted(logs.groups.size(), "group");
+    if (logs.index_shift > 0) style += ", with indexes from 0";
+    print_out("  read as server logs{}; ignored {}\n", style,
+              fmt::format("{}", fmt::join(parts, ", ")));
+    for (const IgnoredInLogs& each : doubts_of(logs, judged))
+        print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(each, logs),
+                  printable(each.what), printable(scenarios::shell_word(each.name)));
+}
+
+// It has the same form as for a history.
+nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    nlohmann::ordered_json first = nlohmann::ordered_json::array();
+    const auto add = [&](const IgnoredInLogs& ignored) {
+        if (ignored.count == 0) return;
+        first.push_back({{"kind", ignored.is_field ? "field" : "line"},
+                         {"name", ignored.name},
+                         {"count", ignored.count},
+                         {"file", logs.files[ignored.file]},
+                         {"line", ignored.line},
+                         {"matters", !ignored.what.empty()}});
+    };
+    add(logs.lines);
+    add(logs.fields);
+    for (const IgnoredInLogs& each : doubts_of(logs, judged)) add(each);
+    return {{"lines", logs.lines.count},
+            {"operations", 0},
+            {"fields", logs.fields.count},
+            {"first", first}};
+}
+
+void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    const std::string what =
+        fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
+                    counted(logs.servers.size(), "server"), counted(logs.events.size(), "event"));
+    const Verdict verdict = verdict_of(logs, judged);
+    print_out("{}  {}\n", verdict == Verdict::safety ? "FAILED" : name_of(verdict), what);
+    for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
+        print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
+                  gravity_and_event(each));
+    print_ignored(logs, judged);
+    if (verdict == Verdict::vacuous)
+        print_out("  pass the logs of all servers, from before an election on\n");
+    print_out("  {}\n", coverage(judged));
+    print_wrapped(advice_lines(advice_of(judged)));
+}
+
+void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
+    using Json = nlohmann::ordered_json;
+    const Verdict verdict = verdict_of(logs, judged);
+    Json line;
+    line["files"] = logs.files;
+    line["format"] = "server_log";
+    line["servers"] = logs.servers.size();
+    line["groups"] = logs.groups.size();
+    line["styles"] = logs.styles;
+    line["events"] = logs.events.size();
+    line["ignored"] = ignored_json(logs, judged);
+    line["verdict"] = name_of(verdict);
+    line["exit"] = exit_code(verdict);
+    line["findings"] = json_of(scenarios::findings_of(judged.findings), logs);
+    line["advice"] = json_of(advice_of(judged), logs);
+    line["not_checked"] = Json::array();
+    std::vector<scenarios::Exemption> exemptions;
+    for (const NotChecked& each : judged.not_checked) {
+        const std::string check(name_of(each.check));
+        line["not_checked"].push_back({{"check", check}, {"reason", each.reason}});
+        exemptions.push_back({"not_checked." + check, check, std::string(each.reason)});
+    }
+    line["exemptions"] = exemptions_json(exemptions);
+    print_json_lines(scenarios::json_line(line));
+}
+
+}  // namespace
+
+Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on, ResultFormat format) {
+    const ServerLogVerdict judged = judge_server_logs(logs, fail_on);
+    format == ResultFormat::json ? print_json(logs, judged) : print_text(logs, judged);
+    return verdict_of(logs, judged);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,51 @@
+// Compares each step of etcd's trace with the one before it.
+#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
+
+namespace whitewater::tools {
+
+bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, LogFile& file) {
+    using EventKind = ServerEvent::Kind;
+    const linearizability::Datum* state = step.find("state");
+    if (state == nullptr || step.find("name") == nullptr || step.find("role") == nullptr)
+        return false;
+    const auto term = raft_number(state->find("term"));
+    const auto commit = raft_number(state->find("commit"));
+    const auto last_index = raft_number(step.find("log"));
+    if (!term || !commit || !last_index || state->find("vote") == nullptr) return false;
+    const std::string_view name = step.find("name")->text;
+    const State now{*term, *commit, *last_index, text_of(*state->find("vote")),
+                    step.find("role")->text == "StateLeader" || name == "BecomeLeader"};
+    ServerEvent event;
+    event.server = file.server_named(text_of(*step.find("nid")));
+    event.group = group;
+    event.term = {now.term};
+    const auto add = [&](EventKind kind, std::uint64_t index = 0) {
+        event.kind = kind;
+        event.entry = {event.term, {index}};
+        file.add(event);
+    };
+    file.logs.styles.insert("etcd's trace");
+    State before = std::exchange(states_[{event.server, group}], now);
+    if (name == "InitState") {
+        before = {};
+        add(EventKind::start);
+    }
+    // The trace has no entries, but all that a leader appends has its term. Once it steps down,
+    // another leader may replace those unseen, as a snapshot would.
+    if (now.term != before.term || now.is_leader != before.is_leader) {
+        add(now.is_leader ? EventKind::leader : EventKind::other_role);
+        if (before.is_leader) add(EventKind::snapshot);
+    } else if (now.is_leader && now.last_index != before.last_index) {
+        now.last_index > before.last_index ? add(EventKind::append, now.last_index)
+                                           : add(EventKind::truncate, now.last_index + 1);
+    }
+    if (now.vote != "0" && (now.vote != before.vote || now.term != before.term)) {
+        event.candidate = file.server_named(now.vote);
+        add(EventKind::vote);
+    }
+    if (now.commit != before.commit) add(EventKind::commit, now.commit);
+    return true;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,316 @@
+// Turns the messages of etcd's raft, hashicorp/raft, raft-rs, and KRaft into events.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+
+#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/readers/records/times.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/unknown_fields.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using LogKind = ServerEvent::Kind;
+using LogText = std::string_view;
+
+// Returns what follows `mark`, up to one of the characters in `ends`; or "" if there is no mark.
+LogText word_after(LogText text, LogText mark, LogText ends = " ") {
+    if (!contains(text, mark)) return {};
+    text.remove_prefix(text.find(mark) + mark.size());
+    return text.substr(0, text.find_first_of(ends));
+}
+
+// Returns the hexadecimal ID before `mark`, or "". The "de1" of "node1" is none, but an ID may
+// follow an escaped tab.
+LogText id_before(LogText text, LogText mark) {
+    if (!contains(text, mark)) return {};
+    text = text.substr(0, text.find(mark));
+    const LogText rest = text.substr(0, text.find_last_not_of("0123456789abcdef") + 1);
+    const bool is_in_word =
+        !rest.empty() && is_name_character(rest.back()) && !rest.ends_with("\\t");
+    return is_in_word ? "" : text.substr(rest.size());
+}
+
+// Returns the 5 of term=5, "term":5, \"term\":\"5\", "term 5", or term5; or else "".
+LogText value_of_key(LogText text, LogText key) {
+    for (std::size_t at = text.find(key); at != LogText::npos; at = text.find(key, at + 1)) {
+        LogText rest = text.substr(at + key.size());
+        if (rest.empty() || (at > 0 && is_name_character(text[at - 1]))) continue;
+        if (is_name_character(rest[0]) && std::isdigit(rest[0]) == 0) continue;
+        rest.remove_prefix(std::min(rest.find_first_not_of("\\\":= "), rest.size()));
+        return rest.substr(0, rest.find_first_of("\\\" ,/]}\t\r"));
+    }
+    return {};
+}
+
+std::optional<raft::Term> logged_term(LogText text) {
+    raft::Term term;
+    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), term.value);
+    return parsed.ec == std::errc() ? std::optional(term) : std::nullopt;
+}
+
+// Returns "leader" for "entering leader state". Early versions wrote "Leader".
+LogText entered_role(LogText line) {
+    const LogText rest = word_after(line, "entering ", "");
+    for (const LogText role : {"follower state", "candidate state", "leader state"})
+        if (!rest.empty() && rest.substr(1).starts_with(role.substr(1)))
+            return role.substr(0, role.find(' '));
+    return {};
+}
+
+LogText etcd_role(LogText line) {
+    const LogText role = word_after(line, " became ");
+    const bool is_role = role == "follower" || role == "leader" || role.ends_with("candidate");
+    return is_role && (contains(line, " at t") || id_before(line, " became ").size() > 8) ? role
+                                                                                          : "";
+}
+
+std::int64_t time_of_line(LogText line) {
+    for (std::size_t at = line.find("20"); at != LogText::npos; at = line.find("20", at + 1))
+        if (LogText rest = line.substr(at); const auto time = linearizability::take_date(rest))
+            return *time;
+    return 0;
+}
+
+constexpr LogText kraft_transition = "Completed transition to ";
+
+// Returns a message of KRaft or raft-rs in the words of etcd's raft, or else the line itself.
+//
+//     [RaftManager id=1] Completed transition to Leader(localId=1, epoch=3) from ...
+//     became leader at term 3, raft_id: 1
+std::string in_words_of_etcd(LogText line) {
+    if (const LogText rest = word_after(line, kraft_transition, ""); contains(rest, "epoch="))
+        return fmt::format("{} became {} at term {}",
+                           word_after(word_after(line, "RaftManager ", "]"), "="),
+                           rest.starts_with("Leader") ? "leader" : "follower",
+                           value_of_key(rest.substr(0, rest.find(" from ")), "epoch"));
+    const LogText id = value_of_key(line, "raft_id");
+    if (id.empty()) return std::string(line);
+    if (contains(line, "newRaft")) return fmt::format("newRaft {}", id);
+    if (contains(line, "MsgRequestVote") && contains(line, "] cast vote for "))
+        return fmt::format("{} [logterm] cast MsgVote for {}", id,
+                           word_after(line, " vote for ", ""));
+    // SwarmKit adds a raft_id to the lines of etcd's raft, which name their servers.
+    if (!contains(line, "became ") || !id_before(line, " became ").empty())
+        return std::string(line);
+    return fmt::format("{} became {}", id, word_after(line, "became ", ""));
+}
+
+bool is_known_message(LogText message) {
+    return (!etcd_role(message).empty() && !id_before(message, " became ").empty()) ||
+           !entered_role(message).empty() || contains(message, "raft.node: ") ||
+           contains(message, "] cast MsgVote for ");
+}
+
+}  // namespace
+
+bool is_library_line(LogText written) {
+    return is_known_message(in_words_of_etcd(written));
+}
+
+LogText LibraryLines::renamed_field(LogText name) const {
+    for (const auto& [ours, theirs] : file_.options.renamings)
+        if (ours == name) return value_of_key(line_, LogText(theirs).substr(theirs.rfind('.') + 1));
+    // TiKV has thousands of groups, and a server of each has its own ID.
+    const bool is_of_tikv = contains(line_, "raft_id") && contains(line_, "region_id");
+    return name == "group" ? value_of_key(line_, is_of_tikv ? "region_id" : name) : "";
+}
+
+bool LibraryLines::take(LogText line) {
+    const std::string plain = plain_log_text(line);
+    line_ = plain;
+    if (const LogText cluster = value_of_key(line_, "cluster-id");
+        cluster.size() > 1 && !file_.may_be_cut_off) {
+        if (file_.logs.cluster.empty()) file_.logs.cluster = cluster;
+        if (file_.logs.cluster != cluster) excuse_new_run();
+    }
+    if (contains(line_, "nitial configuration")) {
+        file_.add_gap();  // it doesn't say which server starts
+        is_empty_start_ = value_of_key(line_, "index").starts_with('0');
+    }
+    const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
+    const std::string message = in_words_of_etcd(line_);
+    if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
+        !contains(message, "newRaft "))
+        return false;
+    // Only one message of a line is read.
+    for (const LogText mark : {"became ", "entering ", "Completed transition"})
+        if (line_.find(mark) != line_.rfind(mark))
+            file_.doubt(file_.this_line(damaged_lines, "several messages"));
+    const bool is_kraft = contains(line_, kraft_transition);
+    file_.logs.styles.insert(is_hashicorp       ? "hashicorp/raft"
+                             : is_kraft         ? "KRaft"
+                             : message != line_ ? "raft-rs"
+                                                : "etcd's raft");
+    // The file may end within "raft_id: 12", which would then name another server.
+    if (file_.may_be_cut_off && message != line_ && linearizability::is_digit(line_.back()))
+        file_.excuse(file_.this_line("cut-off", "no end, so its last value may be incomplete"));
+    ServerEvent event;
+    event.group = file_.group_named(std::string(renamed_field("group")));
+    is_hashicorp ? take_hashicorp(event) : take_etcd(event, message);
+    return true;
+}
+
+void LibraryLines::take_etcd(ServerEvent event, LogText message) {
+    // A server that starts logs "became follower" first, with a term that the crash may have
+    // lowered.
+    if (const LogText id = word_after(message, "newRaft "); !id.empty()) {
+        event.server = file_.server_named(std::string(id));
+        if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
+        servers_[{event.server, event.group}].falls = 0;
+        return file_.add_gap(std::string(id));
+    }
+    const LogText role = etcd_role(message);
+    const LogText voted_for = word_after(message, "] cast MsgVote for ");
+    const LogText leader = contains(message, " changed leader ")
+                               ? id_before(message, " at term ")
+                               : word_after(message, " elected leader ");
+    if (role.empty() && voted_for.empty() && leader.empty()) return;
+    const LogText id =
+        !leader.empty() ? leader : id_before(message, role.empty() ? " [logterm" : " became ");
+    const std::optional<raft::Term> term = logged_term(word_after(message, " at term "));
+    if (id.empty() && file_.line == 1) return;  // the file begins within this line
+    if (id.empty() || !term) return file_.doubt_damage();
+    event.server = file_.server_named(std::string(id));
+    event.term = *term;
+    event.is_out_of_order = !leader.empty();
+    event.candidate = voted_for.empty() ? event.server : file_.server_named(std::string(voted_for));
+    const bool votes = role == "candidate" || !voted_for.empty();
+    event.kind = votes                                 ? LogKind::vote
+                 : role == "leader" || !leader.empty() ? LogKind::leader
+                                                       : LogKind::other_role;
+    // Only an empty server is in term 0, and none stands in a term that it has led.
+    if (*term == raft::Term{}
+            ? file_.before(event) != nullptr
+            : role == "candidate" && *term == servers_[{event.server, event.group}].led)
+        excuse_new_run();
+    add(event);
+}
+
+// A program with several groups adds a field to the library's lines, such as channel=a. The
+// library's own fields, such as term=3 and leader-id=n1, also have values that servers share.
+void LibraryLines::note_fields() {
+    const auto take_fields = [this](const linearizability::Datum& map) {
+        std::vector<linearizability::Datum> fields;
+        for (std::size_t i = 0; i < map.items.size(); i += 2)
+            if (map.items[i].text != "term" && !map.items[i].text.starts_with("leader"))
+                fields.insert(fields.end(), {map.items[i], map.items[i + 1]});
+        note_unknown_fields(fields, file_);
+        return true;
+    };
+    std::string line(line_);
+    if (contains(line, "raft_id: "))  // slog writes "shard: 5"
+        for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at))
+            line.replace(at, 2, "=");
+    LineRecords{.renamings = file_.options.renamings,
+                .take = take_fields,
+                .damage = [] {},
+                .wants_any = true}
+        .read(line);
+}
+
+void LibraryLines::take_hashicorp(ServerEvent event) {
+    const LogText role = entered_role(line_);
+    event.term = logged_term(value_of_key(line_, "term")).value_or(raft::Term{});
+    event.kind = role.empty() || role == "leader" ? LogKind::leader : LogKind::other_role;
+    if (role.empty()) {
+        if (event.term != raft::Term{}) wins_.insert({{event.group, event.term}, file_.line});
+        return;
+    }
+    // All servers may call themselves [::]:8300, and in JSON the library may leave out the address.
+    // The prefix of a container or the file then stands for the server, but may hold several.
+    std::string name(renamed_field("node"));
+    if (name.empty()) name = word_after(line_, "Node at ");
+    event.follows_gap =
+        name.empty() || name.starts_with("[::]") || name.starts_with("0.0.0.0") || name[0] == ':';
+    const bool has_prefix = contains(line_, " | ") || line_.starts_with("[pod/");
+    if (event.follows_gap)
+        name += (name.empty() ? "" : " in ") +
+                (has_prefix ? std::string(word_after(line_, "")) : file_.logs.files.back());
+    event.server = file_.server_named(name);
+    Server& server = servers_[{event.server, event.group}];
+    const ServerEvent* before = file_.before(event);
+    if (role == "follower" && std::exchange(is_empty_start_, false) && before != nullptr)
+        excuse_new_run();
+    if (role == "candidate" && event.term <= server.led) excuse_new_run();
+    if (role == "leader" && !find_term_of_leader(event) && before != nullptr)
+        file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
+    if (role == "leader" && event.term != raft::Term{}) doubt_second_win(event);
+    server.candidacy = role == "candidate" ? event.term : raft::Term{};
+    if (event.term == raft::Term{}) event.kind = LogKind::presence;
+    add(event);
+}
+
+// Two servers on different machines both call themselves 127.0.0.1:8201, and both win term 2.
+void LibraryLines::doubt_second_win(const ServerEvent& win) {
+    const ServerInGroup server{win.server, win.group};
+    const bool is_repeated = !file_.logs.wins.emplace(server, win.term).second;
+    if (is_repeated || (win.follows_gap && win.term < servers_[server].led))
+        file_.doubt(file_.this_line("unknown-winner",
+                                    "what may be another server with the same address, or without "
+                                    "one; give each its own file, or add --field node=NAME"));
+}
+
+// "election won" has the term but no server, and "entering leader state" has the server but no
+// term. In a merged log, the lines of other servers may come between them.
+bool LibraryLines::find_term_of_leader(ServerEvent& event) {
+    event.term = servers_[{event.server, event.group}].candidacy;
+    const auto win = wins_.size() == 1 ? wins_.begin() : wins_.find({event.group, event.term});
+    if (win != wins_.end() && win->first.first == event.group) {
+        event.term = win->first.second;
+        wins_.erase(win);
+    }
+    return event.term != raft::Term{};
+}
+
+void LibraryLines::add(ServerEvent event) {
+    if (file_.has_cut_term(event)) return;
+    if (event.is_out_of_order) return file_.add(event);
+    Server& server = servers_[{event.server, event.group}];
+    const std::int64_t before = std::exchange(server.time, time_of_line(line_));
+    if (before != 0 && server.time != before) direction_ += server.time > before ? 1 : -1;
+    const ServerEvent* last = file_.before(event);
+    if (event.kind == LogKind::presence && last != nullptr) event.term = last->term;
+    // `cat etcd.log etcd.log.1` puts the older lines last. And terms such as 9, 4, 10, 5 are more
+    // likely those of two groups than of one server that forgets its term twice.
+    if (last != nullptr && event.term < last->term) {
+        event.follows_gap |= server.time < before;
+        if (!event.follows_gap && ++server.falls > 1) excuse_new_run();
+    }
+    if (event.kind == LogKind::leader) server.led = event.term;
+    file_.add(event);
+    if (event.group == 0 && !file_.may_be_cut_off && !contains(line_, kraft_transition))
+        note_fields();
+}
+
+void LibraryLines::excuse_new_run() {
+    file_.excuse(file_.this_line("several-runs",
+                                 "a server that seems to begin again, so these may be several "
+                                 "runs, or several groups (--field group=NAME)"));
+}
+
+void LibraryLines::finish() {
+    line_ = {};
+    if (direction_ < 0)
+        file_.excuse(file_.this_line("reversed", "its oldest line here, at the end"));
+    for (const auto& [win, line] : wins_) {
+        ServerEvent event;
+        event.kind = LogKind::leader;
+        event.is_out_of_order = true;
+        std::tie(event.group, event.term) = win;
+        file_.line = line;
+        if (servers_.size() == 1) {
+            event.server = servers_.begin()->first.first;
+            add(event);
+        } else {
+            file_.doubt(file_.this_line("unknown-winner", "an election whose winner isn't logged"));
+        }
+    }
+}
+
+}  // namespace whitewater::tools

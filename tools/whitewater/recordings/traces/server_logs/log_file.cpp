@@ -1,0 +1,113 @@
+// Numbers servers and groups, and marks the events before which others may be missing.
+#include "tools/whitewater/recordings/traces/server_logs/log_file.hpp"
+
+#include <algorithm>
+
+namespace whitewater::tools {
+
+namespace {
+
+// Loggers write one number with and without quotes, so "1" is n1, too.
+std::string identity_of(const std::string& name) {
+    return name.find_first_not_of("0123456789") == std::string::npos ? "n" + name : name;
+}
+
+}  // namespace
+
+std::uint32_t LogFile::server_named(const std::string& name) {
+    const auto [found, is_new] = logs.positions.try_emplace(
+        identity_of(name), static_cast<std::uint32_t>(logs.servers.size()));
+    if (is_new) logs.servers.push_back({name, std::nullopt});
+    return found->second;
+}
+
+std::uint32_t LogFile::group_named(const std::string& name) {
+    if (name.empty() || may_ignore("group")) return 0;
+    return logs.groups.try_emplace(name, static_cast<std::uint32_t>(logs.groups.size() + 1))
+        .first->second;
+}
+
+ServerEvent* LogFile::before(const ServerEvent& event) {
+    const auto span = spans_.find({event.server, event.group});
+    return span == spans_.end() ? nullptr : &logs.events[span->second.second];
+}
+
+bool LogFile::has_cut_term(const ServerEvent& event) const {
+    return may_be_cut_off && event.term.value > 0 &&
+           event.term.value <= (highest_term_.value + 1) / 10;
+}
+
+void LogFile::add(ServerEvent event) {
+    event.file = static_cast<std::uint32_t>(logs.files.size() - 1);
+    event.line = line;
+    highest_term_ = std::max(highest_term_, event.term);
+    if (!event.is_out_of_order) {
+        logs.servers[event.server].file = event.file;
+        event.follows_gap |= std::exchange(last_line_[event.server], line) <= last_gap_;
+        auto& [first_term, last_event] = spans_[{event.server, event.group}];
+        if (first_term == raft::Term{}) first_term = event.term;
+        last_event = logs.events.size();
+    }
+    logs.events.push_back(event);
+}
+
+void LogFile::add_gap(const std::string& server) {
+    if (server.empty())
+        last_gap_ = line;
+    else if (const auto found = logs.positions.find(identity_of(server));
+             found != logs.positions.end())
+        last_line_.erase(found->second);
+}
+
+IgnoredInLogs LogFile::this_line(std::string_view name, std::string what) const {
+    return {1, static_cast<std::uint32_t>(logs.files.size() - 1), line, std::string(name),
+            std::move(what)};
+}
+
+IgnoredInLogs LogFile::this_field(std::string_view name, std::string what) const {
+    IgnoredInLogs field = this_line(name, std::move(what));
+    field.is_field = true;
+    return field;
+}
+
+bool LogFile::may_ignore(std::string_view name) const {
+    return std::find(options.ignore.begin(), options.ignore.end(), name) != options.ignore.end();
+}
+
+bool LogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const {
+    constexpr std::size_t most_doubts = 20;
+    if (may_ignore(ignored.name)) return false;
+    const auto is_same = [&](const IgnoredInLogs& each) { return each.name == ignored.name; };
+    if (const auto same = std::find_if(list.begin(), list.end(), is_same); same != list.end())
+        ++same->count;
+    else if (list.size() < most_doubts)
+        list.push_back(std::move(ignored));
+    return true;
+}
+
+void LogFile::doubt_damage() {
+    if (!may_be_cut_off && last_gap_ != line &&
+        doubt(this_line(damaged_lines, "what may be a damaged event")))
+        add_gap();
+}
+
+// Rotated files of a server follow each other, such as terms 1 to 4 and 4 to 9. Files with terms 1
+// to 4 and 1 to 9 may be from two runs, which have their own leaders.
+void LogFile::finish() {
+    for (const auto& [server, span] : spans_) {
+        const ServerEvent& last = logs.events[span.second];
+        line = last.line;
+        if (last.group == 0 && last.kind != ServerEvent::Kind::start && !logs.without_group)
+            logs.without_group =
+                this_line("no-group", "an event without a group, although others have one");
+        for (const auto& [from, to] : logs.terms_of_files[server])
+            if (span.first < to && from < last.term)
+                excuse(this_line("several-runs",
+                                 "terms that this server also has in another file, so these may be "
+                                 "several runs"));
+        logs.terms_of_files[server].emplace_back(span.first, last.term);
+    }
+    if (logs.without_group && !logs.groups.empty()) doubt(*logs.without_group);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,63 @@
+// Adds the events of one file to the logs of a cluster, whatever the file's style.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+
+namespace whitewater::tools {
+
+class LogFile {
+  public:
+    LogFile(const std::string& name, ServerLogs& all, const LogOptions& given)
+        : logs(all), options(given) {
+        all.files.push_back(name);
+    }
+
+    // Returns the position of a server or a group, and adds it if it is new.
+    std::uint32_t server_named(const std::string& name);
+    std::uint32_t group_named(const std::string& name);
+
+    // Returns the latest event in this file of the same server and group, or nullptr.
+    ServerEvent* before(const ServerEvent& event);
+    // Returns true if the event's term may have lost digits, as in "at term 1" after term 12.
+    bool has_cut_term(const ServerEvent& event) const;
+    // Adds an event at the current line.
+    void add(ServerEvent event);
+    // Notes that an event of this server may be missing here or, without one, of any server.
+    void add_gap(const std::string& server = "");
+
+    // Describes something in the current line.
+    IgnoredInLogs this_line(std::string_view name, std::string what = "") const;
+    IgnoredInLogs this_field(std::string_view name, std::string what = "") const;
+    bool may_ignore(std::string_view name) const;
+    // Notes something that could hide a violation. Returns false if it may be ignored.
+    bool doubt(IgnoredInLogs ignored) { return note(std::move(ignored), logs.doubts); }
+    // Notes something that could explain a violation.
+    void excuse(IgnoredInLogs ignored) { note(std::move(ignored), logs.excuses); }
+    // Notes that the current line may have been an event of any server, unless it is the cut-off
+    // end.
+    void doubt_damage();
+
+    // Compares the file with the earlier ones. Call it after the last line.
+    void finish();
+
+    ServerLogs& logs;
+    const LogOptions& options;
+    int line = 0;
+    bool may_be_cut_off = false;  // true if the file ends within the current line
+
+  private:
+    bool note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const;
+
+    raft::Term highest_term_;
+    int last_gap_ = 0;                        // the last line that may be an event of any server
+    std::map<std::uint32_t, int> last_line_;  // of an event, by server; none after a gap
+    std::map<ServerInGroup, std::pair<raft::Term, std::size_t>> spans_;  // first term, last event
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,266 @@
+// Reads the events of server logs, and notes what it ignores.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "kv/linearizability/readers/log.hpp"
+#include "sim/base/hash.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/unknown_fields.hpp"
+#include "tools/whitewater/recordings/traces/server_logs/whole_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using linearizability::Datum;
+using LogKind = ServerEvent::Kind;
+using Problem = std::optional<Diagnostic>;
+
+// Returns the name of a server, or an empty text. The number 1 means n1. Some IDs need all 64 bits.
+std::string server_name(const Datum* datum) {
+    if (datum == nullptr) return "";
+    if (datum->kind == Datum::Kind::text) return std::string(datum->text);
+    const std::string text = to_text(*datum);
+    return text.find_first_not_of("-0123456789") == std::string::npos ? "n" + text : "";
+}
+
+// Reads the events that tools/docs/formats.md describes, and etcd's trace.
+class EventLines {
+  public:
+    explicit EventLines(LogFile& file)
+        : file_(file),
+          record_(file.options.renamings),
+          records_{file.options.renamings, [this](const Datum& map) { return take_record(map); },
+                   [this] {
+                       is_damaged_ = true;
+                       file_.doubt_damage();
+                   }} {}
+
+    // Returns true if the whole line was understood.
+    bool take(std::string_view line) {
+        is_damaged_ = is_understood_ = false;
+        records_.number = file_.line;
+        records_.read(line);
+        return is_understood_ && !is_damaged_;
+    }
+
+    const Problem& problem() const { return problem_; }
+
+    // A line such as {"node":1,"term":2,"role":"leader"} is harmless if an event says the same.
+    void finish() {
+        if (claims_.empty()) return;
+        for (const ServerEvent& event : file_.logs.events)
+            if (event.kind == LogKind::leader)
+                claims_.erase({file_.logs.servers[event.server].name, event.term.value});
+        for (const auto& [claim, ignored] : claims_) file_.doubt(ignored);
+    }
+
+  private:
+    using Reach = linearizability::FieldFinder::Reach;
+
+    void fail(const Datum& datum, std::string message) {
+        if (!problem_)
+            problem_ = {
+                {file_.logs.files.back(), file_.line, datum.column, 1}, std::move(message), ""};
+    }
+
+    // Other loggers also write JSON, and some call their message "event".
+    bool take_record(const Datum& map) {
+        map_ = &map;
+        record_.assign(map);
+        const Datum* const name = take_event_name(record_);
+        if (name == nullptr) return note_misnamed_event();
+        if (EtcdTrace::is_step(*name)) {
+            is_understood_ = trace_.take(*name, take_group(), file_);
+            if (!is_understood_)
+                fail(*name,
+                     "this seems to be etcd's trace, but a step needs name, role, log, and a state "
+                     "with "
+                     "term, vote, and commit");
+            return true;
+        }
+        const std::optional<LogKind> kind = server_event_of(*name, file_.options.renamings);
+        const Datum* const node = record_.take({"node"});
+        const bool is_ours = node != nullptr || record_.find({"term"}) != nullptr;
+        if (kind && is_ours) {
+            take_event(*kind, node);
+        } else if ((kind || is_ours) && !may_be_cut_off()) {
+            const std::string what = fmt::format(
+                fmt::runtime(kind ? "the event {} without \"node\"" : "the unknown event {}"),
+                to_text(*name));
+            if (file_.doubt(file_.this_line(text_of(*name), what)))
+                file_.add_gap(server_name(node));
+        }
+        return kind || is_ours;
+    }
+
+    bool note_misnamed_event() {
+        const auto* const field = misnamed_event(record_);
+        if (field == nullptr) return false;
+        const std::string_view key = field->name->text;
+        const IgnoredInLogs ignored = file_.this_line(
+            key,
+            fmt::format("the field \"{0}\", which may mean \"event\" (--field event={0})", key));
+        const std::string node = server_name(record_.take({"node"}));
+        const std::optional<LogKind> kind = server_event_named(field->value->text);
+        if (kind == LogKind::leader)
+            claims_.try_emplace({node, raft_number(record_.take({"term"})).value_or(0)}, ignored);
+        else if (file_.doubt(ignored))
+            file_.add_gap(node);
+        return false;
+    }
+
+    // Nothing marks the end of a line of logfmt, so index=12 may be the beginning of index=123.
+    bool may_be_cut_off() const { return file_.may_be_cut_off && records_.is_logfmt; }
+
+    void take_event(LogKind kind, const Datum* node) {
+        ServerEvent event;
+        event.kind = kind;
+        event.server = server_in(node, "node");
+        const Datum* term = record_.take({"term"});
+        if (kind != LogKind::start || term != nullptr) event.term = {number_in(term, "term")};
+        if (kind == LogKind::vote) take_vote(event);
+        if (kind >= LogKind::append) take_entry(event);
+        event.group = take_group(node);
+        if (!record_.ambiguity().empty()) fail(*map_, record_.ambiguity());
+        if (may_be_cut_off() && (problem_ || file_.has_cut_term(event))) return problem_.reset();
+        if (problem_) return;
+        if (may_be_cut_off() && kind > LogKind::leader)
+            file_.excuse(file_.this_line("cut-off", "no end, so its last value may be incomplete"));
+        file_.add(event);
+        unknown_.clear();
+        record_.add_unused(unknown_);
+        note_unknown_fields(unknown_, file_);
+        is_understood_ = true;
+    }
+
+    void take_vote(ServerEvent& event) {
+        event.candidate = server_in(record_.take({"for"}), "for");
+        const Datum* durable = record_.take({"durable"});
+        if (durable == nullptr) return;
+        if (durable->kind != Datum::Kind::boolean)
+            fail(*durable, "\"durable\" should be true or false");
+        event.is_durable = durable->integer != 0;
+    }
+
+    // If a log counts from 0, its commit index is -1 at first. All indexes are then kept 1 higher.
+    void take_entry(ServerEvent& event) {
+        ServerLogs& logs = file_.logs;
+        const Datum* datum = record_.take({"index"});
+        const bool is_commit = event.kind == LogKind::commit;
+        const bool is_none = is_commit && datum != nullptr && datum->integer == -1;
+        const std::uint64_t index = is_none ? 0 : number_in(datum, "index");
+        if (logs.index_shift == 0 && !problem_ && (is_none || (index == 0 && !is_commit))) {
+            logs.index_shift = 1;
+            for (ServerEvent& each : logs.events) ++each.entry.index.value;
+        }
+        event.entry.index = {is_none ? 0 : index + logs.index_shift};
+        if (event.kind != LogKind::append && event.kind != LogKind::apply) return;
+        datum = record_.take({"entry_term", "entry.term"});
+        if (datum != nullptr || event.kind == LogKind::append)
+            event.entry.term = {number_in(datum, "entry_term")};
+        event.data = hash_of(record_.take({"data"}, Reach::home));
+        if (event.kind == LogKind::apply)
+            event.state = hash_of(record_.take({"state"}, Reach::home));
+    }
+
+    // The group is beside the event or the node. A shipper's labels.group is something else.
+    std::uint32_t take_group(const Datum* node = nullptr) {
+        const Datum* group = record_.take({"group"}, Reach::home);
+        for (const auto& field : record_.fields())
+            if (group == nullptr && field.value == node) {
+                record_.make_home(field);
+                group = record_.take({"group"}, Reach::home);
+            }
+        return group == nullptr || group->is_nil() ? 0 : file_.group_named(text_of(*group));
+    }
+
+    std::uint32_t server_in(const Datum* datum, const char* key) {
+        const std::string name = server_name(datum);
+        if (!name.empty()) return file_.server_named(name);
+        refuse(datum, key, "the name or number of a server");
+        return 0;
+    }
+
+    std::uint64_t number_in(const Datum* datum, const char* key) {
+        const std::optional<std::uint64_t> number = raft_number(datum);
+        if (!number) refuse(datum, key, "a whole number from 0 on");
+        return number.value_or(0);
+    }
+
+    void refuse(const Datum* datum, const char* key, const char* expected) {
+        if (datum == nullptr) return fail(*map_, record_.missing(key));
+        fail(*datum, fmt::format("\"{}\" should be {}", key, expected));
+    }
+
+    static std::optional<std::uint64_t> hash_of(const Datum* datum) {
+        if (datum == nullptr || datum->is_nil()) return std::nullopt;
+        return hash_text(to_text(*datum));
+    }
+
+    LogFile& file_;
+    linearizability::FieldFinder record_;
+    LineRecords records_;
+    EtcdTrace trace_;
+    const Datum* map_ = nullptr;  // of record_
+    std::vector<Datum> unknown_;
+    std::map<std::pair<std::string, std::uint64_t>, IgnoredInLogs> claims_;  // by server and term
+    Problem problem_;
+    bool is_damaged_ = false;
+    bool is_understood_ = false;
+};
+
+}  // namespace
+
+std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
+                                         ServerLogs& logs, const LogOptions& options) {
+    LogFile file(name, logs, options);
+    if (static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) > most_log_lines)
+        return Diagnostic{{name, 0, 0, 1},
+                          "this log exceeds the limit of 20 million lines; leave out the lines of "
+                          "other loggers, or check a part of it, which may begin at any line",
+                          ""};
+    text = linearizability::without_byte_order_mark(text);
+    const bool has_last_newline = text.ends_with('\n');
+    const bool is_of_library = style_of_log(text, options.renamings) == LogStyle::library;
+    const std::size_t events_before = logs.events.size();
+    EventLines events(file);
+    LibraryLines library(file);
+    for (WholeLines lines(text); lines.are_left();) {
+        const std::string_view line = lines.take();
+        file.line = lines.number();
+        file.may_be_cut_off = !lines.are_left() && (!has_last_newline || lines.is_partial());
+        if (lines.is_partial() && !file.may_be_cut_off) {
+            file.doubt_damage();
+            continue;
+        }
+        if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
+        const bool is_read = is_of_library ? library.take(line) : events.take(line);
+        if (events.problem()) return events.problem();
+        if (!is_read && logs.lines.count++ == 0) logs.lines = file.this_line("");
+    }
+    is_of_library ? library.finish() : events.finish();
+    judge_unknown_fields(file);
+    file.finish();
+    for (const auto& [ours, theirs] : options.renamings)
+        if (ours == "group" && logs.groups.empty() && logs.without_group)
+            file.doubt(file.this_line("no-group", fmt::format("no field \"{}\"", theirs)));
+    for (const IgnoredInLogs& doubt : logs.doubts)
+        if (logs.events.size() == events_before && doubt.file + 1 == logs.files.size())
+            return Diagnostic{{name, doubt.line, 1, 1},
+                              fmt::format("this seems to be a server's log, but none of its events "
+                                          "can be read. This line has {}. "
+                                          "An event is one line of JSON or logfmt; give other "
+                                          "names as in --field leader=elected",
+                                          printable(doubt.what)),
+                              ""};
+    return std::nullopt;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,120 @@
+// Tries each unknown field as a group, as the content of an entry, and as a flag of a vote.
+#include "tools/whitewater/recordings/traces/server_logs/unknown_fields.hpp"
+
+#include <fmt/format.h>
+
+#include "kv/linearizability/readers/records/times.hpp"
+#include "sim/base/hash.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using linearizability::Datum;
+using LogKind = ServerEvent::Kind;
+
+constexpr std::int64_t small_numbers = 1'000'000;  // times and checksums are larger
+
+bool is_date_or_fraction(const Datum& value) {
+    return linearizability::date_in(value.text) ||
+           (value.text.find('.') != std::string_view::npos && linearizability::exact_time(value));
+}
+
+void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event) {
+    constexpr std::size_t enough_values = 4'096;
+    field.is_in_start |= event.kind == LogKind::start;
+    field.is_of_logger |= event.kind < LogKind::append &&
+                          (value.integer != 0 || value.is_word() || !value.items.empty());
+    const bool lacks_content = event.kind == LogKind::apply
+                                   ? !event.data || !event.state
+                                   : event.kind == LogKind::append && !event.data;
+    // Beside the data, only a checksum can be missing, and the 14 of "took_us":14 is too small.
+    const bool is_measure = event.data && value.integer > 0 && value.integer < small_numbers;
+    const bool may_be_content =
+        lacks_content && !is_measure && !field.is_of_logger && !field.differs;
+    if (!may_be_content && field.groups.size() == enough_values) return;
+    const std::uint64_t hash = value.kind == Datum::Kind::integer
+                                   ? static_cast<std::uint64_t>(value.integer)
+                               : value.is_word() ? hash_text(value.text)
+                                                 : hash_text(to_text(value));
+    if (may_be_content)
+        field.differs = field.contents.try_emplace({event.group, event.kind, event.entry}, hash)
+                            .first->second != hash;
+    if (field.groups.size() == enough_values) return;
+    FieldInLogs::Group& group =
+        field.groups.try_emplace(hash, FieldInLogs::Group{event.server}).first->second;
+    group.has_leader |= event.kind == LogKind::leader;
+    field.is_shared |= group.server != event.server;
+}
+
+// n1 votes for n2 and then for n3 in one term. A flag such as "granted" may say that one of these
+// is no vote. With a restart between them, a flag such as "synced" may say that the first counts.
+void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, LogFile& file) {
+    FlaggedVote now{vote.term, vote.candidate};
+    for (std::size_t i = 0; i < fields.size(); i += 2)
+        if (fields[i + 1].kind == Datum::Kind::boolean)
+            now.flags.emplace(fields[i].text, fields[i + 1].integer != 0);
+    const FlaggedVote before = std::exchange(file.logs.votes[{vote.server, vote.group}], now);
+    if (before.term != now.term || before.candidate == now.candidate) return;
+    for (const auto& flags : {before.flags, now.flags})
+        for (const auto& flag : flags) {
+            const auto meaning = [&](const char* what) {
+                return file.this_field(
+                    flag.first,
+                    fmt::format("the field \"{}\", which may mean {}", flag.first, what));
+            };
+            if (flag.second) file.doubt(meaning("\"durable\""));
+            if (before.flags.contains(flag) != now.flags.contains(flag))
+                file.excuse(meaning("that this is no vote"));
+        }
+}
+
+}  // namespace
+
+void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
+    constexpr std::size_t most_names = 1'000;
+    ServerLogs& logs = file.logs;
+    const ServerEvent& event = logs.events.back();
+    logs.has_start |= event.kind == LogKind::start;
+    logs.has_leader |= event.kind == LogKind::leader;
+    if (event.kind == LogKind::vote) note_vote(fields, event, file);
+    for (std::size_t i = 0; i < fields.size(); i += 2) {
+        const std::string_view name = fields[i].text;
+        const Datum& value = fields[i + 1];
+        if (logs.fields.count++ == 0) logs.fields = file.this_field(name);
+        auto found = logs.unknown.find(name);
+        if (found == logs.unknown.end() && logs.unknown.size() < most_names)
+            found =
+                logs.unknown
+                    .emplace(name, FieldInLogs{file.this_field(name), is_date_or_fraction(value)})
+                    .first;
+        if (found != logs.unknown.end() && !found->second.is_time && !is_blank(value))
+            note_value(found->second, value, event);
+    }
+}
+
+// A field such as "pid" also differs between two leaders. But its value belongs to one server, and
+// that has it from its start. A field such as "caller" is shared, but few values have a leader.
+void judge_unknown_fields(LogFile& file) {
+    for (const auto& [name, field] : file.logs.unknown) {
+        IgnoredInLogs ignored = field.first;
+        ignored.what = fmt::format(
+            "the field \"{0}\", which differs for one entry and may be its data or the state "
+            "(--field data={0} or state={0})",
+            name);
+        if (field.differs && !field.is_of_logger) file.doubt(ignored);
+        std::size_t led = 0;
+        for (const auto& [value, group] : field.groups)
+            led += group.has_leader || !file.logs.has_leader ? 1 : 0;
+        const bool is_numbering =
+            !field.groups.empty() && field.groups.rbegin()->first < small_numbers;
+        const bool is_of_server =
+            !field.is_shared && (field.is_in_start || !file.logs.has_start || !is_numbering);
+        ignored.what = fmt::format(
+            "the field \"{0}\", which may mean that these are several Rafts (--field group={0})",
+            name);
+        if (led > 1 && 2 * led > field.groups.size() && !is_of_server) file.excuse(ignored);
+    }
+}
+
+}  // namespace whitewater::tools

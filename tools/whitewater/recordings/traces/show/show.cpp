@@ -1,0 +1,216 @@
+// Writes the lines of `whitewater show`.
+#include "tools/whitewater/recordings/traces/show/show.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "kv/trace_schema.hpp"
+#include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
+#include "sim/fault.hpp"
+#include "tools/whitewater/recordings/traces/show/columns.hpp"
+#include "tools/whitewater/support/output/style.hpp"
+#include "tools/whitewater/support/text_buffer.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using sim::Fact;
+using sim::Record;
+using sim::Seq;
+using sim::Trace;
+
+namespace {
+
+bool may_lose_messages(const FaultRow& row) {
+    return !std::holds_alternative<MachineFault>(row.what) &&
+           row.course != FaultRow::Course::repairs;
+}
+
+// Returns the style that makes faults, leaders, and violations stand out.
+Style style_of(const Record& record, const EventFormatter& formatter) {
+    const auto kind = static_cast<kv::TraceKind>(record.kind);
+    if (kind == kv::TraceKind::violation) return Style::bad;
+    if (kind == kv::TraceKind::step) return Style::command;
+    for (const sim::Kind fault : {sim::Kind::fault_on, sim::Kind::fault_off, sim::Kind::crash,
+                                  sim::Kind::drop, sim::Kind::sync_failed, sim::Kind::disk_lost,
+                                  sim::Kind::file_error, sim::Kind::file_lost})
+        if (record.kind == fault) return Style::warning;
+    return formatter.importance(record) == scenarios::Importance::milestone ? Style::strong
+                                                                            : Style::plain;
+}
+
+EventFilter with_remarks(EventFilter filter) {
+    filter.with_remarks = true;
+    return filter;
+}
+
+class Show {
+  public:
+    Show(const Trace& trace, const ShowOptions& options, const sim::TextOut& out)
+        : trace_(trace),
+          options_(options),
+          formatter_(trace),
+          selected_(selected_events(trace, with_remarks(options), formatter_)),
+          columns_(trace, formatter_.names(), options.nodes),
+          seq_width_(std::max<std::size_t>(5, std::to_string(trace.records.size()).size())),
+          out_(out) {}
+
+    void write() {
+        head();
+        std::size_t fact = follow_facts(0, 0);
+        std::size_t shown = 0;
+        for (const Record& record : trace_.records) {
+            columns_.follow(record);
+            if (options_.why) follow_faults(record);
+            const std::size_t first = fact;
+            fact = follow_facts(fact, record.seq);
+            if (!selected_[record.seq - 1]) continue;
+            event(record);
+            if (options_.why) changes(first, fact);
+            if (options_.why && record.kind == sim::Kind::drop) loss_reasons(record);
+            ++shown;
+            out_.flush_if_large();
+        }
+        out_.text() += '\n';
+        line(fmt::format("{} of {} events", shown, trace_.records.size()));
+    }
+
+  private:
+    std::size_t follow_facts(std::size_t fact, Seq seq) {
+        for (; fact < trace_.facts.size() && trace_.facts[fact].seq == seq; ++fact) {
+            const Fact& each = trace_.facts[fact];
+            columns_.follow(each);
+            if (!options_.why) continue;
+            Seq& setter = setters_[{each.entity, each.field}];
+            if (setter != 0) set_before_[fact] = setter;
+            setter = seq;
+        }
+        return fact;
+    }
+
+    // Tracks what can lose a message: active network faults, and crashed nodes.
+    void follow_faults(const Record& record) {
+        if (record.kind == sim::Kind::fault_on && may_lose_messages(sim::row_of(record)))
+            active_faults_[record.a] = record.seq;
+        if (record.kind == sim::Kind::fault_off) active_faults_.erase(record.a);
+        if (record.kind == sim::Kind::crash) down_since_[record.node] = record.seq;
+        if (record.kind == sim::Kind::boot) down_since_.erase(record.node);
+    }
+
+    std::string fitted(const std::string& text, std::size_t indent) const {
+        std::string cut = text.substr(0, text.find_last_not_of(' ') + 1);
+        if (options_.width > 0) cut = std::string(first_characters(cut, options_.width));
+        if (options_.wrap <= narrow_indent) return cut;
+        return wrapped(cut, options_.wrap,
+                       options_.wrap >= indent + least_words ? indent : narrow_indent);
+    }
+
+    void line(const std::string& text, std::size_t indent = 2, Style style = Style::plain) {
+        out_.text() += painted(fitted(text, indent), options_.has_colors ? style : Style::plain);
+        out_.text() += '\n';
+    }
+
+    void head() {
+        line(fmt::format("scenario {}", printable(trace_.scenario_file)));
+        line(fmt::format("seed {}  whitewater {}  fingerprint {:016x}", trace_.seed,
+                         printable(trace_.version), trace_.fingerprint));
+        if (!trace_.raft.empty()) line(fmt::format("raft {}", printable(trace_.raft)));
+        if (!trace_.verdict.empty())
+            line(fmt::format("verdict {}", printable(trace_.verdict)), 2,
+                 trace_.verdict == "passed" ? Style::good : Style::bad);
+        if (options_.why) why();
+        out_.text() += '\n';
+        line(fmt::format("{:>12} {:>{}}  {}", "time", "event", seq_width_, columns_.names()), 2,
+             Style::strong);
+    }
+
+    void why() {
+        const auto shown = std::count(selected_.begin(), selected_.end(), true);
+        const std::uint64_t events = shown == 0 ? 0 : static_cast<std::uint64_t>(shown) - 1;
+        const bool is_long = events > 200 && options_.from == Time{0};
+        line(fmt::format("why event {}: {} led to it{}", *options_.why, counted(events, "event"),
+                         is_long ? "; use --from to see only the latest" : ""));
+    }
+
+    void event(const Record& record) {
+        const std::string text = fitted(
+            fmt::format("{:>12} {:>{}}  {} {}", full_time(record.time), record.seq, seq_width_,
+                        columns_.cells(record.node), formatter_.describe(record)),
+            words_column());
+        out_.text() += options_.has_colors ? in_colors(text, style_of(record, formatter_)) : text;
+        out_.text() += '\n';
+        for (const std::string& remark : formatter_.remarks(record))
+            below_event("> " + remark, Style::faint);
+    }
+
+    void below_event(const std::string& text, Style style = Style::plain) {
+        line(std::string(words_column() + 1, ' ') + text, words_column() + 3, style);
+    }
+
+    // Makes the time and the number faint, and gives the description its style.
+    std::string in_colors(std::string_view text, Style style) const {
+        const std::string_view numbers = first_characters(text, 13 + seq_width_);
+        const std::string_view columns = first_characters(text, words_column());
+        return painted(numbers, Style::faint) + std::string(columns.substr(numbers.size())) +
+               painted(text.substr(columns.size()), style);
+    }
+
+    // The column where the description of an event begins.
+    std::size_t words_column() const { return columns_.names().size() + seq_width_ + 16; }
+
+    // Writes the facts from `first` up to, but not including, `end`. Each names the event that had
+    // set the old value, so that the user can continue with --why from there.
+    void changes(std::size_t first, std::size_t end) {
+        for (std::size_t i = first; i < end; ++i) {
+            scenarios::FactWords words = formatter_.describe(trace_.facts[i]);
+            if (const auto set = set_before_.find(i); set != set_before_.end())
+                words.before += fmt::format(" (since event {})", set->second);
+            below_event(fmt::format("{}: {} -> {}", words.field, words.before, words.after));
+        }
+    }
+
+    // Writes why a message was lost: all active network faults if it was cut off or dropped by a
+    // rule, or the crash of its receiver. Each reason names its event.
+    void loss_reasons(const Record& drop) {
+        const auto why = static_cast<sim::DropCause>(drop.b);
+        if (why == sim::DropCause::cut || why == sim::DropCause::rule)
+            for (const auto& [ordinal, since] : active_faults_)
+                below_event(fmt::format("active fault: {} (event {})",
+                                        printable(trace_.text_of(since)), since));
+        const auto down = down_since_.find(drop.peer);
+        if (why == sim::DropCause::down && down != down_since_.end())
+            below_event(fmt::format("{} is down (event {})", name_of(drop.peer), down->second));
+    }
+
+    // If fewer characters fit beside the columns, the rest of a line goes below them.
+    static constexpr std::size_t least_words = 20;
+    static constexpr std::size_t narrow_indent = 5;
+
+    const Trace& trace_;
+    const ShowOptions& options_;
+    EventFormatter formatter_;
+    std::vector<bool> selected_;
+    Columns columns_;
+    std::map<std::uint64_t, Seq> active_faults_;  // by ordinal: the event with which each began
+    std::map<NodeId, Seq> down_since_;
+    std::size_t seq_width_;
+    std::map<std::pair<NodeId, std::uint8_t>, Seq> setters_;  // of the current value of each field
+    std::map<std::size_t, Seq> set_before_;  // by fact: the event that had set the old value
+    TextBuffer out_;
+};
+
+}  // namespace
+
+void write_events(const Trace& trace, const ShowOptions& options, const sim::TextOut& out) {
+    CHECK(!options.why || (*options.why >= 1 && *options.why <= trace.records.size()),
+          "there is no event {}", options.why.value_or(0));
+    Show(trace, options, out).write();
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,36 @@
+// Chooses between the two traces of a failure.
+#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
+
+#include "scenarios/failure/files.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+std::vector<Diagnostic> use_traces_of_folders(Words& files) {
+    using namespace scenarios::failure_files;
+    std::vector<Diagnostic> errors;
+    for (std::string& file : files) {
+        const scenarios::FailureFolder folder(file);
+        if (const std::string lacking = folder.lack(); !lacking.empty()) {
+            errors.push_back(about(file, lacking));
+        } else if (!folder.is_complete()) {
+            if (folder.has("failures"))
+                errors.push_back(about(file, "this is a search; name a folder in its failures/"));
+        } else if (folder.has(shrunk_trace)) {
+            file = folder.file(shrunk_trace);
+        } else if (folder.has(trace)) {
+            print_err(
+                "{}: this is the run as it was found; 'whitewater shrink' adds a shorter one\n",
+                file);
+            file = folder.file(trace);
+        } else {
+            errors.push_back(about(file,
+                                   "this failure has no trace; 'whitewater replay --trace FILE' "
+                                   "records one, and 'whitewater shrink' adds one"));
+        }
+    }
+    return errors;
+}
+
+}  // namespace whitewater::tools
