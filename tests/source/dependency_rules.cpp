@@ -71,9 +71,9 @@ const std::vector<Folders>& command_line_rows() {
         {"tools/whitewater/commands/"},
         {"tools/whitewater/project/"},
         {"tools/whitewater/campaign/"},
-        {"tools/whitewater/report/", "tools/whitewater/guest/", "tools/whitewater/recordings/",
-         "tools/whitewater/glossary/"},
-        {"tools/whitewater/libraries/"},
+        {"tools/whitewater/report/", "tools/whitewater/adapters/guest/",
+         "tools/whitewater/recordings/", "tools/whitewater/glossary/"},
+        {"tools/whitewater/adapters/libraries/"},
         {"tools/whitewater/support/"},
     };
     return rows;

@@ -19,7 +19,7 @@ function(whitewater_group_of path group)
     set(name raft_checks)
   elseif(path MATCHES "^tools/whitewater/recordings/")
     set(name tools_recordings)
-  elseif(path MATCHES "^tools/whitewater/(commands|glossary|libraries|project|report)/"
+  elseif(path MATCHES "^tools/whitewater/(commands|glossary|adapters/libraries|project|report)/"
       OR path MATCHES "^tools/whitewater/campaign/(base/|failure/|page/|summary)")
     set(name tools_commands)
   else()

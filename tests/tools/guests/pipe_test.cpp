@@ -1,5 +1,5 @@
 // Tests that the pipe carries each field of whitewater.h, with a harness that only takes notes.
-#include "tools/whitewater/guest/pipe.hpp"
+#include "tools/whitewater/adapters/guest/pipe.hpp"
 
 #include <fmt/format.h>
 

@@ -4,10 +4,10 @@
 #include <filesystem>
 
 #include "sim/base/lines.hpp"
+#include "tools/whitewater/adapters/guest/guest.hpp"
+#include "tools/whitewater/adapters/libraries/coverage.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
-#include "tools/whitewater/guest/guest.hpp"
-#include "tools/whitewater/libraries/coverage.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "raft/safety/findings.hpp"
+#include "tools/whitewater/adapters/libraries/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
-#include "tools/whitewater/libraries/upstream_bugs.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {

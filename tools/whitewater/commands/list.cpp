@@ -1,8 +1,8 @@
 // whitewater list: prints the names of scenarios and what they are about, or those of Rafts.
 #include <fmt/ranges.h>
 
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/load.hpp"

@@ -13,7 +13,7 @@
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/search/budgets/counts.hpp"
-#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/failure/project/kept_failure.hpp"
-#include "tools/whitewater/libraries/builder.hpp"
+#include "tools/whitewater/adapters/libraries/builder.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 

@@ -6,8 +6,8 @@
 
 #include <cctype>
 
+#include "tools/whitewater/adapters/libraries/build_cache.hpp"
 #include "tools/whitewater/campaign/base/base_files.hpp"
-#include "tools/whitewater/libraries/build_cache.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/shell.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "scenarios/failure/project/project.hpp"
-#include "tools/whitewater/guest/guest.hpp"
+#include "tools/whitewater/adapters/guest/guest.hpp"
 
 namespace whitewater::tools {
 

@@ -8,9 +8,9 @@
 
 #include "sim/base/hash.hpp"
 #include "sim/base/lines.hpp"
+#include "tools/whitewater/adapters/libraries/build_cache.hpp"
+#include "tools/whitewater/adapters/libraries/builder.hpp"
 #include "tools/whitewater/campaign/source_hash.hpp"
-#include "tools/whitewater/libraries/build_cache.hpp"
-#include "tools/whitewater/libraries/builder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/shell.hpp"

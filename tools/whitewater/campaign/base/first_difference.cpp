@@ -10,10 +10,10 @@
 #include "scenarios/failure/words.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
+#include "tools/whitewater/adapters/guest/captured_output.hpp"
 #include "tools/whitewater/campaign/base/twin.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
-#include "tools/whitewater/guest/captured_output.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {

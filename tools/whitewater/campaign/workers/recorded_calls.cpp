@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "sim/base/check.hpp"
+#include "tools/whitewater/adapters/guest/captured_output.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
-#include "tools/whitewater/guest/captured_output.hpp"
 
 namespace whitewater::tools {
 

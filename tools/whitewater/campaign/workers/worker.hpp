@@ -14,7 +14,7 @@
 
 #include "sim/base/activity.hpp"
 #include "sim/base/bytes.hpp"
-#include "tools/whitewater/guest/captured_output.hpp"
+#include "tools/whitewater/adapters/guest/captured_output.hpp"
 
 namespace whitewater::tools {
 

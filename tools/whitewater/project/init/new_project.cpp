@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/shell.hpp"

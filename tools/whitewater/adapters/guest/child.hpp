@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sim/base/bytes.hpp"
-#include "tools/whitewater/guest/captured_output.hpp"
-#include "tools/whitewater/guest/transport/transport.hpp"
+#include "tools/whitewater/adapters/guest/captured_output.hpp"
+#include "tools/whitewater/adapters/guest/transport/transport.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Reads the fields "Bug", "IDs", and "Issue" of the scenarios in @upstream.
-#include "tools/whitewater/libraries/upstream_bugs.hpp"
+#include "tools/whitewater/adapters/libraries/upstream_bugs.hpp"
 
 #include <fmt/format.h>
 

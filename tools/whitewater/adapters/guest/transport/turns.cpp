@@ -1,5 +1,5 @@
 // Switches stacks and thread pointers on x86-64.
-#include "tools/whitewater/guest/transport/turns.hpp"
+#include "tools/whitewater/adapters/guest/transport/turns.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -15,7 +15,7 @@
 #include <atomic>
 #include <csignal>
 
-#include "tools/whitewater/guest/transport/transport.hpp"
+#include "tools/whitewater/adapters/guest/transport/transport.hpp"
 
 #ifdef __x86_64__
 

@@ -1,5 +1,5 @@
 // Decides whether an adapter has to be built, and runs its builder.
-#include "tools/whitewater/libraries/builder.hpp"
+#include "tools/whitewater/adapters/libraries/builder.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <cctype>
 
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/libraries/build_cache.hpp"
+#include "tools/whitewater/adapters/libraries/build_cache.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"

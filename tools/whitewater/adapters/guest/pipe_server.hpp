@@ -6,7 +6,7 @@
 
 #include <memory>
 #include "raft/guest/whitewater.h"
-#include "tools/whitewater/guest/program.hpp"
+#include "tools/whitewater/adapters/guest/program.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Reads and maps the segments of a static ELF file.
-#include "tools/whitewater/guest/transport/executable.hpp"
+#include "tools/whitewater/adapters/guest/transport/executable.hpp"
 
 #include <fcntl.h>
 #include <sys/mman.h>

@@ -1,5 +1,5 @@
 // Executing the frames of an answer.
-#include "tools/whitewater/guest/pipe_server.hpp"
+#include "tools/whitewater/adapters/guest/pipe_server.hpp"
 
 #include <fmt/format.h>
 

@@ -4,9 +4,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "tools/whitewater/guest/transport/executable.hpp"
-#include "tools/whitewater/guest/transport/transport.hpp"
-#include "tools/whitewater/guest/transport/turns.hpp"
+#include "tools/whitewater/adapters/guest/transport/executable.hpp"
+#include "tools/whitewater/adapters/guest/transport/transport.hpp"
+#include "tools/whitewater/adapters/guest/transport/turns.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // The functions of whitewater.h, as frames.
-#include "tools/whitewater/guest/pipe.hpp"
+#include "tools/whitewater/adapters/guest/pipe.hpp"
 
 #include <fmt/format.h>
 
@@ -11,8 +11,8 @@
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
 #include "sim/base/activity.hpp"
-#include "tools/whitewater/guest/pipe_server.hpp"
-#include "tools/whitewater/guest/program.hpp"
+#include "tools/whitewater/adapters/guest/pipe_server.hpp"
+#include "tools/whitewater/adapters/guest/program.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -11,7 +11,7 @@
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/libraries/builder.hpp"
+#include "tools/whitewater/adapters/libraries/builder.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {

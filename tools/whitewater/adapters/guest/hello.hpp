@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "tools/whitewater/guest/frame.hpp"
+#include "tools/whitewater/adapters/guest/frame.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Starting, feeding, and ending another program.
-#include "tools/whitewater/guest/child.hpp"
+#include "tools/whitewater/adapters/guest/child.hpp"
 
 #include <fmt/format.h>
 #include <sys/wait.h>

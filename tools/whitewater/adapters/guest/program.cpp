@@ -1,5 +1,5 @@
 // Talking to a program in frames.
-#include "tools/whitewater/guest/program.hpp"
+#include "tools/whitewater/adapters/guest/program.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

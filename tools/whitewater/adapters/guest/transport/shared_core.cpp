@@ -1,5 +1,5 @@
 // Sets the affinity of threads. If that fails, the runs are only slower.
-#include "tools/whitewater/guest/transport/shared_core.hpp"
+#include "tools/whitewater/adapters/guest/transport/shared_core.hpp"
 
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 // Opening an adapter, and what it can run.
-#include "tools/whitewater/guest/guest.hpp"
+#include "tools/whitewater/adapters/guest/guest.hpp"
 
 #include <dlfcn.h>
 #include <fmt/format.h>
@@ -11,7 +11,7 @@
 
 #include "scenarios/runner/tally.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/guest/pipe.hpp"
+#include "tools/whitewater/adapters/guest/pipe.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

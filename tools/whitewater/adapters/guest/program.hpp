@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
-#include "tools/whitewater/guest/child.hpp"
-#include "tools/whitewater/guest/frame.hpp"
-#include "tools/whitewater/guest/hello.hpp"
-#include "tools/whitewater/guest/transport/executable.hpp"
+#include "tools/whitewater/adapters/guest/child.hpp"
+#include "tools/whitewater/adapters/guest/frame.hpp"
+#include "tools/whitewater/adapters/guest/hello.hpp"
+#include "tools/whitewater/adapters/guest/transport/executable.hpp"
 
 namespace whitewater::tools {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Finds the folder of an adapter, and reads its library.json.
-#include "tools/whitewater/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

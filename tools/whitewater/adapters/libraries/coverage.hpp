@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/whitewater/libraries/builder.hpp"
+#include "tools/whitewater/adapters/libraries/builder.hpp"
 
 namespace whitewater::tools {
 

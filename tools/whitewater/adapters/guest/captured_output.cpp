@@ -1,5 +1,5 @@
 // Reads and trims the file that captures output.
-#include "tools/whitewater/guest/captured_output.hpp"
+#include "tools/whitewater/adapters/guest/captured_output.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>

@@ -11,8 +11,8 @@
 #include <cstring>
 
 #include "sim/base/check.hpp"
-#include "tools/whitewater/guest/transport/shared_core.hpp"
-#include "tools/whitewater/guest/transport/transport.hpp"
+#include "tools/whitewater/adapters/guest/transport/shared_core.hpp"
+#include "tools/whitewater/adapters/guest/transport/transport.hpp"
 
 namespace whitewater::tools {
 
