@@ -104,7 +104,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
 endif()
 
 add_subdirectory(tools/server)
-add_subdirectory(tools/install)
+add_subdirectory(tools/cmake/install)
 if(WHITEWATER_BENCHMARKS)
   add_subdirectory(tests/benchmarks)
 endif()

@@ -1,5 +1,5 @@
 # Writes a header at the old path of each one that has moved, so that older programs still compile.
-set(list ${PROJECT_SOURCE_DIR}/tools/install/moved_headers.txt)
+set(list ${PROJECT_SOURCE_DIR}/tools/cmake/install/moved_headers.txt)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
 file(STRINGS ${list} lines REGEX "^[a-z]")
 foreach(line ${lines})

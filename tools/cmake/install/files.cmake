@@ -25,7 +25,7 @@ endfunction()
 # Installs the headers that match PATTERN but not EXCEPTION, out of these: the public ones, those of
 # earlier releases, and all that they include. MOVED is the folder of the forwarding headers.
 function(install_headers pattern exception)
-  file(STRINGS "${root}/tools/install/public_headers.txt" open REGEX "^[a-z]")
+  file(STRINGS "${root}/tools/cmake/install/public_headers.txt" open REGEX "^[a-z]")
   file(STRINGS "${root}/tests/stored/headers.txt" released REGEX "^header whitewater/")
   list(TRANSFORM released REPLACE "^header whitewater/" "")
   list(APPEND open ${released})
