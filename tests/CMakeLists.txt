@@ -31,7 +31,7 @@ whitewater_script(manual/clean_clone manual TIER all
   COMMAND ${with_rust} ${tests}/source/manual/commands --build PROPERTIES PROCESSORS 2)
 whitewater_script(manual/planted manual COMMAND ${tests}/source/manual/planted)
 whitewater_script(manual/site manual TIER ci
-  COMMAND sh -c "tools/site/build && tests/source/manual/links build/site"
+  COMMAND sh -c "tools/docs/site/build && tests/source/manual/links build/site"
   PROPERTIES FIXTURES_SETUP site)
 whitewater_script(manual/site_browser manual TIER ci COMMAND tools/replay/test/run site
   PROPERTIES RESOURCE_LOCK browser)

@@ -74,7 +74,7 @@ jobs:
             build/release/package/*.sha256
             build/release/package/whitewater.html
       - if: github.ref_type == 'tag'
-        run: ./tools/site/build
+        run: ./tools/docs/site/build
       - if: github.ref_type == 'tag'
         uses: actions/upload-artifact@v4
         with:

@@ -75,7 +75,7 @@ install_folder(data tools/guests /builder$ ${guests} "${executable}")
 set(link ${CMAKE_CURRENT_BINARY_DIR}/whitewater-go)
 file(CREATE_LINK ../${guests}/go/whitewater-go ${link} SYMBOLIC)
 install(FILES ${link} DESTINATION bin COMPONENT data)
-install_folder(data tools/docs [[\.(png|svg|webp)$]] share/whitewater/docs)
+install_folder(data tools/docs [[^[^/]+\.(png|svg|webp)$]] share/whitewater/docs)
 install(CODE "install_pages(tools/docs [[[.]md$]] share/whitewater/docs)" COMPONENT data)
 install(FILES completion.bash RENAME whitewater
   DESTINATION share/bash-completion/completions COMPONENT data)

@@ -1,4 +1,4 @@
-// Tests the site that tools/site/build has written, served below a path as on GitHub Pages.
+// Tests the site that tools/docs/site/build has written, served below a path as on GitHub Pages.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-# The settings of the site. tools/site/build adds the navigation.
+# The settings of the site. tools/docs/site/build adds the navigation.
 site_name: Whitewater
 site_description: A deterministic simulator and test harness for Raft
 use_directory_urls: false
