@@ -33,7 +33,7 @@ whitewater_script(manual/planted manual COMMAND ${tests}/source/manual/planted)
 whitewater_script(manual/site manual TIER ci
   COMMAND sh -c "tools/docs/site/build && tests/source/manual/links build/site"
   PROPERTIES FIXTURES_SETUP site)
-whitewater_script(manual/site_browser manual TIER ci COMMAND tools/replay/test/run site
+whitewater_script(manual/site_browser manual TIER ci COMMAND tools/page/ui/test/run site
   PROPERTIES RESOURCE_LOCK browser)
 set_tests_properties(manual/site_browser PROPERTIES FIXTURES_REQUIRED "site;page_packages")
 
@@ -234,4 +234,4 @@ else()
   whitewater_left_to(ci fuzz fuzz)
 endif()
 add_subdirectory(outside/package)
-add_subdirectory(tools/replay)
+add_subdirectory(tools/page/ui)

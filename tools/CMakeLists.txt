@@ -16,7 +16,7 @@ whitewater_unite(whitewater_tools)
 target_link_options(whitewater_tools INTERFACE
   LINKER:-u,__assert_fail LINKER:--export-dynamic-symbol=__assert_fail)
 
-# The page that replays a run, and the simulator in it. tools/replay/build.mjs and tools/live/build
+# The page that replays a run, and the simulator in it. tools/page/ui/build.mjs and tools/page/engine/build
 # made them. They are checked in, so this build needs neither npm nor emscripten.
 function(whitewater_embed file function)
   set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
@@ -26,8 +26,8 @@ function(whitewater_embed file function)
   configure_file(cmake/embedded.cpp.in ${function}.cpp @ONLY)
   target_sources(whitewater_tools PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
 endfunction()
-whitewater_embed(replay/page.html replay_template)
-whitewater_embed(live/whitewater.wasm.gz simulator_module)
+whitewater_embed(page/ui/page.html replay_template)
+whitewater_embed(page/engine/whitewater.wasm.gz simulator_module)
 # The prose of `whitewater explain`
 whitewater_embed(whitewater/glossary/ids.md page_of_ids)
 whitewater_embed(whitewater/glossary/terms.md page_of_terms)

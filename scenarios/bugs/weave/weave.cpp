@@ -6,8 +6,9 @@
 // OUTPUT/planted_bugs.cpp with the names of all bugs. So raft/ reads like the paper, and programs
 // that need no bugs link the sources as they are.
 //
-// A bug file begins with a comment, which this program ignores. The page (tools/replay/library.mjs)
-// reads its fields, and leaves out a file without a title. An indented line continues a field.
+// A bug file begins with a comment, which this program ignores. The page
+// (tools/page/ui/library.mjs) reads its fields, and leaves out a file without a title. An indented
+// line continues a field.
 //
 //     # title:    what the broken code does
 //     # rule:     what correct code does, and why
@@ -15,10 +16,10 @@
 //     # leads to: the harm that its scenario in bug_demos shows, in a few words
 //     # seen in:  links to the same mistake in other Rafts; or else `similar:` or `origin:`
 //     # label:    a few words that follow "Bug:" above a run
-//     # room:     an ID of tools/replay/src/start/rooms.json, and optionally the place in that room
-//     # menu:     optional: the place in the menu "Add a bug"
-//     # fails at: when its scenario in bug_demos fails, rounded up: 1074ms
-//     # also violates: optional: checks other than its scenario's, which a test confirms
+//     # room:     an ID of tools/page/ui/src/start/rooms.json, and optionally the place in that
+//     room # menu:     optional: the place in the menu "Add a bug" # fails at: when its scenario in
+//     bug_demos fails, rounded up: 1074ms # also violates: optional: checks other than its
+//     scenario's, which a test confirms
 //
 //     raft/election.cpp
 //     - is_up_to_date(m.last, log_.last())

@@ -5,7 +5,7 @@ target_link_libraries(live_states PRIVATE
   whitewater::planted_bugs whitewater::scenarios whitewater::trace whitewater::warnings)
 target_compile_options(live_states PRIVATE -O1)
 set_target_properties(live_states PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
-set(replay ${CMAKE_SOURCE_DIR}/tools/replay)
+set(replay ${CMAKE_SOURCE_DIR}/tools/page/ui)
 set(programs WHITEWATER=$<TARGET_FILE:whitewater> LIVE_STATES=$<TARGET_FILE:live_states>)
 add_test(NAME page/packages COMMAND ${replay}/test/prepare)
 set_tests_properties(page/packages PROPERTIES

@@ -1,4 +1,4 @@
-// Fills the template of the replay page, which tools/replay builds.
+// Fills the template of the replay page, which tools/page/ui builds.
 #include "tools/whitewater/report/replay_page.hpp"
 
 #include <cstdint>

@@ -7,7 +7,7 @@ import { scenarioLibrary } from '../library.mjs';
 
 const source = (name) => fileURLToPath(new URL(`../src/${name}.ts`, import.meta.url));
 
-export const packedModule = readFileSync(new URL('../../live/whitewater.wasm.gz', import.meta.url));
+export const packedModule = readFileSync(new URL('../../engine/whitewater.wasm.gz', import.meta.url));
 export const compiled = await WebAssembly.compile(gunzipSync(packedModule));
 
 // `more` names further files, without their extension.

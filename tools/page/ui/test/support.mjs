@@ -8,7 +8,7 @@ import { borrowTab } from './tabs.mjs';
 
 export { browser } from './browser.mjs';
 
-export const root = fileURLToPath(new URL('../../../', import.meta.url));
+export const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const build = join(root, 'build/release');
 export const whitewater = process.env.WHITEWATER ?? join(build, 'tools/whitewater');
 const liveStates = process.env.LIVE_STATES ?? join(build, 'tests/live_states');
@@ -102,7 +102,7 @@ const template = readFileSync(new URL('../page.html', import.meta.url), 'utf8');
 export function pageAround(bytes, name, report = '{}') {
   const page = join(out, `${name}.html`);
   const data = {
-    module: readFileSync(join(root, 'tools/live/whitewater.wasm.gz')).toString('base64'),
+    module: readFileSync(join(root, 'tools/page/engine/whitewater.wasm.gz')).toString('base64'),
     story: report, trace: Buffer.from(bytes).toString('base64'),
   };
   writeFileSync(page, template.replace(/\{\{whitewater (\w+)\}\}/g, (_, part) => data[part]));

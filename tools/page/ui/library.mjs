@@ -2,7 +2,7 @@
 // src/start/library.d.ts describes the module.
 import { readFileSync, readdirSync } from 'node:fs';
 
-const library = new URL('../../scenarios/library/', import.meta.url);
+const library = new URL('../../../scenarios/library/', import.meta.url);
 const rooms = JSON.parse(readFileSync(new URL('src/start/rooms.json', import.meta.url), 'utf8'));
 
 // Returns the files of a folder of the library as [name without the ending, text].

@@ -1,4 +1,4 @@
-// Calls the WebAssembly module. tools/live/exchange.hpp describes its side.
+// Calls the WebAssembly module. tools/page/engine/exchange.hpp describes its side.
 type Call = 'run' | 'judge' | 'read' | 'part' | 'rest' | 'describe' | 'export';
 
 export interface Instance {

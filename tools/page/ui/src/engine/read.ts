@@ -1,4 +1,4 @@
-// Lets the module read a binary trace, and copies its columns. See tools/live/reader.cpp.
+// Lets the module read a binary trace, and copies its columns. See tools/page/engine/reader.cpp.
 import { Damage } from './damage.js';
 import { checkIndices } from './indices.js';
 import { type Instance, instanceOf } from './instance.js';

@@ -55,7 +55,7 @@ if (process.argv[1] === here('build.mjs').pathname) {
   const size = `script ${(gzipSync(script, { level: 9 }).length / 1024).toFixed(1)} KB gzipped, page ${(page.length / 1024).toFixed(1)} KB`;
   if (process.argv.includes('--check')) {
     if (read('page.html') !== page) {
-      console.error('tools/replay/page.html is out of date; run “npm run build” in tools/replay');
+      console.error('tools/page/ui/page.html is out of date; run “npm run build” in tools/page/ui');
       process.exit(1);
     }
     console.log(`page.html is up to date: ${size}`);

@@ -21,7 +21,7 @@ function sourcesIn(folder) {
 const { page, script } = await template();
 
 test('page.html is up to date', () => {
-  assert.ok(readFileSync(here('page.html'), 'utf8') === page, 'run “npm run build” in tools/replay');
+  assert.ok(readFileSync(here('page.html'), 'utf8') === page, 'run “npm run build” in tools/page/ui');
 });
 
 test('the script with its lessons and runs is at most 142 KB gzipped', () => {

@@ -40,7 +40,7 @@ test('the library’s bug opens with its explanation, and stays a run of that li
 
 test('Share makes no link that would repeat a user’s run with our Raft', async () => {
   const { page, close } = await open(chromium, file, { hash: 'runs' });
-  await page.setInputFiles('#start input', join(root, 'tools/replay/hashicorp_stale_read.trace'));
+  await page.setInputFiles('#start input', join(root, 'tools/page/ui/hashicorp_stale_read.trace'));
   await page.click('#share');
   assert.match(await page.textContent('#toast'), /A link can’t repeat this run/);
   await close();

@@ -1,5 +1,5 @@
 // Passes requests and answers through the module's memory. The page's side of this is
-// tools/replay/src/engine/instance.ts.
+// tools/page/ui/src/engine/instance.ts.
 //
 // The page writes a request, and calls one of the functions whose name begins with `whitewater_`.
 // The result points to the number of parts, followed by the address and the size of each. The first

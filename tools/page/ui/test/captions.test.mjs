@@ -52,7 +52,7 @@ for (const folder of readdirSync(library).filter((name) => !/^(bugs|bug_variants
   });
 
 const libraft = canonical('libraft_lost_read');
-const hashicorp = join(root, 'tools/replay/hashicorp_stale_read.trace');
+const hashicorp = join(root, 'tools/page/ui/hashicorp_stale_read.trace');
 
 test('the captions of other Rafts are true', async () => {
   for (const file of [libraft, hashicorp]) assert.deepEqual(refuted(await read(readFileSync(file))), []);

@@ -1,8 +1,8 @@
-# Compiles the simulator to WebAssembly. tools/live/build calls this with emscripten's toolchain.
+# Compiles the simulator to WebAssembly. tools/page/engine/build calls this with emscripten's toolchain.
 cmake_minimum_required(VERSION 3.25)
 project(whitewater_live LANGUAGES CXX)
 
-get_filename_component(root ${CMAKE_CURRENT_SOURCE_DIR}/../.. ABSOLUTE)
+get_filename_component(root ${CMAKE_CURRENT_SOURCE_DIR}/../../.. ABSOLUTE)
 file(STRINGS ${root}/CMakeLists.txt version REGEX "^project\\(whitewater VERSION")
 string(REGEX REPLACE ".*VERSION ([0-9.]+).*" "\\1" version "${version}")
 set(CMAKE_CXX_STANDARD 20)

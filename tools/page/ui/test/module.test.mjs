@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { engine } from './engine.mjs';
 import { simulator } from './simulator.mjs';
 
-const root = new URL('../../../', import.meta.url);
+const root = new URL('../../../../', import.meta.url);
 const read = (name) => readFileSync(new URL(name, root), 'utf8');
-const rebuild = 'if the simulator has changed, rebuild the module with tools/live/build';
+const rebuild = 'if the simulator has changed, rebuild the module with tools/page/engine/build';
 const module = await simulator();
 const { readTrace } = await engine();
 

@@ -1,5 +1,5 @@
 // The calls that read a trace, describe its events, and export it. The module holds one trace at a
-// time. The page's side is tools/replay/src/engine/read.ts.
+// time. The page's side is tools/page/ui/src/engine/read.ts.
 #include <array>
 #include <cstring>
 #include <memory>
@@ -12,7 +12,7 @@
 #include "sim/trace/header.hpp"
 #include "sim/trace/numbers.hpp"
 #include "sim/trace/parts.hpp"
-#include "tools/live/exchange.hpp"
+#include "tools/page/engine/exchange.hpp"
 #include "tools/whitewater/recordings/traces/export/export.hpp"
 
 namespace whitewater::live {

@@ -1,5 +1,5 @@
 // Holds the current request and its answer.
-#include "tools/live/exchange.hpp"
+#include "tools/page/engine/exchange.hpp"
 
 #include <stdexcept>
 

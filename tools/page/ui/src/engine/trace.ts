@@ -1,5 +1,5 @@
 // A whole run in memory: events and facts in columns, and the header.
-// The columns of each table have the types and the order that tools/live/reader.cpp writes.
+// The columns of each table have the types and the order that tools/page/engine/reader.cpp writes.
 
 export type Seq = number;
 

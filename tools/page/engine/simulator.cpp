@@ -7,7 +7,7 @@
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/trace/binary.hpp"
-#include "tools/live/exchange.hpp"
+#include "tools/page/engine/exchange.hpp"
 #include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/report/replay_report.hpp"
 

@@ -107,7 +107,7 @@ test('no event shows a token or the name of the final write', async () => {
   assert.match(all, /has persisted term \d.*calls test write/s);
 });
 
-const hashicorp = readFileSync(join(root, 'tools/replay/hashicorp_stale_read.trace'));
+const hashicorp = readFileSync(join(root, 'tools/page/ui/hashicorp_stale_read.trace'));
 
 test('a failure opens with one sentence and its evidence, and folds the rest away', async () => {
   const { page, close } = await open(chrome, pageAround(hashicorp, 'opening'), { hash: null });
