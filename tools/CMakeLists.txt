@@ -16,8 +16,8 @@ whitewater_unite(whitewater_tools)
 target_link_options(whitewater_tools INTERFACE
   LINKER:-u,__assert_fail LINKER:--export-dynamic-symbol=__assert_fail)
 
-# The page that replays a run, and the simulator in it. tools/page/ui/build.mjs and tools/page/engine/build
-# made them. They are checked in, so this build needs neither npm nor emscripten.
+# The page that replays a run, and the simulator in it. The scripts in tools/page made them. They
+# are checked in, so this build needs neither npm nor emscripten.
 function(whitewater_embed file function)
   set(input ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   # ccache doesn't see what the assembler reads, so the source has to change with the file.

@@ -16,7 +16,6 @@
 // applies it to whole runs. A new family of Rafts gets a row here, and a trait only if no general
 // rule describes it.
 #include "raft/judge/table.hpp"
-#include "raft/safety/names.hpp"
 
 namespace whitewater::raft {
 namespace judge_rows {
@@ -418,10 +417,6 @@ const JudgeRow* row_for(std::string_view id, Facts facts, const Traits& traits) 
         if (row.about.empty() || row.about == check || row.about == id) return &row;
     }
     return nullptr;
-}
-
-bool is_early_warning(std::string_view check) {
-    return check_named(check) >= Check::read_covers_writes;
 }
 
 }  // namespace whitewater::raft

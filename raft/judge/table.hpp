@@ -107,8 +107,4 @@ std::span<const JudgeRow> judge_table();
 // Returns the first row that applies to a finding, or null if the finding stands as it is.
 const JudgeRow* row_for(std::string_view id, Facts facts, const Traits& traits = {});
 
-// Returns true for the rules that often notice a bug before the check that names it in users'
-// scenarios, scripts, and failure folders. They never take the place of that check.
-bool is_early_warning(std::string_view check);
-
 }  // namespace whitewater::raft

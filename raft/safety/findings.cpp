@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/judge/table.hpp"
 #include "raft/safety/known/follows.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"

@@ -91,6 +91,11 @@ class Harms {
     std::uint64_t bits_ = 0;
 };
 
+// An early warning often notices a bug before the check that names it in users' scenarios, scripts,
+// and failure folders. For example, read_covers_writes sees a stale index before a client sees the
+// stale value. It never takes the place of that check, so the failure keeps its ID.
+enum class Precedence : std::uint8_t { usual, early_warning };
+
 struct CheckRow {
     std::string_view name;   // in verdicts, IDs, and `must violate`
     std::string_view title;  // of a violation, as a headline
@@ -102,6 +107,7 @@ struct CheckRow {
     EvidenceSet or_needs{};  // if not empty, this is enough, too
     Gravity gravity{};       // of its worst violation; a variant or a situation may be lighter
     Harms leads_to{};        // directly; see harms_of()
+    Precedence precedence{};
 };
 
 namespace check_table {
@@ -110,6 +116,7 @@ using enum Check;
 using enum CheckKind;
 using enum Evidence;
 using enum Gravity;
+using enum Precedence;
 
 // Add new rows at the end, because the position of a row is part of the fingerprint.
 inline constexpr std::array rows = {
@@ -213,23 +220,24 @@ inline constexpr std::array rows = {
              EvidenceSet{roles}, EvidenceSet{}, hazard, Harms{linearizability}},
     CheckRow{"read_covers_writes", "A read may miss an acknowledged write", rule, "§6.4",
              "a read's index covers every write that was acknowledged before the read arrived",
-             EvidenceSet{}, EvidenceSet{}, hazard, Harms{linearizability}},
+             EvidenceSet{}, EvidenceSet{}, hazard, Harms{linearizability}, early_warning},
     CheckRow{"keeps_saved_vote", "A server takes back its saved vote", rule, "§3.8",
              "a saved vote isn't erased or changed within its term",
-             EvidenceSet{roles, votes, disk}, EvidenceSet{}, hazard, Harms{election_safety}},
+             EvidenceSet{roles, votes, disk}, EvidenceSet{}, hazard, Harms{election_safety},
+             early_warning},
     CheckRow{"members_as_requested", "The members change in a way that nobody asked for", rule,
              "§4.1", "the committed members are what some request asked for, or a step towards it",
-             EvidenceSet{members}, EvidenceSet{}, hazard, Harms::liveness()},
+             EvidenceSet{members}, EvidenceSet{}, hazard, Harms::liveness(), early_warning},
     CheckRow{"agreed_observations", "An application sees wrong data", property, "",
              "all servers observe the same at each position of a sequence, and a subscriber sees "
              "each position once and in order",
-             EvidenceSet{}, EvidenceSet{}, harm, Harms{linearizability}},
+             EvidenceSet{}, EvidenceSet{}, harm, Harms{linearizability}, early_warning},
     CheckRow{"committed_configuration", "A server ignores a committed change of members", rule,
              "§4.1, §4.2.2",
              "a server begins no election once it has committed a configuration without its vote, "
              "and neither stands nor proposes a change before it has applied a committed one",
              committed_log | EvidenceSet{members}, EvidenceSet{}, hazard,
-             Harms{election_safety, leader_completeness} | Harms::liveness()},
+             Harms{election_safety, leader_completeness} | Harms::liveness(), early_warning},
 };
 
 }  // namespace check_table
@@ -283,6 +291,11 @@ constexpr std::optional<Check> check_named(std::string_view name) {
     for (std::size_t i = 0; i < check_count; ++i)
         if (check_table::rows[i].name == name) return static_cast<Check>(i);
     return std::nullopt;
+}
+
+constexpr bool is_early_warning(std::string_view name) {
+    const std::optional<Check> check = check_named(name);
+    return check && check_row(*check).precedence == Precedence::early_warning;
 }
 
 // Returns all names, in the order of the table.

@@ -120,4 +120,30 @@ kv::OperationKind operation_kind(OperationKind kind) {
     return std::array{put, get, remove, append, cas}[static_cast<std::size_t>(kind)];
 }
 
+std::vector<std::uint8_t> kinds_of(MessageKind kind) {
+    using enum MessageKind;
+    // In the order of raft::MessageKind. The language counts pre-votes as votes, and doesn't count
+    // the other messages of a guest.
+    constexpr std::array counted_as = {request_vote,
+                                       request_vote_reply,
+                                       request_vote,
+                                       request_vote_reply,
+                                       append_entries,
+                                       append_entries_reply,
+                                       install_snapshot,
+                                       install_snapshot_reply,
+                                       timeout_now,
+                                       request,
+                                       reply,
+                                       any,
+                                       read_index,
+                                       read_index_reply};
+    static_assert(counted_as.size() == raft::message_kind_count);
+    std::vector<std::uint8_t> numbers;
+    for (std::uint8_t number = 0; number < counted_as.size(); ++number)
+        if (counted_as[number] != any && (kind == any || kind == counted_as[number]))
+            numbers.push_back(number);
+    return numbers;
+}
+
 }  // namespace whitewater::scenarios

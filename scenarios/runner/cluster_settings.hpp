@@ -1,6 +1,9 @@
 // Translates a scenario's setup into the settings of the cluster.
 #pragma once
 
+#include <cstdint>
+#include <vector>
+
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
 
@@ -16,5 +19,8 @@ Duration longest_latency(const Setup& setup);
 Duration recovery_bound(const Setup& setup);
 
 kv::OperationKind operation_kind(OperationKind kind);
+
+// Returns the values of raft::MessageKind that a word of the language stands for.
+std::vector<std::uint8_t> kinds_of(MessageKind kind);
 
 }  // namespace whitewater::scenarios

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <utility>
-#include "raft/judge/table.hpp"
 
 namespace whitewater::raft {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quality.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
 
@@ -18,7 +18,7 @@ constexpr std::size_t block_indent = 4;
 constexpr std::size_t widest_clause = 100;
 
 std::string padded(std::string text, std::size_t column, std::size_t least_gap) {
-    const auto width = static_cast<std::size_t>(columns_of(text));
+    const std::size_t width = count_characters(text);
     text.append(width + least_gap > column ? least_gap : column - width, ' ');
     return text;
 }

@@ -1,8 +1,6 @@
 // Saves message counts when the time comes, and subtracts them later.
 #include "scenarios/runner/conditions/message_counts.hpp"
 
-#include <array>
-
 #include "raft/consensus.hpp"
 
 namespace whitewater::scenarios {
@@ -76,32 +74,6 @@ std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSe
                     total += cluster_.world().messages_sent(number, a, b, test.answer) -
                              then.values[then.slot(number, a, b, test.answer)];
     return total;
-}
-
-std::vector<std::uint8_t> kinds_of(MessageKind kind) {
-    using enum MessageKind;
-    // In the order of raft::MessageKind. The language counts pre-votes as votes, and doesn't count
-    // the other messages of a guest.
-    constexpr std::array counted_as = {request_vote,
-                                       request_vote_reply,
-                                       request_vote,
-                                       request_vote_reply,
-                                       append_entries,
-                                       append_entries_reply,
-                                       install_snapshot,
-                                       install_snapshot_reply,
-                                       timeout_now,
-                                       request,
-                                       reply,
-                                       any,
-                                       read_index,
-                                       read_index_reply};
-    static_assert(counted_as.size() == kind_count);
-    std::vector<std::uint8_t> numbers;
-    for (std::uint8_t number = 0; number < kind_count; ++number)
-        if (counted_as[number] != any && (kind == any || kind == counted_as[number]))
-            numbers.push_back(number);
-    return numbers;
 }
 
 }  // namespace whitewater::scenarios

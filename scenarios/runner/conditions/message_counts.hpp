@@ -9,11 +9,9 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
-
-// Returns the values of raft::MessageKind that a word of the language stands for.
-std::vector<std::uint8_t> kinds_of(MessageKind kind);
 
 // Saves the message counts at each TIME in a condition `messages ... since TIME`.
 class MessageCounts : public sim::Actor {

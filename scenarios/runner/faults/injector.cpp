@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "scenarios/language/parse/grammar.hpp"
-#include "scenarios/runner/conditions/message_counts.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 #include "sim/fault.hpp"
 

@@ -1,4 +1,4 @@
-# Compiles the simulator to WebAssembly. tools/page/engine/build calls this with emscripten's toolchain.
+# Compiles the simulator to WebAssembly. `build` calls this with emscripten's toolchain.
 cmake_minimum_required(VERSION 3.25)
 project(whitewater_live LANGUAGES CXX)
 
