@@ -1,13 +1,11 @@
 // Records the actions of a call.
+#include "raft/guest/actions.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "raft/guest/files/own_store.hpp"
-#include "raft/guest/guest.hpp"
-#include "raft/guest/state/own_snapshots.hpp"
-#include "raft/guest/status_filter.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 
@@ -80,61 +78,15 @@ Envelope::Claim claim_of(const ww_message& message, const Promise& promise) {
     return may_promise && !is_told ? Envelope::Claim::unknown : Envelope::Claim::nothing;
 }
 
-// The last blocking save has marked the messages before it.
-void mark_sent_before_save(Call& call) {
-    for (auto earlier = call.actions.rbegin(); earlier != call.actions.rend(); ++earlier) {
-        const auto* saving = std::get_if<Call::Saving>(&*earlier);
-        if (saving != nullptr && saving->blocks) return;
-        if (auto* sending = std::get_if<Call::Sending>(&*earlier))
-            sending->message.precedes_save = true;
-    }
-}
-
 }  // namespace
 
-ww_save Guest::checked(ww_save save) {
-    CHECK(!hides_log(), "a server with WW_HIDDEN_LOG only writes files");
-    CHECK(is_possible({{save.term}, {save.voted_for}}), "there is no term {} with a vote for {}",
-          save.term, save.voted_for);
-    CHECK(std::max(save.first_index, save.compact_index) < number_limit, "an index is too high");
-    // Before version 5 of the header, the count didn't matter without a first index.
-    CHECK(save.first_index != 0 || save.entry_count == 0 || adapter_.functions().header_version < 5,
-          "there is no index 0; if your log begins there, add 1 to each index");
-    if (save.first_index == 0) save.entry_count = 0;
-    for (const ww_entry& entry : std::span(save.entries, save.entry_count))
-        CHECK(entry.kind != WW_WRAPPED_COMMAND || entry.tag <= entry.data.size,
-              "a wrapped command of {} bytes can't begin with {} of your own", entry.data.size,
-              entry.tag);
-    if (!has_own_state() || save.snapshot.index == 0) return save;
-    // It may have applied these entries in this call, so no status has shown that yet.
-    if (const Index end{save.snapshot.index};
-        end > applied_ && disk_.log().matches({{save.snapshot.term}, end}))
-        follow_own_applied(end);
-    save.snapshot = own_snapshots_->wrapped(save.snapshot);
-    return save;
-}
-
-OwnStore& Guest::own_store() {
-    CHECK(store_ != nullptr, "the server has no files; see WW_SUPPORTS_FILES");
-    return *store_;
-}
-
-void Guest::save(ww_save save) {
-    if (save.id != 0 && save.id <= last_save_)
-        return fail("adapter", "save_id",
-                    fmt::format("save() got the ID {} after {}", save.id, last_save_));
-    save = checked(save);
-    CHECK(!store_, "a server with files calls intend() and settle() instead");
-    if (save.snapshot.index != 0 || save.compact_index != 0) find_entries();
-    last_save_ = std::max(last_save_, save.id);
-    const std::size_t first_change = call_.changes.size();
-    Call::Saving saving{disk_.change(save, call_.bytes, call_.changes),
-                        save.id == 0 || adapter_.needs(WW_NEEDS_BLOCKING_WRITES),
-                        {first_change, call_.changes.size() - 1}};
-    saves_.push_back({saving.write.token, save.id, disk_.log().last().index});
-    if (saving.blocks && !adapter_.needs(WW_NEEDS_SAVES_FIRST)) mark_sent_before_save(call_);
-    call_.actions.emplace_back(std::move(saving));
-}
+ActionRecorder::ActionRecorder(Context& context, Applier& applier, const Store& store)
+    : context_(context),
+      applier_(applier),
+      store_(store),
+      filter_(context.settings.self, context.adapter.supports(WW_SUPPORTS_THREADS)
+                                         ? context.settings.election_min
+                                         : Duration{}) {}
 
 // Remembers a new message, or finds the one that a retransmission repeats. Returns nullopt if there
 // is none.
@@ -143,9 +95,9 @@ void Guest::save(ww_save save) {
 // then its TCP sends the acknowledgement again. That is no false promise: the original was judged
 // when it left, and the network could have delayed it for just as long. So the mark can hide
 // nothing as long as the copy has the same bytes and labels, and waits for the same save.
-std::optional<Guest::Original> Guest::original_of(const ww_message& message) {
+std::optional<ActionRecorder::Original> ActionRecorder::original_of(const ww_message& message) {
     Original own{.after_save = message.after_save};
-    if (adapter_.supports(WW_RETRANSMITS)) {
+    if (context_.adapter.supports(WW_RETRANSMITS)) {
         own.hash = hash_bytes(view_of(message.data), combine(message.term, mix(message.index)));
         for (const std::uint32_t label : {message.to, message.kind, message.accepted})
             own.hash = combine(own.hash, label);
@@ -157,29 +109,34 @@ std::optional<Guest::Original> Guest::original_of(const ww_message& message) {
     return found == originals_.rend() ? std::nullopt : std::optional(*found);
 }
 
-void Guest::send(const ww_message& message) {
-    CHECK(!is_recovering(), "call recovered() first");
+void ActionRecorder::send(const ww_message& message) {
+    CHECK(!store_.is_recovering(), "call recovered() first");
     const NodeId to{message.to};
-    const NodeSet servers = settings_.voters | settings_.learners | settings_.spares;
-    if (to == settings_.self)
-        return fail(
+    const NodeSet servers =
+        context_.settings.voters | context_.settings.learners | context_.settings.spares;
+    if (to == context_.settings.self)
+        return context_.fail(
             "adapter", "receiver",
             "send() got the sender as the receiver; let the adapter hand such messages back");
     const bool exists = is_node(to) && servers.contains(to);
-    if (!exists && adapter_.supports(WW_SUPPORTS_STREAMS)) return;  // it may dial any address
+    if (!exists && context_.adapter.supports(WW_SUPPORTS_STREAMS))
+        return;  // it may dial any address
     if (!exists)
-        return fail("adapter", "receiver", fmt::format("send() got the receiver {}", message.to));
+        return context_.fail("adapter", "receiver",
+                             fmt::format("send() got the receiver {}", message.to));
     if (message.kind >= std::size(message_kinds))
-        return fail("adapter", "message_kind", fmt::format("send() got the kind {}", message.kind));
+        return context_.fail("adapter", "message_kind",
+                             fmt::format("send() got the kind {}", message.kind));
     const std::optional<Original> original = original_of(message);
     if (!original)
-        return fail("adapter", "retransmission",
-                    fmt::format("send() got a retransmission to {}, but no earlier message of this "
-                                "start was the same, or WW_RETRANSMITS isn't declared",
-                                name_of(to)));
+        return context_.fail(
+            "adapter", "retransmission",
+            fmt::format("send() got a retransmission to {}, but no earlier message of this "
+                        "start was the same, or WW_RETRANSMITS isn't declared",
+                        name_of(to)));
     awaited_ = std::max(awaited_, message.after_save);
-    auto& sending =
-        std::get<Call::Sending>(call_.actions.emplace_back(std::in_place_type<Call::Sending>));
+    auto& sending = std::get<Call::Sending>(
+        context_.call.actions.emplace_back(std::in_place_type<Call::Sending>));
     sending.after_save = std::max(message.after_save, original->after_save);
     Outgoing& outgoing = sending.message;
     outgoing.to = to;
@@ -187,80 +144,78 @@ void Guest::send(const ww_message& message) {
     outgoing.term = {message.term};
     outgoing.index = {message.index};
     outgoing.promise = promise_of(message);
-    filter_->sends(outgoing);
+    filter_.sends(outgoing);
     outgoing.is_retransmission = message.is_retransmission != 0;
     const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
-    const Envelope envelope{settings_.incarnation, ++sent_[to.value],
+    const Envelope envelope{context_.settings.incarnation, ++sent_[to.value],
                             is_vote ? outgoing.term : Term{}, outgoing.kind,
                             claim_of(message, outgoing.promise)};
     if (envelope.claim == Envelope::Claim::unknown) {
-        if (message.kind == WW_REQUEST_VOTE_REPLY) observer_.missing(Evidence::votes_sent);
-        if (message.kind == WW_APPEND_ENTRIES_REPLY) observer_.missing(Evidence::acks_sent);
+        if (message.kind == WW_REQUEST_VOTE_REPLY) context_.observer.missing(Evidence::votes_sent);
+        if (message.kind == WW_APPEND_ENTRIES_REPLY) context_.observer.missing(Evidence::acks_sent);
     }
-    const auto begin = static_cast<std::uint32_t>(call_.bytes.size());
-    envelope.write(call_.bytes);
-    outgoing.bytes = {begin, append(view_of(message.data), call_.bytes).end};
+    const auto begin = static_cast<std::uint32_t>(context_.call.bytes.size());
+    envelope.write(context_.call.bytes);
+    outgoing.bytes = {begin, append(view_of(message.data), context_.call.bytes).end};
     outgoing.content = content_of(message);
-    if (!settings_.is_recorded || message.text == nullptr) return;
-    const ByteRange text = append(as_bytes(message.text), call_.bytes);
+    if (!context_.settings.is_recorded || message.text == nullptr) return;
+    const ByteRange text = append(as_bytes(message.text), context_.call.bytes);
     outgoing.text_size = text.end - text.begin;
     outgoing.bytes.end = text.end;
 }
 
-void Guest::report() {
+void ActionRecorder::require_awaited_saves() {
+    if (awaited_ > store_.last_save_id())
+        context_.fail("adapter", "unknown_save",
+                      fmt::format("a message waits for save {}, which doesn't exist", awaited_));
+}
+
+void ActionRecorder::report(When when) {
     ww_status status{};
     status.struct_size = sizeof status;
-    adapter_.functions().status(server_, &status);
+    context_.adapter.functions().status(context_.server, &status);
     const Index applied{status.applied_index};
     // Within a call, the log may still have entries that a later save replaces.
-    if (!harness_->is_in_call && has_own_state())
-        follow_own_applied(applied);
-    else if (!harness_->is_in_call && applied > reporter_.bootstrapped())
-        apply_others(applied);
+    if (when == When::after_call) applier_.follow_status(applied);
     // A durable state machine is ahead of the commit index after a restart.
-    if (has_own_state())
-        status.commit_index = std::max(status.commit_index, std::min(applied, applied_).value);
-    report(status);
+    if (context_.has_own_state())
+        status.commit_index =
+            std::max(status.commit_index, std::min(applied, applier_.applied()).value);
+    report_status(status, when);
 }
 
-void Guest::report(const ww_status& status) {
-    call_.report(status, members_.size());
-    if (is_recovering()) return;
-    // A blocking save has ended by the time that this status takes effect.
-    const bool is_saving =
-        store_ ? store_->is_writing()
-               : std::any_of(saves_.begin(), saves_.end(), [](Save each) { return each.id != 0; });
-    filter_->filter(call_.statuses[call_.status_count - 1],
-                    {now_us_, disk_.hard_state(), disk_.log().last().term,
-                     harness_->is_in_call || call_.leaves || is_saving});
+void ActionRecorder::report_status(const ww_status& status, When when) {
+    Call& call = context_.call;
+    call.report(status, context_.first_members.size());
+    if (store_.is_recovering()) return;
+    const bool is_waiting = when == When::within_call || call.leaves || store_.is_writing();
+    filter_.filter(call.statuses[call.status_count - 1],
+                   {context_.clock.now_us, context_.disk.hard_state(),
+                    context_.disk.log().last().term, is_waiting});
 }
 
-void Guest::note(std::string_view line) {
-    if (settings_.is_recorded) effects_->notes.push_back(append(as_bytes(line), effects_->bytes));
-}
-
-void Guest::stall(std::uint64_t duration_us, std::string_view place) {
+void ActionRecorder::stall(std::uint64_t duration_us, std::string_view place) {
     CHECK(duration_us < number_limit, "the duration is too long");
-    filter_->stalls_until(now_us_ + static_cast<std::int64_t>(duration_us));
-    effects_->stalls.push_back(
+    filter_.stalls_until(context_.clock.now_us + static_cast<std::int64_t>(duration_us));
+    context_.effects->stalls.push_back(
         {microseconds(static_cast<std::int64_t>(duration_us)),
-         append(as_bytes(settings_.is_recorded ? place : ""), effects_->bytes)});
+         append(as_bytes(context_.settings.is_recorded ? place : ""), context_.effects->bytes)});
 }
 
-// Odd numbers are reads, and even ones are proposals.
-void Guest::refuse(std::uint64_t id, NodeId leader) {
+void ActionRecorder::refuse(std::uint64_t id, NodeId leader) {
     if (id % 2 == 1)
-        call_.actions.emplace_back(
+        context_.call.actions.emplace_back(
             ReadAnswer{{id / 2}, ReadAnswer::Answer::not_leader, {}, leader});
     else
-        call_.actions.emplace_back(Refused{{id / 2}, leader});
+        context_.call.actions.emplace_back(Refused{{id / 2}, leader});
 }
 
-void Guest::serve_read(std::uint64_t id, Index index) {
+void ActionRecorder::serve_read(std::uint64_t id, Index index) {
     if (id % 2 == 0)
-        return fail("adapter", "not_a_read",
-                    fmt::format("serve_read() got {}, which is not a read", id));
-    call_.actions.emplace_back(ReadAnswer{{id / 2}, ReadAnswer::Answer::at_index, index, nobody});
+        return context_.fail("adapter", "not_a_read",
+                             fmt::format("serve_read() got {}, which is not a read", id));
+    context_.call.actions.emplace_back(
+        ReadAnswer{{id / 2}, ReadAnswer::Answer::at_index, index, nobody});
 }
 
 }  // namespace whitewater::raft::guest

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <variant>
 #include <vector>
 
-#include <optional>
 #include "raft/consensus.hpp"
 #include "raft/guest/disk_files.hpp"
 #include "raft/guest/whitewater.h"
@@ -30,6 +30,17 @@ struct Demand {
         bytes += std::min(more_bytes, most_bytes + 1);
     }
 };
+
+// Appends `data` to `out`, and returns where it is.
+inline ByteRange append(ByteView data, Bytes& out) {
+    const auto begin = static_cast<std::uint32_t>(out.size());
+    out.insert(out.end(), data.begin(), data.end());
+    return {begin, static_cast<std::uint32_t>(out.size())};
+}
+
+inline ByteView part_of(ByteView bytes, ByteRange range) {
+    return bytes.subspan(range.begin, range.end - range.begin);
+}
 
 // The byte ranges refer to Call::bytes.
 struct Call {

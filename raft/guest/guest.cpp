@@ -4,46 +4,33 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 #include <utility>
 
-#include "raft/guest/files/own_store.hpp"
-#include "raft/guest/sealed_state.hpp"
-#include "raft/guest/state/own_snapshots.hpp"
+#include "raft/guest/actions.hpp"
+#include "raft/guest/planning.hpp"
+#include "raft/guest/playback.hpp"
 #include "raft/guest/state/request.hpp"
-#include "raft/guest/status_filter.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
 
 namespace whitewater::raft::guest {
 
-namespace {
-
-// The adapter gets one number for both proposals and reads.
-std::uint64_t event_id(ProposalId id) {
-    return id.value * 2;
-}
-std::uint64_t event_id(ReadId id) {
-    return id.value * 2 + 1;
-}
-
-}  // namespace
-
 Guest::Guest(Adapter& adapter, const Settings& settings, FolderMaker make_folder)
-    : adapter_(adapter),
-      settings_(settings),
+    : context_(std::make_unique<Context>(adapter, settings)),
       harness_(std::make_unique<Harness>(*this)),
-      members_(members_of(Configuration(settings.voters, settings.learners))),
-      make_folder_(make_folder),
-      filter_(std::make_unique<StatusFilter>(settings.self, adapter.supports(WW_SUPPORTS_THREADS)
-                                                                ? settings.election_min
-                                                                : Duration{})),
-      observer_(settings.self, configuration_of(members_)) {
+      make_folder_(make_folder) {
     if (adapter.needs(WW_NEEDS_ORDERED_LINKS)) links_.emplace();
 }
 
 Guest::~Guest() {
-    if (server_ != nullptr) adapter_.functions().crash(server_);
+    if (context_->server != nullptr) context_->adapter.functions().crash(context_->server);
+}
+
+void Guest::attach(const StateMachine& machine) {
+    context_->machine = &machine;
+    context_->reporter.attach(machine);
 }
 
 Committed Guest::committed(Index) const {
@@ -51,15 +38,14 @@ Committed Guest::committed(Index) const {
 }
 
 std::string Guest::stacks() const {
-    const auto function = adapter_.functions().stacks;
-    const char* lines = function == nullptr || server_ == nullptr ? nullptr : function(server_);
+    const auto function = context_->adapter.functions().stacks;
+    const char* lines =
+        function == nullptr || context_->server == nullptr ? nullptr : function(context_->server);
     return lines == nullptr ? "" : lines;
 }
 
 void Guest::step(LocalTime now, const Input& input, Effects& effects) {
-    effects.clear();
-    effects_ = &effects;
-    set_clock(now);
+    begin_step(now, effects);
     std::visit(Overloaded{
                    [this](const DeadlinePassed&) { deadline_passed(); },
                    [this](const Packet& packet) { accept(packet); },
@@ -79,42 +65,29 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
 }
 
 void Guest::resume(Effects& effects) {
-    effects.clear();
-    effects_ = &effects;
-    if (failure_) throw ConsensusFailure(*failure_);
+    begin_step(context_->clock.machine, effects);
+    if (context_->failure) throw ConsensusFailure(*context_->failure);
     go_on();
     conclude();
 }
 
 bool Guest::shut_down(LocalTime now, Effects& effects) {
-    if (!adapter_.supports(WW_SUPPORTS_SHUTDOWN) || is_recovering()) return false;
-    effects.clear();
-    effects_ = &effects;
-    set_clock(now);
+    if (!context_->adapter.supports(WW_SUPPORTS_SHUTDOWN) || store_->is_recovering()) return false;
+    begin_step(now, effects);
     accept(Event{WW_SHUT_DOWN});
     conclude();
     return true;
 }
 
-bool Guest::is_blocked() const {
-    return blocked_until_ > durable_ || applies_at_us_ != 0 || (store_ && store_->awaits_sync());
-}
-
-bool Guest::is_recovering() const {
-    return store_ && !store_->has_recovered();
-}
-
-// If the machine's clock was set back, the server's clock stands still and then goes on. Programs
-// that read the monotonic clock notice as little of such a change.
-void Guest::set_clock(LocalTime now) {
-    machine_now_ = now;
-    clock_offset_ = std::max(clock_offset_, now_us_ - now.us);
-    now_us_ = now.us + clock_offset_;
+void Guest::begin_step(LocalTime now, Effects& effects) {
+    effects.clear();
+    context_->effects = &effects;
+    context_->clock.set(now);
 }
 
 void Guest::accept(const Packet& packet) {
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
-    if (envelope && envelope->number == 0 && adapter_.supports(WW_SUPPORTS_STREAMS))
+    if (envelope && envelope->number == 0 && context_->adapter.supports(WW_SUPPORTS_STREAMS))
         return accept(Event{WW_PEER_ENDED, {}, envelope->incarnation, packet.from});
     if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
     accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind,
@@ -124,33 +97,16 @@ void Guest::accept(const Packet& packet) {
 void Guest::accept(const Propose& proposal) {
     if (proposal.is_operation)
         return accept(Event{WW_OPERATION, proposal.command, proposal.id.value});
-    effects_->proposed = Proposed{Proposed::Answer::later, {}, nobody};
-    if (!has_own_state()) return accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
-    if (is_recovering()) return effects_->refused.push_back({proposal.id, nobody});
+    context_->effects->proposed = Proposed{Proposed::Answer::later, {}, nobody};
+    if (!context_->has_own_state())
+        return accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
+    if (store_->is_recovering()) return context_->effects->refused.push_back({proposal.id, nobody});
     accept(Event{WW_REQUEST, proposal.command, event_id(proposal.id)});
 }
 
 void Guest::accept(const Compact& state) {
-    const Index index = offered_ = state.applied;
-    if (index <= disk_.snapshot().last().index) return;
-    if (has_own_state()) return accept(Event{WW_SNAPSHOT_TAKEN, {}, index.value});
-    if (index > disk_.log().last().index) return;
-    const Snapshot sealed = SealedState::seal(state, disk_.log(), disk_.configured_at(index));
-    if (has_applied(index)) return accept(Event{WW_SNAPSHOT_TAKEN, sealed.bytes(), index.value});
-    early_state_ = sealed;
-}
-
-// The state machine passes entries without a command as soon as they are committed. A server that
-// reports its applied index may get there later, for example once they are on its disk.
-bool Guest::has_applied(Index index) const {
-    const bool never_says = said_applied_ == Index{} && last_command_ != Index{};
-    return never_says || index <= std::max(said_applied_, last_command_);
-}
-
-bool Guest::is_early_state_due() const {
-    if (!early_state_) return false;
-    const Index index = early_state_->last().index;
-    return index > disk_.snapshot().last().index && has_applied(index);
+    if (const std::optional<Snapshot> snapshot = applier_->offer(state))
+        accept(Event{WW_SNAPSHOT_TAKEN, snapshot->bytes(), state.applied.value});
 }
 
 void Guest::accept(const ChangeMembers& request) {
@@ -162,42 +118,92 @@ void Guest::accept(const ChangeMembers& request) {
 
 // Delivers the event now, or keeps it while the server is busy.
 void Guest::accept(const Event& event) {
-    if (is_recovering() && event.kind != WW_FILE_SYNCED) return;  // it isn't listening yet
-    if (!is_busy()) return deliver(event);
+    if (store_->is_recovering() && event.kind != WW_FILE_SYNCED) return;  // it isn't listening yet
+    if (!playback_->is_busy()) return deliver(event);
     waiting_.push_back(
-        {event, Bytes(event.data.begin(), event.data.end()), observer_.configured()});
+        {event, Bytes(event.data.begin(), event.data.end()), context_->observer.configured()});
 }
 
 void Guest::deadline_passed() {
-    if (applies_at_us_ != 0 && applies_at_us_ <= now_us_) {
-        applies_at_us_ = 0;
+    const std::int64_t applies_at_us = playback_->applies_at_us();
+    if (applies_at_us != 0 && applies_at_us <= context_->clock.now_us) {
+        playback_->stop_waiting();
         return go_on();
     }
-    if (tick_us_ == 0 || now_us_ < tick_us_ || is_busy()) return;
-    if (adapter_.needs(WW_NEEDS_RETIREMENT)) retire_if_removed();
+    if (tick_us_ == 0 || context_->clock.now_us < tick_us_ || playback_->is_busy()) return;
+    if (context_->adapter.needs(WW_NEEDS_RETIREMENT)) retire_if_removed();
     deliver({WW_TICK});
 }
 
-std::uint64_t Guest::told_apply_delay_us() const {
-    if (state_machine_ == nullptr || !adapter_.supports(WW_SUPPORTS_LATE_APPLYING)) return 0;
-    return static_cast<std::uint64_t>(state_machine_->delay().us);
+void Guest::retire_if_removed() {
+    if (context_->clock.now_us < next_retirement_us_) return;
+    const NodeId voter = successor_of_removed_leader(*context_, successor_);
+    if (voter == nobody) return;
+    successor_ = voter;
+    next_retirement_us_ = context_->clock.now_us + context_->settings.election_max.us;
+    waiting_.push_back({{WW_TRANSFER_LEADERSHIP, {}, 0, voter}, {}, {}});
 }
 
-std::uint32_t Guest::told_disk_faults() const {
-    return store_ ? state_machine_->own_disk().errors : 0;
+void Guest::synced(const Synced& sync) {
+    const NodeId has_failed{sync.outcome == SyncOutcome::failed ? 1U : 0U};
+    switch (store_->synced(sync)) {
+        case Store::Wakeup::none:
+            return;
+        case Store::Wakeup::saved:
+            // The checkers learn of this save only with the current Effects, so they can't tell yet
+            // whether it has made a commit index true.
+            playback_->hold_commit();
+            go_on();
+            return playback_->release_commit();
+        case Store::Wakeup::unblocked:
+            return go_on();
+        case Store::Wakeup::file_synced:
+            return accept(Event{WW_FILE_SYNCED, {}, sync.token.value, has_failed});
+    }
+}
+
+// Plays more of the call, or delivers one event that had to wait. So the state machine has all
+// commands of one call before the next begins.
+void Guest::go_on() {
+    if (playback_->is_blocked()) return;
+    if (context_->call.leaves || playback_->has_actions_left()) return playback_->play();
+    if (playback_->has_open_commit()) return playback_->follow_commit();
+    if (store_->saved_id() != 0) return deliver({WW_SAVED, {}, store_->take_saved_id()});
+    if (applier_->is_early_snapshot_due()) {
+        const Snapshot state = applier_->take_early_snapshot();
+        return deliver({WW_SNAPSHOT_TAKEN, state.bytes(), state.last().index.value});
+    }
+    if (waiting_.empty()) return;
+    Waiting next = std::move(waiting_.front());
+    waiting_.pop_front();
+    next.event.data = next.data;
+    // The target follows from members that are outdated now. The administrator will ask again.
+    const bool is_stale =
+        next.event.kind == WW_CHANGE_MEMBERS && next.configured != context_->observer.configured();
+    if (!is_stale) deliver(next.event);
 }
 
 void Guest::deliver(const Event& event) {
-    if (event.kind == WW_SHUT_DOWN) stays_member_ = true;
+    if (event.kind == WW_SHUT_DOWN) context_->stays_member = true;
+    if (event.kind == WW_CHANGE_MEMBERS) return deliver_change(event);
+    call_step(event);
+}
+
+void Guest::deliver_change(const Event& request) {
     // A whole server has removed n3, but nobody knows before it has applied all else. The target
     // still has n3, and would add it again. The administrator will ask once more.
-    if (event.kind == WW_CHANGE_MEMBERS && hides_log() &&
-        !observer_.uses_members_of(latest_status()))
+    if (context_->hides_log() && !context_->observer.uses_members_of(context_->latest_status()))
         return;
-    if (event.kind == WW_CHANGE_MEMBERS) reporter_.asked_to_change_members();
-    if (event.kind == WW_CHANGE_MEMBERS && adapter_.supports(WW_PLANNED_CHANGES))
-        return deliver_next_step(event);
-    call_step(event);
+    context_->reporter.asked_to_change_members();
+    if (!context_->adapter.supports(WW_PLANNED_CHANGES)) return call_step(request);
+    std::vector<ww_member> target(request.data.size() / sizeof(ww_member));
+    std::memcpy(target.data(), request.data.data(), request.data.size());
+    using Method = ChangeMembers::Method;
+    const Method method = request.peer == nobody ? Method::single_server : Method::joint;
+    const std::vector<ww_change> step = next_changes(*context_, configuration_of(target), method);
+    if (step.empty()) return;
+    call_step(
+        {WW_CHANGE_STEP, view_of({step.data(), step.size() * sizeof(ww_change)}), 0, request.peer});
 }
 
 void Guest::call_step(const Event& event) {
@@ -205,59 +211,90 @@ void Guest::call_step(const Event& event) {
     out.struct_size = sizeof out;
     out.kind = event.kind;
     out.peer = event.peer.value;
-    out.now_us = static_cast<std::uint64_t>(now_us_);
+    out.now_us = static_cast<std::uint64_t>(context_->clock.now_us);
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
     out.apply_delay_us = told_apply_delay_us();
-    out.disk_faults = told_disk_faults();
+    out.disk_faults = store_->disk_faults();
     ww_request request;
     if (event.kind == WW_REQUEST) out.request = &(request = request_in(event.data));
-    const ServerCall call(settings_.self, word_for(event),
+    const ServerCall call(context_->settings.self, word_for(event),
                           event.kind == WW_MESSAGE ? event.peer : nobody);
     begin_call();
-    if (event.kind == WW_MESSAGE) call_.message = event.message;
-    if (!hides_log()) observer_.got_event(event.peer, event.claim);
-    if (event.vote != Term{}) observer_.got_vote(event.peer, event.vote);
-    with_first_failure([&] { adapter_.step(server_, out); });
+    if (event.kind == WW_MESSAGE) context_->call.message = event.message;
+    if (!context_->hides_log()) context_->observer.got_event(event.peer, event.claim);
+    if (event.vote != Term{}) context_->observer.got_vote(event.peer, event.vote);
+    try {
+        context_->adapter.step(context_->server, out);
+    } catch (const ConsensusFailure&) {
+        rethrow_first_failure();
+    }
     end_call();
 }
 
 void Guest::begin_call() {
-    call_.clear();
-    played_ = 0;
-    has_applied_in_call_ = false;
-    reporter_.begin_call();
-    if (store_) store_->begin_call();
+    context_->call.clear();
+    context_->reporter.begin_call();
+    store_->begin_call();
+    playback_->begin_call();
     harness_->is_in_call = true;
+}
+
+// n1's store has lost its snapshot, and the library panics in the same call because it misses
+// entries. The loss is the bug, so this throws that instead. REQUIRES: the panic is being handled.
+void Guest::rethrow_first_failure() const {
+    const std::optional<ConsensusFailure>& first = context_->failure;
+    if (first && first->name == "storage") throw ConsensusFailure(*first);
+    throw;
 }
 
 // A failure ends the run, but the lines that the server has logged, and what its store has
 // recovered, still belong in the trace.
 void Guest::end_call() {
     harness_->is_in_call = false;
-    require_entries();
-    if (awaited_ > last_save_)
-        fail("adapter", "unknown_save",
-             fmt::format("a message waits for save {}, which doesn't exist", awaited_));
-    if (failure_ && effects_->notes.empty() && !store_) throw ConsensusFailure(*failure_);
-    if (failure_) return;
-    report();
-    const ww_status& status = latest_status();
+    applier_->require_entries();
+    recorder_->require_awaited_saves();
+    if (context_->failure && context_->effects->notes.empty() &&
+        !context_->adapter.has_files(context_->settings.options))
+        throw ConsensusFailure(*context_->failure);
+    if (context_->failure) return;
+    recorder_->report(ActionRecorder::When::after_call);
+    const ww_status& status = context_->latest_status();
     if (status.role == WW_CANDIDATE && status.term < WW_TERM(1, 0) &&
-        adapter_.supports(WW_PAIRED_TERMS))
-        fail("adapter", "paired_terms",
-             fmt::format("it stands in term {}, which is no pair; report each term as "
-                         "WW_TERM(round, candidate), also those of entries and messages",
-                         status.term));
+        context_->adapter.supports(WW_PAIRED_TERMS))
+        context_->fail("adapter", "paired_terms",
+                       fmt::format("it stands in term {}, which is no pair; report each term as "
+                                   "WW_TERM(round, candidate), also those of entries and messages",
+                                   status.term));
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
-    said_applied_ = {status.applied_index};
-    may_follow_commit_ = true;
-    lease_end_us_ = std::min(lease_end_us_, static_cast<std::int64_t>(status.lease_end_us));
-    if (adapter_.needs(WW_NEEDS_SAVES_FIRST))
-        std::stable_partition(call_.actions.begin(), call_.actions.end(), [](const auto& action) {
-            return std::holds_alternative<Call::Saving>(action);
-        });
-    play();
+    applier_->remember_status(status);
+    playback_->end_call();
+}
+
+void Guest::conclude() {
+    Effects& effects = *context_->effects;
+    const Clock& clock = context_->clock;
+    context_->observer.take(effects.observations);
+    effects.durable = store_->durable();
+    effects.has_formed = context_->has_formed && !playback_->is_busy();
+    const bool has_work = playback_->is_busy() || store_->saved_id() != 0 || !waiting_.empty() ||
+                          applier_->is_early_snapshot_due() || playback_->has_open_commit();
+    effects.has_more =
+        context_->failure || (has_work && !playback_->is_blocked() && !effects.has_left);
+    effects.wants_snapshot = !has_work && applier_->wants_snapshot();
+    effects.lease_end.reset();
+    if (const std::int64_t end_us = playback_->lease_end_us(); end_us != 0)
+        effects.lease_end = LocalTime{end_us - clock.offset_us};
+    const std::int64_t due_us = playback_->is_blocked() ? playback_->applies_at_us() : tick_us_;
+    if (due_us == 0) return;
+    effects.deadline =
+        clock.machine + microseconds(std::max<std::int64_t>(0, due_us - clock.now_us));
+}
+
+std::uint64_t Guest::told_apply_delay_us() const {
+    if (context_->machine == nullptr || !context_->adapter.supports(WW_SUPPORTS_LATE_APPLYING))
+        return 0;
+    return static_cast<std::uint64_t>(context_->machine->delay().us);
 }
 
 // Returns the word for Activity::call. IDs contain it, so it never changes.
@@ -291,66 +328,6 @@ std::string_view Guest::word_for(const Event& event) {
         default:
             return event.message < MessageKind::other ? name_of(event.message) : "message";
     }
-}
-
-void Guest::synced(const Synced& sync) {
-    if (store_) return store_->synced(sync);
-    if (sync.outcome == SyncOutcome::failed) {
-        effects_->halted = true;
-        return;
-    }
-    disk_.synced(sync, *effects_);
-    if (disk_.durable() <= durable_) return;
-    durable_ = disk_.durable();
-    Index last = disk_.log().base().index;
-    for (; !saves_.empty() && saves_.front().token <= durable_; saves_.pop_front()) {
-        if (saves_.front().id != 0) saved_ = saves_.front().id;
-        last = saves_.front().last;
-    }
-    reporter_.persisted(durable_, last);
-    may_follow_commit_ = false;  // not before the checkers know of this save
-    go_on();
-    may_follow_commit_ = true;
-}
-
-// Plays more of the call, or delivers one event that had to wait. So the state machine has all
-// commands of one call before the next begins.
-void Guest::go_on() {
-    if (is_blocked()) return;
-    if (call_.leaves || played_ < call_.actions.size()) return play();
-    if (has_open_commit()) return follow_commit();
-    if (saved_ != 0) return deliver({WW_SAVED, {}, std::exchange(saved_, 0)});
-    if (is_early_state_due()) {
-        const Snapshot state = *std::exchange(early_state_, std::nullopt);
-        return deliver({WW_SNAPSHOT_TAKEN, state.bytes(), state.last().index.value});
-    }
-    if (waiting_.empty()) return;
-    Waiting next = std::move(waiting_.front());
-    waiting_.pop_front();
-    next.event.data = next.data;
-    // The target follows from members that are outdated now. The administrator will ask again.
-    const bool is_stale =
-        next.event.kind == WW_CHANGE_MEMBERS && next.configured != observer_.configured();
-    if (!is_stale) deliver(next.event);
-}
-
-void Guest::conclude() {
-    observer_.take(effects_->observations);
-    effects_->durable = durable_;
-    effects_->has_formed = has_formed_ && !is_busy();
-    const bool has_work =
-        is_busy() || saved_ != 0 || !waiting_.empty() || is_early_state_due() || has_open_commit();
-    effects_->has_more = failure_ || (has_work && !is_blocked() && !effects_->has_left);
-    const std::uint64_t every = settings_.snapshot_every;
-    const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||
-                        (offered_ < wanted_ && wanted_ <= applied_);
-    effects_->wants_snapshot = is_due && !has_work && adapter_.supports(WW_SUPPORTS_SNAPSHOTS);
-    effects_->lease_end.reset();
-    if (lease_end_us_ != 0) effects_->lease_end = LocalTime{lease_end_us_ - clock_offset_};
-    const std::int64_t due_us = is_blocked() ? applies_at_us_ : tick_us_;
-    if (due_us == 0) return;
-    const std::int64_t wait = std::max<std::int64_t>(0, due_us - now_us_);
-    effects_->deadline = machine_now_ + microseconds(wait);
 }
 
 }  // namespace whitewater::raft::guest

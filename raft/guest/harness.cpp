@@ -5,18 +5,16 @@
 #include <new>
 #include <utility>
 
+#include "raft/guest/actions.hpp"
 #include "raft/guest/files/own_store.hpp"
 #include "raft/guest/guest.hpp"
+#include "raft/guest/state/own_state.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/check_failure.hpp"
 
 namespace whitewater::raft::guest {
 
 namespace {
-
-std::string text_or_empty(const char* given) {
-    return given == nullptr ? "" : given;
-}
 
 Demand demand_of(const ww_save& save) {
     Demand demand;
@@ -32,58 +30,70 @@ Demand demand_of(const ww_save& save) {
     return demand;
 }
 
+// Returns false if the call is beyond its limits. An adapter that goes on to twice as much is
+// probably in an endless loop. Only an exception can end that, even if it may crash the adapter.
+bool admit(Demand demand, Context& context) {
+    Demand& sum = context.call.demand;
+    const bool is_endless = sum.actions > 2 * most_actions || sum.bytes > 2 * most_bytes;
+    if (is_endless && context.failure) throw ConsensusFailure(*context.failure);
+    sum.add(demand.actions, demand.bytes);
+    if (sum.actions <= most_actions && sum.bytes <= most_bytes) return true;
+    if (context.failure) return false;
+    const bool is_count = sum.actions > most_actions;
+    context.fail(
+        "too much", is_count ? "actions" : "bytes",
+        fmt::format("one call of the adapter exceeds the limit of {}; look for an endless loop or "
+                    "a wrong size, or spread the work over several calls",
+                    is_count ? fmt::format("{} actions", most_actions)
+                             : fmt::format("{} MiB", most_bytes >> 20)));
+    return false;
+}
+
+OwnStore& own_store(Store& store) {
+    auto* own = dynamic_cast<OwnStore*>(&store);
+    CHECK(own != nullptr, "the server has no files; see WW_SUPPORTS_FILES");
+    return *own;
+}
+
+void require_our_state(const Context& context) {
+    CHECK(!context.has_own_state(),
+          "with WW_OWN_STATE, call answer(), and report the applied index in the status");
+}
+
 }  // namespace
 
 // Calls `act` with the guest. No exception may pass through the adapter, so a failure is kept until
 // the call returns. After a failure or leave(), the rest of the call has no effect.
 template <class Act>
-void Guest::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
+void Harness::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
-    Guest& guest = ours.owner;
+    Context& context = *ours.owner.context_;
     if (!ours.is_in_call)
-        return guest.fail("adapter", "outside_of_call",
-                          fmt::format("{}() was called outside of start() and step()", function));
-    if (!guest.admit(demand) || guest.failure_) return;
+        return context.fail("adapter", "outside_of_call",
+                            fmt::format("{}() was called outside of start() and step()", function));
+    if (!admit(demand, context) || context.failure) return;
     // Another thread may still write to the real folder, which must not pass for an unreported
     // change.
-    if (guest.call_.leaves && std::string_view(function) != "change_file") return;
+    if (context.call.leaves && std::string_view(function) != "change_file") return;
     try {
-        act(guest);
+        act(ours.owner);
     } catch (const ConsensusFailure& failure) {
-        guest.failure_ = failure;
+        context.failure = failure;
     } catch (const CheckFailure& failure) {
-        guest.fail("adapter", "bad_argument", fmt::format("{}(): {}", function, failure.what()));
+        context.fail("adapter", "bad_argument", fmt::format("{}(): {}", function, failure.what()));
     } catch (const std::bad_alloc&) {
-        guest.fail("too much", "memory",
-                   fmt::format("there is not enough memory for {}(); allow more, or let the "
-                               "server do less in one call",
-                               function));
+        context.fail("too much", "memory",
+                     fmt::format("there is not enough memory for {}(); allow more, or let the "
+                                 "server do less in one call",
+                                 function));
     }
-}
-
-// Returns false if the call is beyond its limits. An adapter that goes on to twice as much is
-// probably in an endless loop. Only an exception can end that, even if it may crash the adapter.
-bool Guest::admit(Demand demand) {
-    Demand& sum = call_.demand;
-    const bool is_endless = sum.actions > 2 * most_actions || sum.bytes > 2 * most_bytes;
-    if (is_endless && failure_) throw ConsensusFailure(*failure_);
-    sum.add(demand.actions, demand.bytes);
-    if (sum.actions <= most_actions && sum.bytes <= most_bytes) return true;
-    if (failure_) return false;
-    const bool is_count = sum.actions > most_actions;
-    fail("too much", is_count ? "actions" : "bytes",
-         fmt::format("one call of the adapter exceeds the limit of {}; look for an endless loop or "
-                     "a wrong size, or spread the work over several calls",
-                     is_count ? fmt::format("{} actions", most_actions)
-                              : fmt::format("{} MiB", most_bytes >> 20)));
-    return false;
 }
 
 Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     struct_size = sizeof(ww_harness);
     save = [](ww_harness* h, const ww_save* given) {
         const ww_save whole = complete(*given);
-        Guest::perform(h, "save", demand_of(whole), [&](Guest& g) { g.save(whole); });
+        perform(h, "save", demand_of(whole), [&](Guest& g) { g.store_->save(whole); });
     };
     send = [](ww_harness* h, const ww_message* given) {
         ww_message whole = complete(*given);
@@ -91,33 +101,40 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
         Demand demand;
         demand.add(0, whole.data.size);
         if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
-        Guest::perform(h, "send", demand, [&](Guest& g) { g.send(whole); });
+        perform(h, "send", demand, [&](Guest& g) { g.recorder_->send(whole); });
     };
     apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
-        Guest::perform(h, "apply", {.bytes = command.size},
-                       [&](Guest& g) { g.with_our_state().apply(index, view_of(command)); });
+        perform(h, "apply", {.bytes = command.size}, [&](Guest& g) {
+            require_our_state(*g.context_);
+            g.applier_->apply(index, view_of(command));
+        });
     };
     refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
-        Guest::perform(h, "refuse", {}, [&](Guest& g) { g.refuse(id, {leader}); });
+        perform(h, "refuse", {}, [&](Guest& g) { g.recorder_->refuse(id, {leader}); });
     };
     serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
-        Guest::perform(h, "serve_read", {},
-                       [&](Guest& g) { g.with_our_state().serve_read(id, {index}); });
+        perform(h, "serve_read", {}, [&](Guest& g) {
+            require_our_state(*g.context_);
+            g.recorder_->serve_read(id, {index});
+        });
     };
     fail = [](ww_harness* h, const char* reason) {
         const char* why = reason == nullptr ? "it gave no reason" : reason;
-        Guest::perform(h, "fail", {}, [&](Guest& g) { g.fail({0, "", why, nullptr, 0}); });
+        perform(h, "fail", {}, [&](Guest& g) { g.context_->fail({0, "", why, nullptr, 0}); });
     };
     take_snapshot = [](ww_harness* h, std::uint64_t index) {
-        Guest::perform(h, "take_snapshot", {}, [&](Guest& g) {
-            if (!g.adapter_.supports(WW_SUPPORTS_SNAPSHOTS))
-                g.fail("adapter", "no_snapshots", "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
-            g.wanted_ = {index};
+        perform(h, "take_snapshot", {}, [&](Guest& g) {
+            if (!g.context_->adapter.supports(WW_SUPPORTS_SNAPSHOTS))
+                g.context_->fail("adapter", "no_snapshots",
+                                 "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
+            g.applier_->take_snapshot({index});
         });
     };
     restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
-        Guest::perform(h, "restore", {.bytes = given.size},
-                       [&](Guest& g) { g.with_our_state().restore({index}, view_of(given)); });
+        perform(h, "restore", {.bytes = given.size}, [&](Guest& g) {
+            require_our_state(*g.context_);
+            g.applier_->restore({index}, view_of(given));
+        });
     };
     add_later_functions();
     add_functions_for_files();
@@ -126,81 +143,89 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
 
 // Sets those that came after version 1 of the header.
 void Harness::add_later_functions() {
+    using When = ActionRecorder::When;
     report = [](ww_harness* h) {
-        Guest::perform(h, "report", {}, [](Guest& g) {
-            if (g.server_ != nullptr) g.report();
+        perform(h, "report", {}, [](Guest& g) {
+            if (g.context_->server != nullptr) g.recorder_->report(When::within_call);
         });
     };
     report_status = [](ww_harness* h, const ww_status* given) {
-        Guest::perform(h, "report_status", {}, [&](Guest& g) { g.report(complete(*given)); });
+        perform(h, "report_status", {},
+                [&](Guest& g) { g.recorder_->report_status(complete(*given), When::within_call); });
     };
     state = [](ww_harness* h, std::uint64_t index) {
         ByteView found;
-        Guest::perform(h, "state", {},
-                       [&](Guest& g) { found = g.with_our_state().state_at({index}); });
+        perform(h, "state", {}, [&](Guest& g) {
+            require_our_state(*g.context_);
+            found = g.applier_->state_at({index});
+        });
         return bytes_of(found);
     };
     log = [](ww_harness* h, const char* line) {
-        Guest& g = static_cast<Harness*>(h)->owner;
-        if (line != nullptr && g.harness_->is_in_call && g.admit({.bytes = std::strlen(line)}))
-            g.note(line);
+        const auto& ours = *static_cast<Harness*>(h);
+        Context& context = *ours.owner.context_;
+        if (line != nullptr && ours.is_in_call && admit({.bytes = std::strlen(line)}, context))
+            context.note(line);
     };
     leave = [](ww_harness* h) {
-        Guest::perform(h, "leave", {}, [](Guest& g) {
-            g.note(g.stays_member_ ? "it has shut down" : "it leaves the cluster");
-            g.call_.leaves = true;
+        perform(h, "leave", {}, [](Guest& g) {
+            g.context_->note(g.context_->stays_member ? "it has shut down"
+                                                      : "it leaves the cluster");
+            g.context_->call.leaves = true;
         });
     };
     crashed = [](ww_harness* h, const ww_crash* given) {
-        Guest::perform(h, "crashed", {}, [&](Guest& g) { g.fail(complete(*given)); });
+        perform(h, "crashed", {}, [&](Guest& g) { g.context_->fail(complete(*given)); });
     };
     formed = [](ww_harness* h) {
-        Guest::perform(h, "formed", {}, [](Guest& g) {
-            CHECK(g.adapter_.supports(WW_FORMS_CLUSTER), "declare WW_FORMS_CLUSTER");
-            if (!std::exchange(g.has_formed_, true)) g.note("it has seen the cluster form");
+        perform(h, "formed", {}, [](Guest& g) {
+            CHECK(g.context_->adapter.supports(WW_FORMS_CLUSTER), "declare WW_FORMS_CLUSTER");
+            if (!std::exchange(g.context_->has_formed, true))
+                g.context_->note("it has seen the cluster form");
         });
     };
     stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
         const std::string_view place = given == nullptr ? "" : given;
-        Guest::perform(h, "stall", {.bytes = place.size()},
-                       [&](Guest& g) { g.stall(duration_us, place); });
+        perform(h, "stall", {.bytes = place.size()},
+                [&](Guest& g) { g.recorder_->stall(duration_us, place); });
     };
 }
 
 void Harness::add_functions_for_files() {
     change_file = [](ww_harness* h, const ww_file_change* given) {
         const ww_file_change whole = complete(*given);
-        Guest::perform(h, "change_file", {.bytes = whole.data.size},
-                       [&](Guest& g) { g.own_store().change_file(whole); });
+        perform(h, "change_file", {.bytes = whole.data.size},
+                [&](Guest& g) { own_store(*g.store_).change_file(whole); });
     };
     recovered = [](ww_harness* h, const ww_save* given) {
         const ww_save whole = complete(*given);
-        Guest::perform(h, "recovered", demand_of(whole),
-                       [&](Guest& g) { g.own_store().recovered(g.checked(whole)); });
+        perform(h, "recovered", demand_of(whole),
+                [&](Guest& g) { own_store(*g.store_).recovered(g.store_->checked(whole)); });
     };
     intend = [](ww_harness* h, const ww_save* given) {
         const ww_save whole = complete(*given);
-        Guest::perform(h, "intend", demand_of(whole),
-                       [&](Guest& g) { g.own_store().intend(g.checked(whole)); });
+        perform(h, "intend", demand_of(whole),
+                [&](Guest& g) { own_store(*g.store_).intend(g.store_->checked(whole)); });
     };
     settle = [](ww_harness* h, std::uint64_t id, const char* error) {
-        Guest::perform(h, "settle", {}, [&](Guest& g) { g.own_store().settle(id, error); });
+        perform(h, "settle", {}, [&](Guest& g) { own_store(*g.store_).settle(id, error); });
     };
     loaded = [](ww_harness* h, std::uint64_t index, const ww_entry* entry, const char* error) {
-        Guest::perform(h, "loaded", {},
-                       [&](Guest& g) { g.own_store().loaded(index, entry, error); });
+        perform(h, "loaded", {},
+                [&](Guest& g) { own_store(*g.store_).loaded(index, entry, error); });
     };
     halt = [](ww_harness* h, const char* reason) {
-        Guest::perform(h, "halt", {}, [&](Guest& g) { g.own_store().halt(text_or_empty(reason)); });
+        perform(h, "halt", {}, [&](Guest& g) { own_store(*g.store_).halt(text_or_empty(reason)); });
     };
     unobservable = [](ww_harness* h, const char* sentence) {
-        Guest::perform(h, "unobservable", {}, [&](Guest& g) {
-            g.fail("adapter", "unobservable_call", text_or_empty(sentence));
+        perform(h, "unobservable", {}, [&](Guest& g) {
+            g.context_->fail("adapter", "unobservable_call", text_or_empty(sentence));
         });
     };
     warn = [](ww_harness* h, const char* sentence) {
-        Guest::perform(h, "warn", {}, [&](Guest& g) {
-            g.effects_->notices.push_back({Notice::Kind::warning, text_or_empty(sentence)});
+        perform(h, "warn", {}, [&](Guest& g) {
+            g.context_->effects->notices.push_back(
+                {Notice::Kind::warning, text_or_empty(sentence)});
         });
     };
 }
@@ -208,32 +233,14 @@ void Harness::add_functions_for_files() {
 void Harness::add_functions_for_own_state() {
     answer = [](ww_harness* h, const ww_answer* given) {
         const ww_answer whole = complete(*given);
-        Guest::perform(h, "answer", {.bytes = whole.value.size},
-                       [&](Guest& g) { g.answer(whole); });
+        perform(h, "answer", {.bytes = whole.value.size},
+                [&](Guest& g) { record_answer(*g.context_, whole); });
     };
     observe = [](ww_harness* h, const ww_observation* given) {
         const ww_observation whole = complete(*given);
-        Guest::perform(h, "observe", {.bytes = whole.data.size},
-                       [&](Guest& g) { g.observe(whole); });
+        perform(h, "observe", {.bytes = whole.data.size},
+                [&](Guest& g) { record_observation(*g.context_, whole); });
     };
-}
-
-void Guest::fail(std::string name, std::string variant, std::string sentence) {
-    if (failure_) return;
-    failure_ = ConsensusFailure{std::move(name),
-                                fmt::format("{}: {}", name_of(settings_.self), std::move(sentence)),
-                                "", std::move(variant), settings_.self};
-}
-
-void Guest::fail(const ww_crash& crash) {
-    const std::string kind = text_or_empty(crash.kind);
-    const std::string message = text_or_empty(crash.message);
-    fail("failure", "reported", kind + (kind.empty() || message.empty() ? "" : ": ") + message);
-    failure_->relation = message;
-    failure_->kind = kind;
-    if (crash.frames == nullptr) return;
-    for (const char* frame : std::span(crash.frames, crash.frame_count))
-        failure_->frames.push_back(text_or_empty(frame));
 }
 
 }  // namespace whitewater::raft::guest

@@ -6,6 +6,7 @@
 namespace whitewater::raft::guest {
 
 class Guest;
+struct Demand;
 
 struct Harness : ww_harness {
     explicit Harness(Guest& guest);
@@ -14,6 +15,8 @@ struct Harness : ww_harness {
     bool is_in_call = false;  // true while the adapter may call these functions
 
   private:
+    template <class Act>
+    static void perform(ww_harness* harness, const char* function, Demand demand, Act act);
     void add_later_functions();
     void add_functions_for_files();
     void add_functions_for_own_state();

@@ -1,8 +1,7 @@
-// Plans changes of members for adapters that ask for it, and retires a leader without a vote.
-#include <algorithm>
-#include <cstring>
+// Compares the members that a server reports with those that it should have.
+#include "raft/guest/planning.hpp"
 
-#include "raft/guest/guest.hpp"
+#include <algorithm>
 
 namespace whitewater::raft::guest {
 
@@ -30,45 +29,36 @@ std::vector<ww_change> changes_between(const Configuration& from, const Configur
 
 }  // namespace
 
-Configuration Guest::reported_members() const {
-    const ww_status& status = latest_status();
-    if (status.members == nullptr) return configuration_of(members_);
+Configuration reported_members(const Context& context) {
+    const ww_status& status = context.latest_status();
+    if (status.members == nullptr) return configuration_of(context.first_members);
     return configuration_of({status.members, status.member_count});
 }
 
 // This doesn't wait until the previous step is committed. The library must refuse a second change
 // until then (§4.1), and that is worth testing.
-void Guest::deliver_next_step(const Event& request) {
-    const Configuration current = reported_members();
-    if (current.is_joint()) return;  // the server leaves it by itself
-    std::vector<ww_member> target(request.data.size() / sizeof(ww_member));
-    std::memcpy(target.data(), request.data.data(), request.data.size());
-    std::vector<ww_change> step =
-        changes_between(current, configuration_of(target), settings_.self);
-    if (step.empty()) return;
-    const bool is_joint = request.peer != nobody;
-    if (!is_joint) {
-        step.resize(1);
-        // A new voter begins as a learner (§4.2.1). The next step promotes it.
-        if (step[0].kind == WW_ADD_VOTER && adapter_.supports(WW_SUPPORTS_LEARNERS))
-            step[0].kind = WW_ADD_LEARNER;
-    }
-    call_step(
-        {WW_CHANGE_STEP, view_of({step.data(), step.size() * sizeof(ww_change)}), 0, request.peer});
+std::vector<ww_change> next_changes(const Context& context, const Configuration& target,
+                                    ChangeMembers::Method method) {
+    const Configuration current = reported_members(context);
+    if (current.is_joint()) return {};  // the server leaves it by itself
+    std::vector<ww_change> changes = changes_between(current, target, context.settings.self);
+    if (changes.empty() || method == ChangeMembers::Method::joint) return changes;
+    changes.resize(1);
+    // A new voter begins as a learner (§4.2.1). The next step promotes it.
+    if (changes[0].kind == WW_ADD_VOTER && context.adapter.supports(WW_SUPPORTS_LEARNERS))
+        changes[0].kind = WW_ADD_LEARNER;
+    return changes;
 }
 
 // n1 leads, and commits its own removal. By default, etcd's raft then refuses all commands, but its
 // heartbeats still keep n2 and n3 from electing a leader. Its application has to end that. The
 // successor may be down, so each further try names the next voter.
-void Guest::retire_if_removed() {
-    const ww_status& status = latest_status();
-    if (status.role != WW_LEADER || now_us_ < next_retirement_us_) return;
-    const NodeSet voters = reported_members().voters();
-    if (voters.is_empty() || voters.contains(settings_.self) || !observer_.is_settled()) return;
-    const NodeSet untried = voters - NodeSet::first(successor_.value);
-    successor_ = (untried.is_empty() ? voters : untried).lowest();
-    next_retirement_us_ = now_us_ + settings_.election_max.us;
-    waiting_.push_back({{WW_TRANSFER_LEADERSHIP, {}, 0, successor_}, {}, {}});
+NodeId successor_of_removed_leader(const Context& context, NodeId last_tried) {
+    if (context.latest_status().role != WW_LEADER || !context.observer.is_settled()) return nobody;
+    const NodeSet voters = reported_members(context).voters();
+    if (voters.is_empty() || voters.contains(context.settings.self)) return nobody;
+    const NodeSet untried = voters - NodeSet::first(last_tried.value);
+    return (untried.is_empty() ? voters : untried).lowest();
 }
 
 }  // namespace whitewater::raft::guest

@@ -28,22 +28,20 @@ void StatusFilter::filter(Call::Status& status, const Moment& moment) {
     const bool has_own_entry =
         moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term;
     const bool has_led = led_in_ == term || has_own_entry;
-    if (term > claimed_.value_or(term)) {
-        has_old_role_ = true;
-        old_role_since_us_ = moment.now_us;
-    }
+    if (term > claimed_.value_or(term)) old_role_since_us_ = moment.now_us;
     // n1 sets term 2, and waits under its mutex for a thread that sleeps. Nothing shows that wait,
     // but n1 hasn't answered the message yet.
     const bool has_finished =
-        sent_in_ == term || moment.now_us >= old_role_since_us_ + patience_us_;
-    if (!leads || has_led || (is_idle && has_finished)) has_old_role_ = false;
+        sent_in_ == term || moment.now_us >= old_role_since_us_.value_or(0) + patience_us_;
+    if (!leads || has_led || (is_idle && has_finished)) old_role_since_us_.reset();
     // A candidate may win term 1 and hear of term 2 between two statuses.
     claimed_ = leads || status.fields.role == WW_CANDIDATE ? std::optional(term) : std::nullopt;
 
     // A term below one that the server had before doesn't lag. It has gone back, which is a bug.
     highest_term_ = std::max(highest_term_.value_or(moment.saved.term), term);
     const bool lags = term < moment.saved.term && term == highest_term_ && !(leads && is_idle);
-    if (has_old_role_ || lags) show_as_follower(status.fields, std::max(term, moment.saved.term));
+    if (old_role_since_us_ || lags)
+        show_as_follower(status.fields, std::max(term, moment.saved.term));
     if (is_idle) return;
     if (asked_in_ != term) std::fill(status.votes.begin(), status.votes.end(), 0);
     if (!has_led) std::fill(status.matches.begin(), status.matches.end(), 0);

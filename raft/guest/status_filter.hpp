@@ -41,14 +41,14 @@ class StatusFilter {
   private:
     NodeId self_;
     std::int64_t patience_us_;
-    std::int64_t old_role_since_us_ = 0;
     Term sent_in_;                      // the last term in which it sent anything
     std::int64_t awake_us_ = 0;         // a thread stalls until then
     Term asked_in_;                     // the last term in which it asked for votes
     Term led_in_;                       // the last term in which it sent what only a leader sends
     std::optional<Term> claimed_;       // the term in which its last status led or stood
     std::optional<Term> highest_term_;  // that it has reported, or found on its disk
-    bool has_old_role_ = false;         // it says that it leads, as it did in an earlier term
+    // Set while it says that it leads a new term, only because it led an earlier one.
+    std::optional<std::int64_t> old_role_since_us_;
 };
 
 // Returns true if only a leader sends messages of this kind.

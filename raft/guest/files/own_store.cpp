@@ -19,28 +19,29 @@ OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
     return *std::any_cast<Memory>(disk.memo);
 }
 
-OwnStore::OwnStore(Guest& guest)
-    : guest_(guest),
-      memory_(memory_in(guest.state_machine_->own_disk())),
-      has_recovered_(guest.hides_log()) {
+OwnStore::OwnStore(Context& context, Applier& applier,
+                   std::shared_ptr<Folder> (*make_folder)(const sim::FileTree&))
+    : Store(context, applier),
+      memory_(memory_in(context_.machine->own_disk())),
+      has_recovered_(context_.hides_log()) {
     if (const std::string path = memory_.folder ? memory_.folder->first_difference() : "";
         !path.empty()) {
-        guest.fail(
+        context_.fail(
             "adapter", "unobserved_change",
             fmt::format(
                 "before its restart, '{}' was changed in a way that the adapter didn't report",
                 printable(path)));
-        throw ConsensusFailure(*guest.failure_);
+        throw ConsensusFailure(*context_.failure);
     }
     memory_.folder.reset();
-    memory_.folder = guest.make_folder_(*guest.state_machine_->own_disk().files);
+    memory_.folder = make_folder(*context_.machine->own_disk().files);
 }
 
 void OwnStore::describe(ww_start& start) {
     memory_.folder->describe(start);
-    const std::optional<ww_entry> first = guest_.adapter_.first_entry(guest_.members_);
+    const std::optional<ww_entry> first = context_.adapter.first_entry(context_.first_members);
     if (!first) return;
-    guest_.reporter_.set_bootstrapped({1});
+    context_.reporter.set_bootstrapped({1});
     if (!memory_.promises.is_new()) return;
     first_entry_ = *first;
     start.term = first_entry_.term;
@@ -48,22 +49,30 @@ void OwnStore::describe(ww_start& start) {
     start.entry_count = 1;
 }
 
+void OwnStore::save(const ww_save& change) {
+    checked(change);
+    check_failed(__FILE__, __LINE__, "a server with files calls intend() and settle() instead");
+}
+
 // -- Order ----------------------------------------------------------------------------------------
 
 void OwnStore::defer(Stage stage, Call::Part changes, std::function<void()> effect) {
-    guest_.call_.actions.emplace_back(Call::Saving{{}, false, changes, stage, deferred_.size()});
+    context_.call.actions.emplace_back(Call::Saving{{}, false, changes, stage, deferred_.size()});
     deferred_.push_back(std::move(effect));
 }
 
 // n1 writes entry 7, and promises it without a sync. If n1 crashes before that write, it has
 // promised nothing. So the machine must get the write first.
-bool OwnStore::may_play(const Call::Saving& saving) const {
-    return saving.stage == Stage::file || guest_.effects_->file_changes.empty();
+bool OwnStore::may_play(const Call::Action& action) const {
+    if (context_.failure) return false;
+    const auto* saving = std::get_if<Call::Saving>(&action);
+    return saving == nullptr || saving->stage == Stage::file ||
+           context_.effects->file_changes.empty();
 }
 
-void OwnStore::play(const Call::Saving& saving) {
+void OwnStore::play(std::size_t position, const Call::Saving& saving) {
     if (saving.stage == Stage::intent || saving.stage == Stage::promise)
-        guest_.reporter_.saves(guest_.played_, saving);
+        context_.reporter.saves(position, saving);
     deferred_[saving.effect]();
 }
 
@@ -86,23 +95,22 @@ void OwnStore::change_file(const ww_file_change& given) {
                       static_cast<FileError>(given.error)};
     if (given.error == 0 || change.is_sync()) memory_.folder->follow(change);
     if (given.error != 0) note_disk_error();
-    if (guest_.call_.leaves) return;
+    if (context_.call.leaves) return;
     if (change.is_sync() && change.ticket != 0) ++open_syncs_;
     defer(Stage::file, {}, [this, made = std::move(change)]() mutable {
         awaits_sync_ = made.is_sync() && made.ticket == 0;
-        guest_.effects_->file_changes.push_back(std::move(made));
+        context_.effects->file_changes.push_back(std::move(made));
     });
 }
 
-void OwnStore::synced(const Synced& sync) {
+Store::Wakeup OwnStore::synced(const Synced& sync) {
     if (sync.token == Token{}) {
         awaits_sync_ = false;
-        return guest_.go_on();
+        return Wakeup::unblocked;
     }
     --open_syncs_;
-    const bool has_failed = sync.outcome == SyncOutcome::failed;
-    if (has_failed) note_disk_error();
-    guest_.accept(Guest::Event{WW_FILE_SYNCED, {}, sync.token.value, {has_failed ? 1U : 0U}});
+    if (sync.outcome == SyncOutcome::failed) note_disk_error();
+    return Wakeup::file_synced;
 }
 
 // -- Recovery -------------------------------------------------------------------------------------
@@ -112,17 +120,18 @@ void OwnStore::synced(const Synced& sync) {
 void OwnStore::recovered(const ww_save& found) {
     CHECK(!has_recovered_, "it was called before in this start");
     if (const auto broken = memory_.promises.check(found)) {
-        guest_.fail("storage", broken->variant, "after the restart, its store " + broken->sentence);
+        context_.fail("storage", broken->variant,
+                      "after the restart, its store " + broken->sentence);
         // The checkers can tell what a loss means for Raft, but garbage would only confuse them.
         if (!std::string_view(broken->variant).starts_with("lost")) return;
     }
-    guest_.disk_.recover(found);
-    guest_.observer_.recovered(guest_.disk_.hard_state(), guest_.disk_.log());
+    context_.disk.recover(found);
+    context_.observer.recovered(context_.disk.hard_state(), context_.disk.log());
     has_recovered_ = true;
     defer(Stage::other, {},
           [this, copy = std::make_shared<Copy>(found)] { memory_.promises.recovered(copy->save); });
     if (found.snapshot.index != 0)
-        guest_.restore({found.snapshot.index}, view_of(found.snapshot.state));
+        applier_.restore({found.snapshot.index}, view_of(found.snapshot.state));
 }
 
 // -- Errors ---------------------------------------------------------------------------------------
@@ -134,25 +143,25 @@ void OwnStore::note_disk_error() {
 
 // The ID of such a finding has the words of the error, because they tell the bugs apart.
 void OwnStore::fail_with(const char* kind, const std::string& error, const std::string& sentence) {
-    if (guest_.failure_) return;
-    guest_.fail("storage", "reported", fmt::format("{}: {}", sentence, error));
-    guest_.failure_->kind = kind;
-    guest_.failure_->relation = error;
+    if (context_.failure) return;
+    context_.fail("storage", "reported", fmt::format("{}: {}", sentence, error));
+    context_.failure->kind = kind;
+    context_.failure->relation = error;
 }
 
 void OwnStore::halt(const std::string& reason) {
     // A whole server may halt for any reason, so its store need not be to blame.
-    if (!had_disk_error_ && guest_.hides_log())
-        return guest_.fail({0, "halt", reason.c_str(), nullptr, 0});
+    if (!had_disk_error_ && context_.hides_log())
+        return context_.fail({0, "halt", reason.c_str(), nullptr, 0});
     if (!had_disk_error_ && has_recovered_)
         return fail_with("halts", reason, "it halted, although its disk works");
     if (!had_disk_error_)
         return fail_with("cannot open", reason,
                          "its store can't be opened, although its disk works");
-    guest_.note("it halts: " + reason);
-    guest_.call_.leaves = guest_.stays_member_ = true;
+    context_.note("it halts: " + reason);
+    context_.call.leaves = context_.stays_member = true;
     defer(Stage::other, {}, [this, reason] {
-        guest_.effects_->notices.push_back({Notice::Kind::halt, reason});
+        context_.effects->notices.push_back({Notice::Kind::halt, reason});
     });
 }
 
@@ -160,10 +169,10 @@ void OwnStore::halt(const std::string& reason) {
 // But a store that keeps failing leaves its server useless, although that seems to run.
 void OwnStore::count_refusal(const std::string& error) {
     constexpr int fewest = 4;
-    if (refusals_.count++ == 0) refusals_.since_us = guest_.now_us_;
-    const Duration lasting = microseconds(guest_.now_us_ - refusals_.since_us);
-    if (guest_.told_disk_faults() != 0 || guest_.stays_member_) refusals_ = {};
-    if (refusals_.count < fewest || lasting < guest_.settings_.election_max * 2) return;
+    if (refusals_.count++ == 0) refusals_.since_us = context_.clock.now_us;
+    const Duration lasting = microseconds(context_.clock.now_us - refusals_.since_us);
+    if (disk_faults() != 0 || context_.stays_member) refusals_ = {};
+    if (refusals_.count < fewest || lasting < context_.settings.election_max * 2) return;
     fail_with(
         had_disk_error_ ? "stuck after error" : "refuses writes", error,
         fmt::format("its store has refused {} appends in a row for {}, although its disk works{}",

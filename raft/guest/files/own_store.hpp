@@ -10,7 +10,7 @@
 
 #include "raft/guest/files/folder.hpp"
 #include "raft/guest/files/promises.hpp"
-#include "raft/guest/guest.hpp"
+#include "raft/guest/store.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -19,15 +19,22 @@ namespace whitewater::raft::guest {
 //
 // The checkers learn of entries with the intent, because a leader may send them while it writes.
 // They learn of everything else with the promise, and only that makes anything durable.
-class OwnStore {
+class OwnStore final : public Store {
   public:
     // Builds the folder. Throws ConsensusFailure if the previous one had an unreported change.
-    explicit OwnStore(Guest& guest);
+    OwnStore(Context& context, Applier& applier,
+             std::shared_ptr<Folder> (*make_folder)(const sim::FileTree&));
 
-    void describe(ww_start& start);
-    bool has_recovered() const { return has_recovered_; }
-    bool awaits_sync() const { return awaits_sync_; }
-    bool is_writing() const { return !open_.empty() || open_syncs_ > 0; }
+    void describe(ww_start& start) override;
+    void begin_call() override { deferred_.clear(); }
+    void save(const ww_save& change) override;
+    bool may_play(const Call::Action& action) const override;
+    void play(std::size_t position, const Call::Saving& saving) override;
+    Wakeup synced(const Synced& sync) override;
+    bool is_blocked() const override { return awaits_sync_; }
+    bool is_writing() const override { return !open_.empty() || open_syncs_ > 0; }
+    bool is_recovering() const override { return !has_recovered_; }
+    std::uint32_t disk_faults() const override { return context_.machine->own_disk().errors; }
 
     void change_file(const ww_file_change& given);
     void recovered(const ww_save& found);
@@ -35,12 +42,6 @@ class OwnStore {
     void settle(std::uint64_t id, const char* error);
     void loaded(std::uint64_t index, const ww_entry* entry, const char* error);
     void halt(const std::string& reason);
-
-    void begin_call() { deferred_.clear(); }
-    // Returns false if the action must wait for the next Effects.
-    bool may_play(const Call::Saving& saving) const;
-    void play(const Call::Saving& saving);
-    void synced(const Synced& sync);
 
   private:
     // This outlives a start: see OwnDisk::memo.
@@ -78,7 +79,6 @@ class OwnStore {
     void note_disk_error();
     void fail_with(const char* kind, const std::string& error, const std::string& sentence);
 
-    Guest& guest_;
     Memory& memory_;
     ww_entry first_entry_{};
     std::vector<std::function<void()>> deferred_;  // the effects of this call

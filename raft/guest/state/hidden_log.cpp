@@ -1,41 +1,43 @@
-// Describes a whole server to the checkers and the conditions, from nothing but its status.
-#include <algorithm>
+// Turns the status of a whole server into observations.
+#include "raft/guest/state/hidden_log.hpp"
 
-#include "raft/guest/guest.hpp"
+#include <algorithm>
 
 namespace whitewater::raft::guest {
 
-void Guest::start_hidden() {
-    observer_.recovered({}, disk_.log());
-    observer_.missing(Evidence::votes);
-    if (settings_.incarnation > 1) return;  // the checkers know of the rest
+void start_hidden(Context& context) {
+    context.observer.recovered({}, context.disk.log());
+    context.observer.missing(Evidence::votes);
+    if (context.settings.incarnation > 1) return;  // the checkers know of the rest
     for (std::size_t i = 0; i < evidence_count; ++i)
         if (const auto each = static_cast<Evidence>(i);
             each != Evidence::roles && each != Evidence::members)
-            observer_.missing(each);
+            context.observer.missing(each);
 }
 
-// No check reads the indexes. They show in traces, and say when the cluster has converged.
-void Guest::show_hidden(const ww_status& status) {
+void show_hidden(const ww_status& status, Context& context, Applier& applier) {
+    Observer& observer = context.observer;
     const bool leads = status.role == WW_LEADER;
-    if (leads && status.term == 0) observer_.missing(Evidence::roles);
-    if (Term{status.term} != observer_.term()) observer_.step_down();
-    observer_.role(status);
+    if (leads && status.term == 0) observer.missing(Evidence::roles);
+    if (Term{status.term} != observer.term()) observer.step_down();
+    observer.role(status);
     const Index commit{std::max(status.commit_index, status.applied_index)};
     const Index applied = status.applied_index == 0 ? commit : Index{status.applied_index};
-    observer_.commit(commit, disk_.log(), {});
-    if (applied != applied_) effects_->applied.push_back({{{}, applied}, EntryKind::noop, {}});
-    applied_ = offered_ = applied;
+    observer.commit(commit, context.disk.log(), {});
+    if (applied != applier.applied())
+        context.effects->applied.push_back({{{}, applied}, EntryKind::noop, {}});
+    applier.jump_to(applied);
 
     // If n1 bootstraps alone, that doesn't remove n2 and n3. Restarts and spares come later.
-    if (adapter_.supports(WW_FORMS_CLUSTER) && !has_formed_ && settings_.incarnation == 1 &&
-        !settings_.spares.contains(settings_.self))
+    if (context.adapter.supports(WW_FORMS_CLUSTER) && !context.has_formed &&
+        context.settings.incarnation == 1 &&
+        !context.settings.spares.contains(context.settings.self))
         return;
     // A server that joins or replays its log passes through members that are long gone.
-    if (!leads || applied != commit || !adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
-    if (status.members == nullptr) return observer_.missing(Evidence::members);
-    if (!observer_.uses_members_of(status) || observer_.configured().term != observer_.term())
-        observer_.configuration(status, {observer_.term(), commit});
+    if (!leads || applied != commit || !context.adapter.supports(WW_SUPPORTS_MEMBERSHIP)) return;
+    if (status.members == nullptr) return observer.missing(Evidence::members);
+    if (!observer.uses_members_of(status) || observer.configured().term != observer.term())
+        observer.configuration(status, {observer.term(), commit});
 }
 
 }  // namespace whitewater::raft::guest

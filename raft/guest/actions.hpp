@@ -1,0 +1,58 @@
+// Records the messages, answers, and statuses of a call. Its Store and Applier record the rest.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <vector>
+
+#include "raft/guest/status_filter.hpp"
+#include "raft/guest/store.hpp"
+
+namespace whitewater::raft::guest {
+
+// The adapter gets one ID for both proposals and reads. Even ones are proposals.
+inline std::uint64_t event_id(ProposalId id) {
+    return id.value * 2;
+}
+inline std::uint64_t event_id(ReadId id) {
+    return id.value * 2 + 1;
+}
+
+// Most functions are the actions of whitewater.h that have the same name.
+class ActionRecorder {
+  public:
+    // A status within a call may catch the server halfway through a step.
+    enum class When : std::uint8_t { within_call, after_call };
+
+    ActionRecorder(Context& context, Applier& applier, const Store& store);
+
+    void send(const ww_message& message);
+    void refuse(std::uint64_t id, NodeId leader);
+    void serve_read(std::uint64_t id, Index index);
+    void stall(std::uint64_t duration_us, std::string_view place);
+    // Asks the adapter for its status, and records that.
+    void report(When when);
+    void report_status(const ww_status& status, When when);
+
+    // Fails if a message waits for a save that the server hasn't made.
+    void require_awaited_saves();
+
+  private:
+    // A message that the server may retransmit.
+    struct Original {
+        std::uint64_t hash = 0;
+        std::uint64_t after_save = 0;
+    };
+
+    std::optional<Original> original_of(const ww_message& message);
+
+    Context& context_;
+    Applier& applier_;
+    const Store& store_;
+    StatusFilter filter_;
+    std::array<std::uint64_t, max_nodes + 1> sent_{};  // the count of messages to each server
+    std::vector<Original> originals_;                  // only with WW_RETRANSMITS
+    std::uint64_t awaited_ = 0;  // the highest ID of a save that a message waits for
+};
+
+}  // namespace whitewater::raft::guest

@@ -1,0 +1,176 @@
+// Finds the entries of the commands that an adapter applies, and the state after them.
+#include "raft/guest/applier.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "raft/guest/sealed_state.hpp"
+#include "sim/base/check.hpp"
+
+namespace whitewater::raft::guest {
+
+void Applier::apply(std::uint64_t index, ByteView command) {
+    unplaced_.push_back(context_.call.actions.size());
+    context_.call.actions.emplace_back(
+        Call::Applying{index, append(command, context_.call.bytes), {}});
+}
+
+std::optional<Applier::Mismatch> Applier::find_entries() {
+    std::optional<Mismatch> mismatch;
+    std::size_t found = 0;
+    while (found < unplaced_.size() && !mismatch) {
+        mismatch = find_entry(std::get<Call::Applying>(context_.call.actions[unplaced_[found]]));
+        if (!mismatch) ++found;
+    }
+    unplaced_.erase(unplaced_.begin(), unplaced_.begin() + static_cast<std::ptrdiff_t>(found));
+    return mismatch;
+}
+
+void Applier::require_entries() {
+    if (auto mismatch = find_entries())
+        context_.fail("impossible state", mismatch->variant, std::move(mismatch->sentence));
+}
+
+// A server may save a snapshot, and apply older entries before it restores that one.
+std::optional<Applier::Mismatch> Applier::find_entry(Call::Applying& applying) {
+    if (applied_ < context_.disk.log().base().index)
+        for (const Log& replaced : context_.disk.replaced_logs())
+            if (!find_entry_in(replaced, applying)) return std::nullopt;
+    return find_entry_in(context_.disk.log(), applying);
+}
+
+// The adapter needn't know the index. Then this is the next command in the log.
+std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Applying& applying) {
+    const Index expected =
+        next(skip_others(log, applying.index == 0 ? log.last().index : previous({applying.index})));
+    const Index at = applying.index == 0 ? expected : Index{applying.index};
+    if (at != expected)
+        return Mismatch{"out_of_order", fmt::format("it applied the command at index {}, but the "
+                                                    "next one is at index {}",
+                                                    at.value, expected.value)};
+    if (at > log.last().index)
+        return Mismatch{"beyond_log",
+                        fmt::format("it applied a command at index {}, but its log ends at {}",
+                                    at.value, log.last().index.value)};
+    if (at <= log.base().index)
+        return Mismatch{"not_restored", "it applied a command without restoring its snapshot"};
+    const Entry entry = log.at(at);
+    const ByteView saved = Disk::data_of(entry);
+    const ByteView command = part_of(context_.call.bytes, applying.command);
+    if (!std::equal(saved.begin(), saved.end(), command.begin(), command.end()))
+        return Mismatch{"other_command",
+                        fmt::format("it applied {} bytes at index {}, which are not the {} bytes "
+                                    "of the entry that it saved there",
+                                    command.size(), at.value, saved.size())};
+    applying.entries = apply_others_up_to(log, previous(at));
+    context_.call.applied.push_back({{entry.term, at}, entry.kind, applying.command});
+    ++applying.entries.end;
+    applied_ = last_command_ = at;
+    return std::nullopt;
+}
+
+Index Applier::skip_others(const Log& log, Index end) const {
+    Index index = applied_;
+    if (index < log.base().index) return index;
+    while (index < std::min(end, log.last().index) &&
+           log.at(next(index)).kind != EntryKind::command)
+        index = next(index);
+    return index;
+}
+
+// Applies the next entries that hold no command, up to `end`. The adapter doesn't mention them.
+Call::Part Applier::apply_others_up_to(const Log& log, Index end) {
+    const std::size_t begin = context_.call.applied.size();
+    for (const Index last = skip_others(log, end); applied_ < last;) {
+        applied_ = next(applied_);
+        context_.call.applied.push_back({log.id_at(applied_), pass(log), {}});
+    }
+    return {begin, context_.call.applied.size()};
+}
+
+void Applier::apply_others(Index end) {
+    if (end <= applied_ || !unplaced_.empty()) return;
+    const Call::Part entries = apply_others_up_to(context_.disk.log(), end);
+    if (entries.begin != entries.end)
+        context_.call.actions.emplace_back(Call::Applying{0, {}, entries});
+}
+
+// The new state replaces the effects of all earlier commands, so the unplaced ones no longer
+// matter.
+void Applier::restore(Index index, ByteView state) {
+    find_entries();
+    unplaced_.clear();
+    Snapshot contents = SealedState::open(state, index).contents;
+    context_.disk.restored(contents);
+    context_.call.actions.emplace_back(Call::Restoring{std::move(contents)});
+    applied_ = last_command_ = offered_ = index;
+}
+
+ByteView Applier::state_at(Index index) {
+    require_entries();
+    apply_others(index);
+    if (context_.failure) return {};
+    CHECK(index <= applied_, "it has applied the log only up to index {}, not {}", applied_.value,
+          index.value);
+    CHECK(index >= std::max({last_command_, context_.disk.log().base().index, Index{1}}),
+          "it has already applied more than index {}", index.value);
+    CHECK(context_.machine != nullptr, "there is no state machine");
+    std::optional<Restore> restore;
+    std::vector<Committed> entries;
+    for (const Call::Action& action : context_.call.actions) {
+        if (const auto* restoring = std::get_if<Call::Restoring>(&action)) {
+            restore = Restore{restoring->state.last(), restoring->state.state()};
+            entries.clear();
+        } else if (const auto* applying = std::get_if<Call::Applying>(&action)) {
+            for (std::size_t i = applying->entries.begin; i < applying->entries.end; ++i) {
+                const Applied& each = context_.call.applied[i];
+                entries.push_back(
+                    {each.entry, each.kind, part_of(context_.call.bytes, each.command)});
+            }
+        }
+    }
+    const StateMachine::State state = context_.machine->state_after(restore, entries);
+    offered_ = std::max(offered_, index);
+    asked_state_ = SealedState::seal({index, state.bytes, state.hash}, context_.disk.log(),
+                                     context_.disk.configured_at(index));
+    return asked_state_.bytes();
+}
+
+void Applier::follow_status(Index applied) {
+    if (applied > context_.reporter.bootstrapped()) apply_others(applied);
+}
+
+bool Applier::wants_snapshot() const {
+    const std::uint64_t every = context_.settings.snapshot_every;
+    const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||
+                        (offered_ < wanted_ && wanted_ <= applied_);
+    return is_due && context_.adapter.supports(WW_SUPPORTS_SNAPSHOTS);
+}
+
+std::optional<Snapshot> Applier::offer(const Compact& state) {
+    const Disk& disk = context_.disk;
+    const Index index = offered_ = state.applied;
+    if (index <= disk.snapshot().last().index) return std::nullopt;
+    if (context_.has_own_state()) return Snapshot{};  // the server makes the bytes itself
+    if (index > disk.log().last().index) return std::nullopt;
+    const Snapshot sealed = SealedState::seal(state, disk.log(), disk.configured_at(index));
+    if (has_applied(index)) return sealed;
+    early_snapshot_ = sealed;
+    return std::nullopt;
+}
+
+// The state machine passes entries without a command as soon as they are committed. A server that
+// reports its applied index may get there later, for example once they are on its disk.
+bool Applier::has_applied(Index index) const {
+    const bool never_says = said_applied_ == Index{} && last_command_ != Index{};
+    return never_says || index <= std::max(said_applied_, last_command_);
+}
+
+bool Applier::is_early_snapshot_due() const {
+    if (!early_snapshot_) return false;
+    const Index index = early_snapshot_->last().index;
+    return index > context_.disk.snapshot().last().index && has_applied(index);
+}
+
+}  // namespace whitewater::raft::guest

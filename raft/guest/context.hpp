@@ -1,0 +1,63 @@
+// The state that the parts of one Guest share. guest.hpp says how the parts work together.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/guest/reporter.hpp"
+
+namespace whitewater::raft::guest {
+
+inline std::string text_or_empty(const char* given) {
+    return given == nullptr ? "" : given;
+}
+
+// The time that the server sees. If the machine's clock is set back, this one stands still and then
+// goes on, as a monotonic clock would.
+struct Clock {
+    void set(LocalTime now) {
+        machine = now;
+        offset_us = std::max(offset_us, now_us - now.us);
+        now_us = now.us + offset_us;
+    }
+
+    LocalTime machine;
+    std::int64_t offset_us = 0;  // now_us minus the machine's time
+    std::int64_t now_us = 0;
+};
+
+struct Context {
+    // `of` must outlive the context.
+    Context(Adapter& of, const Settings& given);
+
+    bool has_own_state() const { return adapter.supports(WW_OWN_STATE); }
+    bool hides_log() const { return adapter.supports(WW_HIDDEN_LOG); }
+    // Returns the status at the end of the latest call.
+    const ww_status& latest_status() const { return call.statuses[call.status_count - 1].fields; }
+
+    // Adds a line to the server's log, if the run is recorded.
+    void note(std::string_view line) const;
+    // These set `failure`, unless there is one. The Guest throws it after the adapter has returned.
+    void fail(std::string name, std::string variant, std::string sentence);
+    void fail(const ww_crash& crash);
+
+    Adapter& adapter;
+    Settings settings;
+    std::vector<ww_member> first_members;
+    void* server = nullptr;                 // the result of the adapter's start()
+    const StateMachine* machine = nullptr;  // null in tests that run a guest alone
+    Effects* effects = nullptr;             // of the current step
+    Clock clock;
+    Disk disk;
+    Observer observer;
+    Call call;
+    Reporter reporter{adapter, call, disk, observer};
+    std::optional<ConsensusFailure> failure;
+    bool stays_member = false;  // it halts or shuts down, so Call::leaves only ends its process
+    bool has_formed = false;    // it has called formed()
+};
+
+}  // namespace whitewater::raft::guest

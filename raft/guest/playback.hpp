@@ -1,0 +1,63 @@
+// Lets the recorded actions of one call take effect, in their order.
+#pragma once
+
+#include "raft/guest/store.hpp"
+
+namespace whitewater::raft::guest {
+
+// A blocking save takes no time for the adapter, but the disk needs some. Until it is durable, the
+// later actions wait, so a crash in the meantime prevents them. They wait for a slow state machine
+// in the same way, unless the adapter applies late by itself.
+class Playback {
+  public:
+    Playback(Context& context, Applier& applier, Store& store)
+        : context_(context), applier_(applier), store_(store) {}
+
+    void begin_call();
+    // Takes over a call that has ended with a status, and plays what it can.
+    void end_call();
+    // Plays up to an action that blocks, or that must wait for the next Effects.
+    void play();
+
+    bool is_blocked() const { return store_.is_blocked() || applies_at_us_ != 0; }
+    bool has_actions_left() const { return played_ < context_.call.actions.size(); }
+    bool is_busy() const { return is_blocked() || has_actions_left(); }
+    // Returns when the slow state machine is ready, or 0 if the server doesn't wait for it.
+    std::int64_t applies_at_us() const { return applies_at_us_; }
+    void stop_waiting() { applies_at_us_ = 0; }
+    // Returns the end of the lease in the last status that took effect, or 0 if there is none.
+    std::int64_t lease_end_us() const { return lease_end_us_; }
+
+    // Returns true if follow_commit() has work: the checkers haven't heard of the last commit index
+    // yet, or it covers entries without a command that our state machine hasn't passed.
+    bool has_open_commit() const;
+    void follow_commit();
+    // Between these two, no commit is open.
+    void hold_commit() { may_follow_commit_ = false; }
+    void release_commit() { may_follow_commit_ = true; }
+
+  private:
+    bool begins_to_wait(const Call::Action& action);
+    void play(const Call::Saving& saving);
+    void play(const Call::Sending& sending);
+    void play(const Call::Restoring& restoring);
+    void play(const Call::Applying& applying);
+    void play(const Refused& refused) { context_.effects->refused.push_back(refused); }
+    void play(const ReadAnswer& answer) { context_.effects->reads.push_back(answer); }
+    void play(const Call::Reporting& reporting);
+    void play_said(std::size_t position);
+    void place_commands(Call::Part changes);
+    ByteRange copy_out(ByteRange range);
+
+    Context& context_;
+    Applier& applier_;
+    Store& store_;
+    std::size_t played_ = 0;  // the count of the call's actions that have taken effect
+    std::int64_t applies_at_us_ = 0;
+    bool has_applied_in_call_ = false;  // or has begun to wait for the state machine
+    bool may_follow_commit_ = false;    // a call or a save has ended since follow_commit()
+    std::int64_t lease_end_us_ = 0;
+    Snapshot restored_;  // keeps the bytes of Effects::restore alive
+};
+
+}  // namespace whitewater::raft::guest

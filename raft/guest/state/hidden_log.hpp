@@ -1,0 +1,14 @@
+// Describes a whole server to the checkers and the conditions, from nothing but its status.
+#pragma once
+
+#include "raft/guest/applier.hpp"
+
+namespace whitewater::raft::guest {
+
+// Tells the checkers that they will see only roles and members.
+void start_hidden(Context& context);
+// Reports the role and the members. No check reads the indexes, but they show in traces, and say
+// when the cluster has converged.
+void show_hidden(const ww_status& status, Context& context, Applier& applier);
+
+}  // namespace whitewater::raft::guest

@@ -1,0 +1,112 @@
+// Checks a server's saves, and follows them to the simulated disk.
+#include "raft/guest/store.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/check.hpp"
+
+namespace whitewater::raft::guest {
+
+namespace {
+
+// Marks the messages since the previous blocking save, which has marked those before it.
+void mark_sent_before_save(Call& call) {
+    for (auto earlier = call.actions.rbegin(); earlier != call.actions.rend(); ++earlier) {
+        const auto* saving = std::get_if<Call::Saving>(&*earlier);
+        if (saving != nullptr && saving->blocks) return;
+        if (auto* sending = std::get_if<Call::Sending>(&*earlier))
+            sending->message.precedes_save = true;
+    }
+}
+
+}  // namespace
+
+ww_save Store::checked(ww_save change) {
+    CHECK(!context_.hides_log(), "a server with WW_HIDDEN_LOG only writes files");
+    CHECK(is_possible({{change.term}, {change.voted_for}}),
+          "there is no term {} with a vote for {}", change.term, change.voted_for);
+    CHECK(std::max(change.first_index, change.compact_index) < number_limit,
+          "an index is too high");
+    // Before version 5 of the header, the count didn't matter without a first index.
+    CHECK(change.first_index != 0 || change.entry_count == 0 ||
+              context_.adapter.functions().header_version < 5,
+          "there is no index 0; if your log begins there, add 1 to each index");
+    if (change.first_index == 0) change.entry_count = 0;
+    for (const ww_entry& entry : std::span(change.entries, change.entry_count))
+        CHECK(entry.kind != WW_WRAPPED_COMMAND || entry.tag <= entry.data.size,
+              "a wrapped command of {} bytes can't begin with {} of your own", entry.data.size,
+              entry.tag);
+    if (change.snapshot.index != 0) change.snapshot = applier_.for_disk(change.snapshot);
+    return change;
+}
+
+std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
+    if (auto corruption = context_.disk.recover(image, *context_.effects)) return corruption;
+    if (const auto first = context_.adapter.first_entry(context_.first_members)) {
+        context_.reporter.set_bootstrapped({1});
+        context_.disk.write_first_entry(*first, *context_.effects);
+    }
+    context_.observer.recovered(context_.disk.hard_state(), context_.disk.log());
+    context_.observer.missing(Evidence::recovery);
+    return std::nullopt;
+}
+
+void SimulatedStore::save(const ww_save& change) {
+    if (change.id != 0 && change.id <= last_save_id_)
+        return context_.fail(
+            "adapter", "save_id",
+            fmt::format("save() got the ID {} after {}", change.id, last_save_id_));
+    const ww_save whole = checked(change);
+    if (whole.snapshot.index != 0 || whole.compact_index != 0) applier_.find_entries();
+    last_save_id_ = std::max(last_save_id_, whole.id);
+    Call& call = context_.call;
+    const std::size_t first_change = call.changes.size();
+    Call::Saving saving{context_.disk.change(whole, call.bytes, call.changes),
+                        whole.id == 0 || context_.adapter.needs(WW_NEEDS_BLOCKING_WRITES),
+                        {first_change, call.changes.size() - 1}};
+    saves_.push_back({saving.write.token, whole.id, context_.disk.log().last().index});
+    if (saving.blocks && !context_.adapter.needs(WW_NEEDS_SAVES_FIRST)) mark_sent_before_save(call);
+    call.actions.emplace_back(std::move(saving));
+}
+
+void SimulatedStore::play(std::size_t position, const Call::Saving& saving) {
+    context_.reporter.saves(position, saving);
+    context_.disk.write(saving.write, context_.call.bytes, *context_.effects);
+    if (saving.blocks) blocked_until_ = saving.write.token;
+}
+
+Store::Wakeup SimulatedStore::synced(const Synced& sync) {
+    if (sync.outcome == SyncOutcome::failed) {
+        context_.effects->halted = true;
+        return Wakeup::none;
+    }
+    Disk& disk = context_.disk;
+    disk.synced(sync, *context_.effects);
+    if (disk.durable() <= durable_) return Wakeup::none;
+    durable_ = disk.durable();
+    Index last = disk.log().base().index;
+    for (; !saves_.empty() && saves_.front().token <= durable_; saves_.pop_front()) {
+        if (saves_.front().id != 0) saved_id_ = saves_.front().id;
+        last = saves_.front().last;
+    }
+    context_.reporter.persisted(durable_, last);
+    return Wakeup::saved;
+}
+
+// A blocking save doesn't count, because it has ended before any later action takes effect.
+bool SimulatedStore::is_writing() const {
+    return std::any_of(saves_.begin(), saves_.end(), [](Save each) { return each.id != 0; });
+}
+
+Token SimulatedStore::write_of(std::uint64_t save_id) const {
+    Token token;
+    for (const Save& each : saves_) {
+        if (save_id == 0 || each.id > save_id) break;
+        if (each.id != 0) token = each.token;
+    }
+    return token;
+}
+
+}  // namespace whitewater::raft::guest

@@ -1,0 +1,91 @@
+// The place where a server's saves go: our simulated disk, or the library's own storage code.
+#pragma once
+
+#include <deque>
+#include <utility>
+
+#include "raft/guest/applier.hpp"
+
+namespace whitewater::raft::guest {
+
+// SimulatedStore and OwnStore implement this. Both keep Context::disk up to date for the checkers.
+class Store {
+  public:
+    // Says what the end of a sync means for the server.
+    enum class Wakeup : std::uint8_t {
+        none,
+        saved,        // more saves are durable
+        unblocked,    // it had waited for this sync of a file
+        file_synced,  // it gets WW_FILE_SYNCED
+    };
+
+    Store(Context& context, Applier& applier) : context_(context), applier_(applier) {}
+    virtual ~Store() = default;
+
+    // Adds what only this store knows to the argument of the adapter's start().
+    virtual void describe(ww_start& /*start*/) {}
+    virtual void begin_call() {}
+    // Records the action save() of whitewater.h.
+    virtual void save(const ww_save& change) = 0;
+
+    // Returns false if the action must wait for the next Effects.
+    virtual bool may_play(const Call::Action& /*action*/) const { return true; }
+    // Lets the action at this position of the call take effect.
+    virtual void play(std::size_t position, const Call::Saving& saving) = 0;
+    virtual Wakeup synced(const Synced& sync) = 0;
+
+    // Returns true while the server waits for the disk, and can do nothing else.
+    virtual bool is_blocked() const = 0;
+    // Returns true while a write goes on beside the server's other work.
+    virtual bool is_writing() const = 0;
+    // Returns true until the library has read its files, and listens to the network.
+    virtual bool is_recovering() const { return false; }
+    // Returns the flags for ww_event.disk_faults.
+    virtual std::uint32_t disk_faults() const { return 0; }
+    // Returns the write that a message waits for if it follows the save with this ID.
+    virtual Token write_of(std::uint64_t /*save_id*/) const { return {}; }
+
+    Token durable() const { return durable_; }
+    std::uint64_t last_save_id() const { return last_save_id_; }
+    // Returns the ID for the next WW_SAVED, or 0 if none is due.
+    std::uint64_t saved_id() const { return saved_id_; }
+    std::uint64_t take_saved_id() { return std::exchange(saved_id_, 0); }
+
+    // Returns the save as the disk needs it. Throws CheckFailure if it is impossible.
+    ww_save checked(ww_save change);
+
+  protected:
+    Context& context_;
+    Applier& applier_;
+    Token durable_;
+    std::uint64_t last_save_id_ = 0;
+    std::uint64_t saved_id_ = 0;
+};
+
+// Encodes each save into Whitewater's own files, which lose what was not synced.
+class SimulatedStore final : public Store {
+  public:
+    using Store::Store;
+
+    // Reads the files that survived. Returns the reason if they are corrupt.
+    std::optional<Corruption> recover(const DiskImage& image);
+
+    void save(const ww_save& change) override;
+    void play(std::size_t position, const Call::Saving& saving) override;
+    Wakeup synced(const Synced& sync) override;
+    bool is_blocked() const override { return blocked_until_ > durable_; }
+    bool is_writing() const override;
+    Token write_of(std::uint64_t save_id) const override;
+
+  private:
+    struct Save {
+        Token token;
+        std::uint64_t id = 0;  // 0: it blocks, and the adapter gets no WW_SAVED
+        Index last;            // of the log
+    };
+
+    Token blocked_until_;     // the last blocking save
+    std::deque<Save> saves_;  // that are not durable yet
+};
+
+}  // namespace whitewater::raft::guest
