@@ -40,7 +40,7 @@ std::optional<Applier::Mismatch> Applier::find_entry(Call::Applying& applying) {
     return find_entry_in(context_.disk.log(), applying);
 }
 
-// The adapter needn't know the index. Then this is the next command in the log.
+// Places the command in this log. If the adapter gave index 0, it must be the next command there.
 std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Applying& applying) {
     const Index expected =
         next(skip_others(log, applying.index == 0 ? log.last().index : previous({applying.index})));

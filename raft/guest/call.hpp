@@ -53,7 +53,7 @@ struct Call {
     struct Saving {
         DiskFiles::Write write;
         bool blocks = false;
-        Part changes;  // the observation at its end is the `persisting`
+        Part changes;  // in Call::changes; the one at `end` is the save's `persisting`
         // Action can't gain an alternative, so this also carries all that an OwnStore does. Only an
         // intent and a promise have `changes`, and an intent's `persisting` isn't reported.
         enum class Stage : std::uint8_t { save, intent, promise, file, other };

@@ -11,7 +11,8 @@
 
 namespace whitewater::raft::guest {
 
-// Judges nothing: terms may fall, and the log may contradict the snapshot or begin far behind it.
+// Accepts even what no correct Raft saves: terms may fall, and the log may contradict the snapshot
+// or begin far behind it.
 class DiskContents {
   public:
     // Throws ConsensusFailure if a snapshot holds no state for its index.

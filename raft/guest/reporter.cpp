@@ -57,7 +57,8 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
     if (saving.stage != Call::Saving::Stage::intent)
         observer_.wrote(call_.changes[saving.changes.end]);
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP) || adapter_.supports(WW_APPLIES_MEMBERS)) return;
-    // The members in use have lost their entry, so the next ones can't wait for a later save.
+    // n2 uses the members of entry 5, and this save removes that entry. The checkers must hear of
+    // n2's new members now, even if their entry comes with a later save of the call.
     const Index in_use = observer_.configured().index;
     if (!truncates(call_, saving.changes, in_use)) return;
     const std::optional<EntryId> source = source_of_members(status);
@@ -66,7 +67,8 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
     show_members(status);
 }
 
-// A message relies on the commit index that it shows, or else on the last one that was reported.
+// Reports what the message reveals: that the server leads, and its commit index. If the adapter
+// doesn't tell that index, the one of the last status counts.
 void Reporter::sends(std::size_t at, const Outgoing& message) {
     const ww_status& status = call_.status_from(at);
     if (is_from_a_leader(message.kind) && message.after <= durable_ &&
@@ -75,7 +77,8 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     if (message.kind == MessageKind::request_vote) show_applied_members(status);
     has_sent_ = true;
     const Index shown = message.content ? message.content->commit : Index{};
-    // If the message is held, or is ahead of the log that we know, its receiver will be judged.
+    // A message that waits for a save reveals nothing yet. And we can't name an entry beyond the
+    // saved log. In both cases, the checkers judge the follower that later believes the index.
     if (message.after > durable_ || shown > disk_.log().last().index) return;
     const bool leads = observer_.role() == Role::leader;
     if (leads && message.term == observer_.term() && shown.value > status.commit_index &&
@@ -90,7 +93,8 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
         show_commit(status, shown);
 }
 
-// All that it applies before its next save counts as one commit.
+// If n1 applies entries 5, 6, and 7 with no save between them, the checkers hear of one commit up
+// to 7. Three commits would look as if n1 had decided on 5 alone, which may be of an older term.
 void Reporter::relies_on(std::size_t at, Index index) {
     if (index <= observer_.commit()) return;
     const ww_status& status = call_.status_from(at);
@@ -219,7 +223,8 @@ void Reporter::show_commit(const ww_status& status, Index relied_on) {
         show_members(status);
     } else if (const std::optional<EntryId> source = source_of_members(status);
                source && source->index > first_entries() && source->index < commit) {
-        // It may have applied the new members and then committed more by counting those.
+        // In one call, n1 applies the members of entry 5, and commits entry 6. We can't tell
+        // whether it counted the old members or the new ones.
         observer_.missing(Evidence::configurations);
     }
     observer_.commit_part(commit, {status.commit_index}, disk_.log(), bootstrapped_);
@@ -235,7 +240,8 @@ void Reporter::show_members(const ww_status& status) {
         disk_.configured_at(in_force).index > first_entries())
         observer_.missing(Evidence::members);
     const std::optional<EntryId> source = source_of_members(status);
-    // It waits until a save brings the new entry, or removes the one in use.
+    // If a later save of this call brings the entry of the new members, or removes that of the old
+    // ones, the report waits for that save.
     if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
     const bool is_first = source->index <= first_entries();
     // A new server writes an entry for each of n1, n2, and n3, and has the member n1 once it has
@@ -288,7 +294,8 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     return !is_new && durable.index > known.index && durable_ != Token{} ? durable : latest;
 }
 
-// A leader may switch when a write ends, commit, and begin the next change before its next status.
+// Returns true if the leader may have used members that no status has shown. n1 takes up those of
+// entry 5 when its write ends, commits it, and appends entry 6, all between two statuses.
 bool Reporter::may_have_passed_one_before(EntryId source, const ww_status& status) const {
     if (observer_.role() != Role::leader || adapter_.supports(WW_APPLIES_MEMBERS)) return false;
     const Index durable = disk_.configured_at(durable_last_).index;

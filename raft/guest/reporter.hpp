@@ -65,8 +65,8 @@ class Reporter {
     Observer& observer_;
     const StateMachine* machine_ = nullptr;
     Index bootstrapped_;
-    Index
-        written_alone_;  // the end of the entries that it may have made up itself, as a new server
+    // The last of the entries that a new server may have written by itself, before any message.
+    Index written_alone_;
     bool has_sent_ = false;
     bool was_asked_ = false;  // to change the members
     Index claimed_;           // the commit index of its last status

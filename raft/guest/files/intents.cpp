@@ -113,7 +113,8 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
     promise(rest, [this, intent] { memory_.promises.keep(intent->number, intent->change.save); });
 }
 
-// Reports a write that is durable at once. It leaves out the entries of open intents.
+// Tells the checkers that a change is durable. If entry 8 is still being written, the log counts as
+// durable only up to 7.
 void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
     const Call::Part changes = show(change);
     // Only the undoing of a failed intent removes entries here. The mark tells the checkers so.

@@ -141,7 +141,8 @@ void OwnStore::note_disk_error() {
     refusals_ = {};
 }
 
-// The ID of such a finding has the words of the error, because they tell the bugs apart.
+// Fails because the store returned an error. The finding's ID gets the words of that error, because
+// they tell the bugs apart.
 void OwnStore::fail_with(const char* kind, const std::string& error, const std::string& sentence) {
     if (context_.failure) return;
     context_.fail("storage", "reported", fmt::format("{}: {}", sentence, error));

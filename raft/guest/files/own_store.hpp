@@ -44,7 +44,7 @@ class OwnStore final : public Store {
     void halt(const std::string& reason);
 
   private:
-    // This outlives a start: see OwnDisk::memo.
+    // The part that must survive a restart of the server. The machine keeps it in OwnDisk::memo.
     struct Memory {
         Promises promises;
         std::shared_ptr<Folder> folder;
@@ -57,6 +57,7 @@ class OwnStore final : public Store {
         ListedSave lists;
         ww_save save{};
     };
+    // A save that the library has begun, and whose result it hasn't got from its store yet.
     struct Intent {
         explicit Intent(const ww_save& of) : change(of) {}
         Copy change;
@@ -71,6 +72,7 @@ class OwnStore final : public Store {
     };
 
     static Memory& memory_in(const OwnDisk& disk);
+    // Adds an action to the call, which runs `effect` when its turn has come.
     void defer(Call::Saving::Stage stage, Call::Part changes, std::function<void()> effect);
     Call::Part show(ww_save change);
     void promise(const ww_save& change, std::function<void()> effect);
@@ -86,7 +88,7 @@ class OwnStore final : public Store {
     std::deque<std::shared_ptr<Intent>> failed_;  // the latest appends, the newest first
     std::uint64_t last_intent_ = 0;
     std::uint64_t last_of_log_ = 0;  // the last intent that changed entries
-    std::uint64_t open_syncs_ = 0;   // that don't block
+    std::uint64_t open_syncs_ = 0;   // the count of unfinished syncs that don't block the server
     Token last_promise_;
     Refusals refusals_;
     bool has_recovered_ = false;

@@ -77,7 +77,8 @@ void Promises::keep(std::uint64_t intent, const ww_save& change) {
     compacted_ = std::max(compacted_, freed);
 }
 
-// The server goes on with the entries that it has found, so a later truncation removes those.
+// Takes the entries that the server has found at its start as the promised ones, so that a later
+// truncation removes those. The earlier values stay possible, because these may not be synced.
 void Promises::recovered(const ww_save& found) {
     open_.clear();
     if (std::exchange(is_new_, false)) return keep(0, found);

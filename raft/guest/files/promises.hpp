@@ -26,6 +26,7 @@ inline const ww_entry* entry_in(const ww_save& save, std::uint64_t index) {
 // but may still lose it with the power. The checkers object only if n1 has acknowledged it by then.
 class Promises {
   public:
+    // A promise that the store has broken.
     struct Broken {
         const char* variant = "";  // of the finding's ID
         std::string sentence;      // it continues "its store"
@@ -54,10 +55,12 @@ class Promises {
     std::optional<Broken> check_read(std::uint64_t index, Value found) const;
 
   private:
+    // A value that a place may hold, because an intent to write it was never confirmed.
     struct Doubt {
         std::uint64_t intent = 0;
         Value value;
     };
+    // One entry, one key, the snapshot, or the term with its vote. `value` is what was promised.
     struct Place {
         Value value;
         std::vector<Doubt> doubts;
