@@ -11,7 +11,7 @@ std::span<const Detail> Details::with(DetailKey key) const {
     return {first, std::find_if_not(first, all_.end(), has_key)};
 }
 
-// A trace may give a key another type than its reader expects, so this skips all other values.
+// Skips values that are no addresses, because a damaged trace may hold anything under a key.
 std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
     std::vector<NodeSet> groups(1);
     for (const Detail& address : addresses) {

@@ -23,18 +23,19 @@ enum class DetailKey : std::uint8_t {
     to,
     groups,
     both_ways,
-    messages,  // their kind; missing: any
+    messages,  // the kind of message that the fault hits; missing: any
     nth,
-    share_ppm,  // missing: all
-    by_us,      // two's complement, as is the next
-    rate_ppm,
-    style,   // a CrashStyle
-    before,  // a CrashAt::IoAction, as is the next
-    after,
-    accepted,  // the answer of the replies; missing: any
+    share_ppm,  // the share of the messages that it hits; missing: all
+    by_us,      // a duration; signed, in two's complement
+    rate_ppm,   // a clock's drift; signed, too
+    style,      // a CrashStyle
+    before,     // the CrashAt::IoAction before which a server crashes
+    after,      // the one after which it crashes
+    accepted,   // 1: it hits only replies that accept, 0: that reject; missing: any
     first_program_key = 32,
 };
 
+// How to read the value of a detail.
 enum class DetailType : std::uint8_t {
     number,
     flag,    // 0 or 1
@@ -44,6 +45,7 @@ enum class DetailType : std::uint8_t {
     groups,  // one detail for each address, and one with 0 after each group
 };
 
+// One named value of an event.
 struct Detail {
     Seq seq = 0;  // its event; 0 until it is in a trace
     std::uint64_t value = 0;
@@ -67,7 +69,7 @@ class Details {
         const std::span<const Detail> found = with(static_cast<DetailKey>(key));
         return found.empty() ? std::nullopt : std::optional(found.front().value);
     }
-    // These return nothing if the event doesn't have the detail.
+    // These return an empty set or list if the event doesn't have the detail.
     template <class Key>
     NodeSet nodes(Key key) const {
         return groups_in(with(static_cast<DetailKey>(key))).back();
@@ -92,7 +94,7 @@ class Details {
 // Collects the details of one event, in any order. Add each key at most once.
 class DetailList {
   public:
-    // `value` may be a number, a bool, or an enumerator.
+    // Adds a detail. `value` may be a number, a bool, or an enumerator.
     template <class Key, class Value>
     DetailList& add(Key key, Value value) {
         insert(static_cast<DetailKey>(key), static_cast<std::uint64_t>(value));

@@ -12,6 +12,7 @@ constexpr std::uint8_t partition_label = 1;
 constexpr std::uint8_t heal_label = 2;
 constexpr std::uint8_t release_label = 3;
 
+// A visitor that adds the parameters of a fault to a list of details.
 struct Writer {
     DetailList& list;
 
@@ -54,7 +55,7 @@ struct Writer {
     }
 };
 
-// Fills in the amounts of a fault that comes from its row.
+// A visitor that sets the parameters of a fault, such as its delay, from an event's details.
 struct Reader {
     Details details;
 

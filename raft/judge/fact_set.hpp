@@ -1,4 +1,4 @@
-// The facts that an observer has seen beside a finding.
+// The circumstances of a finding, from which table.cpp decides whether it is harmless.
 #pragma once
 
 #include <cstdint>
@@ -8,15 +8,17 @@ namespace whitewater::raft {
 
 enum class Fact : std::uint8_t;  // table.hpp lists them
 
+// A set of facts, with one bit for each.
 class Facts {
   public:
+    // A fact, and whether it is true in this case.
     struct Seen {
         Fact fact;
         bool holds = true;
     };
     constexpr Facts() = default;
     constexpr Facts(Fact fact) : bits_(std::uint64_t{1} << static_cast<unsigned>(fact)) {}
-    // Takes those that hold: {{Fact::term_is_over, s.led_in != s.term}, ...}.
+    // Makes the set of the facts that are true: {{Fact::term_is_over, s.led_in != s.term}, ...}.
     constexpr Facts(std::initializer_list<Seen> all) {
         for (const Seen each : all)
             if (each.holds) add(each.fact);

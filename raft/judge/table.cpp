@@ -46,7 +46,8 @@ constexpr JudgeRow all[] = {
     {"election_safety", unheard, advice, "as long as no other server hears from it",
      "OnlyVoterHabits.AVoteIsGoodForOneElection"},
 
-    // The same happens in a whole server. Nobody can tell what it had saved or sent.
+    // A server whose log we can't see leads the same term again after a restart. Nobody can tell
+    // what it had saved or sent.
     {"election_safety", unverifiable, advice, "if it had sent no entry before its restart",
      "HiddenLog.MayLeadOneTermAgainButNotBesideAnother"},
 
@@ -253,7 +254,8 @@ constexpr JudgeRow all[] = {
     // `--known persisted_before_sent` names an early acknowledgement of n2.
     {"", known, exempt, "it is known", "KnownFindings.DoNotHideOthers", "known."},
 
-    // Then n2 crashes, and that entry is lost. follows.hpp says what follows from what.
+    // n2 acknowledges entry 7 too early, which `--known` excuses. Then it crashes, and the entry is
+    // lost. follows.hpp says what follows from what.
     {"", follows_from_known, exempt, "the known finding {} led to that",
      "Verdicts.WhatFollowsFromAKnownFindingIsNamed", "consequence."},
 
@@ -314,7 +316,8 @@ constexpr JudgeRow all[] = {
     {"elect", always, not_applicable, "this Raft prefers some voters to others",
      "Cases.test_priorities", "step.failed", &Traits::has_priorities},
 
-    // `transfer leadership to n2` makes n2 stand, and it loses for the same reason, as in raft-rs.
+    // `transfer leadership to n2` makes n2 stand, but n1 has a higher priority, and refuses its
+    // vote, as in raft-rs.
     {"", transfer_outvoted, not_applicable, "this Raft prefers other voters to a transfer's target",
      "Cases.test_transfer_against_priorities", "step.failed", &Traits::has_priorities},
 
@@ -346,7 +349,8 @@ constexpr JudgeRow all[] = {
      "it is a limit of every Raft whose learners never stand: only such a server could win",
      "Verdicts.LearnersThatNeverStandAreALimitOnlyIfDeclared", "", &Traits::learners_never_stand},
 
-    // The same happens during `await leader`, so the later steps can't run.
+    // During `await leader`, only n1 has a log that can win, but it is a learner and doesn't stand.
+    // So the later steps can't run.
     {"", no_voter_can_win, not_applicable,
      "only a server that is no voter could win, and in this Raft those never stand",
      "OnlyVotersStand.SoAStepThatAwaitsAnotherLeaderIsNotApplicable", "step.failed",

@@ -1,4 +1,4 @@
-// The judge's table, and the facts that it asks about. table.cpp has the rows.
+// The table that says which findings are harmless in which circumstances. table.cpp has the rows.
 #pragma once
 
 #include <cstdint>
@@ -10,96 +10,99 @@
 
 namespace whitewater::raft {
 
-// An observer says whether these hold, and never what follows from them.
+// A circumstance of a finding. The checker only states it, and the table decides whether it excuses
+// the finding.
 enum class Fact : std::uint8_t {
     // Elections
-    never_restarted,     // since it was first elected in this term
-    kept_its_term,       // its disk has the term, its own vote, and every entry that it has sent
-    unheard,             // only its own vote is in doubt, and no server has heard from it as leader
+    never_restarted,     // the leader has run ever since it first won this term
+    kept_its_term,       // the leader's disk has the term, its vote, and all entries that it sent
+    unheard,             // the leader's own vote is in doubt, but no server has heard from it
     vote_was_unused,     // the earlier vote was never sent, and didn't elect the server itself
     vote_is_for_winner,  // the new vote is for the server that has already won the term
-    term_was_unsaved,    // it goes back no further than to the term on its disk
-    whole_log_is_saved,
+    term_was_unsaved,    // the server's term went back, but not below the term on its disk
+    whole_log_is_saved,  // the candidate's log was on disk when it asked for votes
     // Acknowledgements
-    confirms_old_entries,      // they are on its disk, and none is of the leader's term
-    saved_with_later_term,     // the write that left the term had the entries
-    replaced_by_later_leader,  // before they reached the disk
-    no_vote_for_worse_log,     // in a later term
-    follower_has_entries,
+    confirms_old_entries,      // the acknowledged entries are on disk, and from earlier terms
+    saved_with_later_term,     // one write saved both the entries and the later term
+    replaced_by_later_leader,  // a later leader replaced the entries before they were saved
+    no_vote_for_worse_log,     // the server has voted for no later candidate without the entries
+    follower_has_entries,      // the follower's disk has the log up to the leader's match index
     // Commits and logs
-    committed,        // in fact: no server that lacks the entry can become leader
-    part_of_commit,   // the server's commit index is higher, but nothing relies on the rest
-    first_entries,    // that each new server writes by itself
-    made_the_entry,   // as the leader of its term
-    declared_quorum,  // the copies are as many as the Raft says that it needs
-    members_in_flux,  // the server doesn't use the latest configuration in its log, or need not
-    unverifiable,     // the disks, the members, or the commits are unknown
-    only_copy,        // no other server has the entry, and it isn't committed
-    term_is_over,     // the leader has entered a later term, and the entry isn't committed
-    only_in_memory,
-    never_promised,
-    restored_snapshot,
+    committed,          // no server that lacks the entry can become leader
+    part_of_commit,     // the server's commit index is higher, but nothing relies on the rest
+    first_entries,      // the entry is one of those that each new server writes by itself
+    made_the_entry,     // the server created the entry, as the leader of its term
+    declared_quorum,    // the entry has as many copies as the Raft declares that a commit needs
+    members_in_flux,    // the server doesn't use the latest configuration in its log, or need not
+    unverifiable,       // the disks, the members, or the commits are unknown
+    only_copy,          // no other server has the entry, and it isn't committed
+    term_is_over,       // the leader has entered a later term, and the entry isn't committed
+    only_in_memory,     // the server has removed entries, but not yet from its disk
+    never_promised,     // a restart lost only entries that the server had promised to nobody
+    restored_snapshot,  // an older snapshot took the server's state machine back
     no_commit_between,  // the later of two leaders has committed nothing
     // Members
-    majorities_overlap,  // of all configurations that are in use
-    no_rival_change,
-    same_voters,
-    uses_saved_members,
-    only_lags,  // its log still has the configuration that it uses, and it counts no votes now
-    snapshot_not_restored,
+    majorities_overlap,  // any two majorities of the configurations in use share a server
+    no_rival_change,     // no other log has a change of members with a disjoint majority
+    same_voters,         // the two configurations differ only in their learners
+    uses_saved_members,  // the server uses the configuration that is on its disk
+    only_lags,           // the server uses an older configuration of its log, but counts no votes
+    snapshot_not_restored,  // the server has a snapshot that its state machine hasn't loaded
     // Recovery
     majority_lost_disks,
     voters_in_use_lost_disks,
-    no_voter_can_win,        // and the best log is at a server that takes itself for no voter
-    round_outlasts_timeout,  // by the setup, which no repair changes
-    terms_come_and_go,       // the phase had ten or more elections, won or not
+    no_voter_can_win,        // the best log is at a server that believes it is no voter
+    round_outlasts_timeout,  // the setup makes an election round slower than its timeout
+    terms_come_and_go,       // the liveness phase had ten or more elections, won or not
     members_changed,
     leader_changed,
-    needs_vote_of_leader,  // it has asked for votes, and there is no check-quorum
+    needs_vote_of_leader,  // the candidate needs that vote, and there is no check-quorum
     // Files
-    after_disk_error,  // since the server started
+    after_disk_error,  // the server's disk has returned an error since the server started
     after_posix_loss,  // a power loss did something that neither ext4 nor XFS does
 
     // Steps and runs
-    quality,  // the step has `ideally`
-    lenient,  // the scenario has `lenient on`
-    setting_missed,
-    request_refused,
-    kinds_unknown,
-    write_interrupted,  // a fault left its outcome unknown, and its client may not repeat it
-    members_unknown,
-    expected,     // by `must violate`
-    alternative,  // of `must violate`
-    vacuous_in_search,
-    not_strict,
-    known,
-    follows_from_known,
+    quality,              // the step has `ideally`
+    lenient,              // the scenario has `lenient on`
+    setting_missed,       // the Raft didn't get a setting that the scenario has
+    request_refused,      // a step's change of members is one that this Raft doesn't allow
+    kinds_unknown,        // a step selects a kind of message that the adapter never names
+    write_interrupted,    // a fault left a write's outcome unknown, and its client can't retry
+    members_unknown,      // the adapter doesn't report the members
+    expected,             // `must violate` demands this finding
+    alternative,          // `must violate` allows this finding
+    vacuous_in_search,    // the run tested nothing, but is only one of a campaign
+    not_strict,           // the run doesn't have --strict
+    known,                // --known names the finding
+    follows_from_known,   // the finding is a consequence of one that --known names
     transfer_outvoted,    // a transfer of the leadership began an election that its target lost
-    decides_alone,        // it is the only voter of the committed configuration
-    refused_a_candidate,  // in the term in which it last followed a leader, or in a later one
+    decides_alone,        // the server is the only voter of the committed configuration
+    refused_a_candidate,  // the server has refused a vote, and followed no later term's leader
 };
 static_assert(static_cast<int>(Fact::refused_a_candidate) < 64, "Facts has a bit for each");
 
-// Says what becomes of a finding.
+// The table's decision about a finding.
 enum class Ruling : std::uint8_t {
-    lawful,          // it is none
+    lawful,          // the behavior is correct, so nothing is reported
     advice,          // it fails only with --fail-on advice, and its sentence gets the reason
-    waste,           // the same, but its sentence says enough
+    waste,           // like advice, but its sentence gets no reason
     warning,         // it fails no run
     exempt,          // it doesn't count, and the result says so
-    not_applicable,  // the same, but the run doesn't pass either
+    not_applicable,  // like exempt, but the run doesn't count as passed
     blameless,       // it fails the run, but says nothing against the Raft
 };
 
+// One exception: a finding gets `ruling` if it fits `about`, `facts`, and `trait`.
 struct JudgeRow {
-    std::string_view about;  // a check, or an ID; empty: any finding
-    Facts facts;             // that must all hold
+    std::string_view about;  // a check's name or a finding's ID; empty: any finding
+    Facts facts;             // all of these must be true
     Ruling ruling{};
-    // For a violation, it continues "That is harmless". Otherwise, it follows "because".
+    // Why the ruling applies. For a violation, the output puts "That is harmless" before these
+    // words, and for other findings "because".
     std::string_view reason;
-    std::string_view test;          // that has the run which made the row necessary
-    std::string_view exemption{};   // the ID under which a result lists it
-    bool Traits::*trait = nullptr;  // that the Raft must have declared
+    std::string_view test;          // the test that shows why the row is needed
+    std::string_view exemption{};   // the ID under which a result lists the finding
+    bool Traits::*trait = nullptr;  // the Raft must have declared this; null: any Raft
 };
 
 std::span<const JudgeRow> judge_table();

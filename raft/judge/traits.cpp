@@ -10,7 +10,7 @@
 
 namespace whitewater::raft {
 
-// Values of clients are in quotes if they hold a space, and they stay as they are.
+// Text in quotes stays as it is, because a client may write the value "term 194".
 std::string in_terms_of(const Traits& traits, std::string text) {
     if (!traits.has_paired_terms) return text;
     constexpr std::string_view word = "term ";
@@ -20,7 +20,7 @@ std::string in_terms_of(const Traits& traits, std::string text) {
         std::uint64_t term = 0;
         const char* const end = std::from_chars(digits, text.c_str() + text.size(), term).ptr;
         if (term < 64 || std::count(text.c_str(), digits, '"') % 2 == 1) continue;
-        // An option of openraft chooses plain terms. Its adapter then names no candidate.
+        // openraft can also be built with plain terms. Its adapter then sends the candidate 0.
         text.replace(at, static_cast<std::size_t>(end - digits),
                      term % 64 == 0 ? fmt::to_string(term / 64)
                                     : fmt::format("({}, n{})", term / 64, term % 64));

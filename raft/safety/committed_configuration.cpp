@@ -60,9 +60,9 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     });
 }
 
-// The same holds for a leader that appends the next change. It still counts the voters from before
-// the waiting one, while its followers may soon use those after the new one.
-// Cost: one lookup for each change.
+// Checks that a leader has applied the last committed change of members before it appends the next.
+// Otherwise, it still counts the voters from two changes ago, while its followers may soon use the
+// newest ones, and their majorities need not overlap. Cost: one lookup for each change.
 void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::committed_configuration);
     const ConfigurationEntry* waiting = unapplied_change(s);

@@ -8,6 +8,7 @@
 
 namespace whitewater::raft {
 
+// A set of the things that a Raft reports to the checkers, such as its roles or its commits.
 class EvidenceSet {
   public:
     constexpr EvidenceSet() = default;
@@ -36,7 +37,7 @@ class EvidenceSet {
     std::uint32_t bits_ = 0;
 };
 
-// Everything that must be known to say what the committed log is.
+// The evidence that the checkers need to know which entries are committed.
 inline constexpr EvidenceSet committed_log{Evidence::roles, Evidence::log, Evidence::commits};
 
 }  // namespace whitewater::raft

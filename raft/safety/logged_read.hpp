@@ -1,4 +1,4 @@
-// The words for a read that went through the log, which nobody may take for a write.
+// Words the loss of a read's log entry, so that users don't mistake it for a lost write.
 #pragma once
 
 #include <string_view>
@@ -7,12 +7,13 @@
 
 namespace whitewater::raft {
 
-// libraft appends "get x" to its log, and answers when it applies that entry. If a later leader
-// lacks the entry, the ID is that of a lost write, because IDs never change. But no data is gone.
+// The phrase that marks a violation as being about a read. libraft appends "get x" to its log, and
+// answers when it applies that entry. If a later leader lacks the entry, no data is gone. But the
+// violation has the ID of a lost write, because released IDs never change.
 inline constexpr std::string_view logged_read = "logged read";
 
-// Returns true if a violation's sentence is about such a read. A campaign saves nothing else that
-// could tell.
+// Returns true if a violation is about the log entry of a read. It looks at the sentence, because a
+// campaign's saved results have no field for that.
 inline bool tells_of_logged_read(std::string_view sentence) {
     return sentence.find(logged_read) != std::string_view::npos;
 }

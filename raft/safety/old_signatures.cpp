@@ -16,7 +16,7 @@ struct Row {
     std::string_view text;  // each {} stands for a part
 };
 
-// By ID. The text followed the name of the check and a colon.
+// The signatures of safety violations, by ID. A signature was "CHECK: " and this text.
 constexpr Row violations[] = {
     {"election_safety.elected_twice", "one server elected twice in one term"},
     {"election_safety.two_leaders", "two leaders in one term"},
@@ -75,7 +75,8 @@ constexpr Row violations[] = {
     {"exactly_once.executed_again", "a retry was executed again"},
 };
 
-// By ID. The text followed "audit:RULE: a server ".
+// The signatures of broken audit rules, by ID. A signature was "audit:RULE: a server " and this
+// text.
 constexpr Row audit_rules[] = {
     {"audit_adopts_higher_terms.wrong_term", "did not end in the higher of the two terms"},
     {"audit_answers_candidates.granted", "granted a vote that it must refuse"},
@@ -191,7 +192,8 @@ constexpr Row audit_rules[] = {
     {"audit_transfer.wrong_time", "did not begin or end a transfer at the right time"},
 };
 
-// By ID. The text was the whole signature. A guest's own failures had their name as signature.
+// The whole signatures of all other findings, by ID. Failures that an adapter reports had their
+// name as signature, so they need no row.
 constexpr Row others[] = {
     {"linearizability.no_order", "linearizability"},
     {"linearizability.undecided", "linearizability"},
@@ -233,13 +235,13 @@ constexpr Row others[] = {
     {"hang.*", "hang{}"},
 };
 
-// By present path: the files with a CHECK that have moved.
+// The old paths of moved files that have a CHECK, because its signature names the file.
 constexpr Row paths[] = {
     {"kv/observe/membership.cpp", "kv/membership.cpp"},
     {"kv/observe/offline.cpp", "kv/offline.cpp"},
 };
 
-// By Activity::call. Any other call was the kind of a message.
+// The old words for each Activity::call. Any other call is the name of a kind of message.
 constexpr Row calls[] = {
     {"start", "started"},
     {"end_of_save", "handled the end of a save"},

@@ -13,10 +13,13 @@ namespace whitewater::raft {
 // scenario, such as a role or a step. Returns the ID if it had none, or if parts are missing.
 std::string old_signature(std::string_view id, const std::vector<std::string>& parts = {});
 
-// These return such a part: what followed the name of a rule of the audit, the old path of a source
-// file, and what a server did when its process died (see Activity::call).
+// Returns the end of the old signature for a broken audit rule, such as "a server did not answer".
+// Returns an empty string if the variant had none.
 std::string old_relation(std::string_view rule, std::string_view variant, std::string_view what);
+// Returns the path that a source file had when signatures named it.
 std::string old_path(const std::string& file);
+// Returns words such as " while a server started" for the call in which a process died (see
+// Activity::call).
 std::string old_circumstances(std::string_view call);
 
 // Returns the IDs of violations and of the audit that had a signature, each with a clause that

@@ -1,4 +1,4 @@
-// Words a violation. Servers, terms, indexes, and entries read the same in all its sentences.
+// Formats the sentences of violations, so that all print servers, terms, and entries alike.
 #pragma once
 
 #include <fmt/format.h>
@@ -27,7 +27,8 @@ auto in_words(const Part& part) {
         return part;
 }
 
-// The fields of ViolationDetails that programs read.
+// The parts of a violation that programs read: the variant in its ID, the servers and entries
+// involved, and the earlier event that it conflicts with.
 struct Subject {
     const char* variant = "";
     std::vector<NodeId> involved;

@@ -1,4 +1,4 @@
-// Checks what a guest's own state machine observes.
+// Checks that servers with their own state machine report the same value at each position.
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
@@ -6,9 +6,9 @@
 
 namespace whitewater::raft {
 
-// This is State Machine Safety (§3.6.3) for a state that only the guest can read. It notices a
-// server that has skipped an entry, even if a later write hides that from every client. Cost: two
-// lookups.
+// Checks State Machine Safety (§3.6.3) for a state that we can't read. If n1 reports "put x 1" at
+// revision 3, n2 must report the same there. That finds a server that has skipped an entry, even if
+// a later write hides the gap from every client. Cost: two lookups.
 void Checkers::agreed_observations(const SequenceItem& item) {
     if (item.subscriber != 0) agreed_observations_of_subscriber(item);
     if (item.is_progress) return;

@@ -10,21 +10,25 @@
 
 namespace whitewater::raft {
 
+// The values that the servers' own state machines have reported for numbered sequences, such as
+// etcd's revisions, and the progress of each subscriber, such as a watch.
 struct Sequences {
+    // The first report of a position, which all later ones must match.
     struct FirstSeen {
         NodeId by;
         std::uint64_t hash = 0;
-        std::string shown;
+        std::string shown;  // the value, as messages print it
         std::uint64_t event = 0;
     };
     struct Subscriber {
-        std::uint64_t next = 0;   // 0: it may begin anywhere
-        std::uint64_t event = 0;  // of the last position that it got; 0: none
+        std::uint64_t next = 0;   // the position that it must get next; 0: any
+        std::uint64_t event = 0;  // its latest delivery; 0: none
     };
-    using Name = std::pair<std::string, std::uint64_t>;  // a sequence, and a number in it
+    using Name = std::pair<std::string, std::uint64_t>;  // a sequence, and a position or subscriber
 
     std::map<Name, FirstSeen> positions;
-    std::map<NodeId, std::map<Name, Subscriber>> subscribers;  // of the running starts
+    // By server. A restart removes that server's subscribers.
+    std::map<NodeId, std::map<Name, Subscriber>> subscribers;
 };
 
 }  // namespace whitewater::raft

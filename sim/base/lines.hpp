@@ -1,4 +1,5 @@
-// Splits and searches what another Raft wrote. Streams would add 30 KB to the page's simulator.
+// Splits and searches the log output of another Raft. It avoids iostreams, which would add 30 KB to
+// the WebAssembly build.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Connects a program's own files to the world: to its time, its faults, and its trace.
+// Connects the files of a Raft's own storage code to the simulation's time, faults, and trace.
 #include <algorithm>
 
 #include "sim/disk/files/file_record.hpp"
@@ -63,7 +63,8 @@ void World::State::change_file(Host& host, const FileChange& change) {
     if (!has_error) files.change(change, event, now, words);
 }
 
-// A server runs ahead of its blocking syncs, so the fault may have ended by now.
+// Notes that a fault has made a file call fail. A server's code runs ahead of its blocking syncs in
+// simulated time, so the fault may have ended before we learn of the call.
 void World::State::use_fault(Host& host, FileError error) {
     const auto fault =
         std::find_if(host.disk_faults.begin(), host.disk_faults.end(),
@@ -120,7 +121,7 @@ void World::State::lose_power(Host& host, CrashStyle style) {
     }
 }
 
-// A backup is what a power loss would leave at least.
+// Returns a copy for a backup, which has only the synced changes.
 std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFiles>& files) {
     if (!files) return nullptr;
     auto copy = std::make_shared<OwnFiles>(*files);

@@ -12,8 +12,9 @@
 
 namespace whitewater::sim {
 
-// It finds the same damage as from_binary(). A part is a chunk, but a trace in an old format is one
-// part, because its conversion needs all events.
+// A reader that decodes one chunk of a binary trace at a time, and rejects the same damaged files
+// as from_binary(). It reads a trace in an old format as one part, because the conversion needs all
+// events.
 class TraceParts {
   public:
     virtual ~TraceParts() = default;
@@ -22,12 +23,12 @@ class TraceParts {
     virtual std::optional<Diagnostic> read_next() = 0;
     virtual bool is_done() const = 0;
 
-    // Returns the counts of the whole file, and a trace. That has the records and facts of only the
-    // last part, and the texts and details of all parts so far.
+    // Returns the counts of the whole file, and the trace as far as it is in memory. That trace has
+    // the records and facts of only the last part, but the texts and details of all parts so far.
     virtual const TraceHeader& so_far() const = 0;
 };
 
-// `bytes` must outlive the result. `file` is their name.
+// Returns a reader of `bytes`, which must outlive it. Errors name `file`.
 std::unique_ptr<TraceParts> parts_of_binary(ByteView bytes, const std::string& file);
 
 // The totals of the parts before the last one.
@@ -39,7 +40,8 @@ struct EarlierParts {
     std::size_t texts = 0;
 };
 
-// Does what violated_in_file() does, for the last part.
+// Returns a description of an invariant of traces that the last part breaks, or nullopt. It checks
+// the same as violated_in_file().
 std::optional<std::string> violated_in_part(const Trace& trace, const EarlierParts& earlier);
 
 }  // namespace whitewater::sim

@@ -11,7 +11,8 @@ namespace {
 using enum Check;
 
 // Pairs of rules: a correct server can break the second because some server has broken the first.
-// The table of checks has the properties that follow.
+// If n2 acknowledges an entry before it is on disk, a correct leader commits it with too few
+// durable copies. For the safety properties that a rule can break, see harms_of().
 constexpr std::pair<Check, Check> broken_next[] = {
     {persisted_before_sent, quorum_recount},
     {persisted_before_sent, acknowledged_before_durable},
@@ -41,7 +42,8 @@ constexpr std::pair<Check, Check> broken_next[] = {
     {exclusive_lease, exclusive_lease},
 };
 
-// Returns true if a correct server keeps this rule, whatever the logs of the others hold.
+// Returns true if no other server can make a correct one break this rule. For example, a correct
+// server never votes twice in a term, even after the logs have diverged.
 bool is_kept_alone(const Violation& violation) {
     constexpr Check rules[] = {
         counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
@@ -84,7 +86,11 @@ const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excus
     return nullptr;
 }
 
-// A hazard of the same event that leads to the harm is its reason, and not its consequence.
+// Once a known violation has made the logs diverge, it explains most later ones. There are two
+// exceptions. First, n1 commits entry 5 without a majority (quorum_recount), and that same event
+// replaces a committed entry (state_machine_safety). The missing majority caused the known
+// violation, so it is still reported. Second, a server has no excuse for breaking a rule that
+// doesn't depend on the others.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
     if (check_of(violation) == read_covers_writes)
         return cause_of_wrong_answer(violation.event, violation.involved, excused);
@@ -103,7 +109,8 @@ std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>
         if (cause.event > event || cause.gravity == Gravity::advice ||
             !can_lead_to(check_of(cause), linearizability))
             continue;
-        // `--known unobserved_violation` covers a stale read index, but no wrong answer.
+        // `--known unobserved_violation` excuses a stale read index that no client noticed. It
+        // doesn't excuse a wrong answer that a client got.
         if (is_early_warning(cause.property) && check_in(each.word) != cause.property) continue;
         const bool has_answered = std::any_of(servers.begin(), servers.end(),
                                               [&](NodeId id) { return each.servers.contains(id); });

@@ -1,9 +1,8 @@
-// Decides what follows from a known violation, as far as that needs no look at the servers.
+// Decides whether a violation is a consequence of one that the user has listed with `--known`.
 //
-// A finding follows from a known one only if it isn't of an earlier call, and if the table of
-// checks says that one can lead to the other. A known hazard may fire in every run, so that is not
-// enough for it: both must also be about the same term, entry, or server. known_hazards.hpp decides
-// that.
+// A violation follows from a known one only if it is no earlier, and can_lead_to() connects their
+// checks. That is not enough for a known hazard, which may fire in every run: both must also be
+// about the same term, entry, or server. known_hazards.hpp decides that.
 #pragma once
 
 #include <cstdint>
@@ -14,32 +13,38 @@
 
 namespace whitewater::raft {
 
-// The thing that a hazard puts at risk.
+// The thing that a hazard puts at risk. A hazard is a broken rule that may later break a safety
+// property. For example, n2 acknowledges entry 7 before it is on disk, which risks
+// `promised_entries`.
 enum class Stake : std::uint8_t {
-    election,          // the outcome of an election in the term of its server
-    promised_vote,     // the same, but only if a restart makes the server forget its promise
-    promised_entries,  // the entries that its server has confirmed
-    removed_entries,   // the entries that its server had
-    commit,            // the entries that count as committed
-    lease,             // the answers of its servers
+    election,          // the result of an election in the server's current term
+    promised_vote,     // the same, but only if a restart makes the server forget its vote
+    promised_entries,  // the entries that the server has acknowledged
+    removed_entries,   // the entries that the server has removed or lost
+    commit,            // the entries that the server calls committed
+    lease,             // the results of the reads that the involved servers answer
     everything,        // every later decision, as with a wrong configuration
 };
 
-// REQUIRES for all functions here: the violations are those of a check in the table.
+// Returns the check that reported the violation. REQUIRES, like all functions here:
+// `violation.property` is the name of a Check.
 Check check_of(const Violation& violation);
+// Returns the thing that the hazard puts at risk.
 Stake stake_of(const Violation& hazard);
 
 // Returns true if a violation of `cause` can lead to one of `effect`.
 bool can_lead_to(Check cause, Check effect);
 
-// Returns the first excused harm after which logs or states may differ; null if there is none.
-// From then on, Raft promises nothing, and the checkers no longer know what is committed.
+// Returns the first excused violation of a safety property after which the servers' logs or states
+// may differ, such as two leaders in one term; null if there is none. From then on, Raft promises
+// nothing, and the checkers no longer know what is committed.
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused);
 
-// These return the known word that a finding follows from, or an empty string.
+// Returns the `--known` value that excused an earlier violation from which this one follows, or an
+// empty string.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused);
-// The finding is a history without a linearization. `event` is its last answer, and `servers` gave
-// the answers.
+// Returns the `--known` value that explains a history that isn't linearizable, or an empty string.
+// `event` is the history's last answer, and `servers` gave the answers.
 std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,
                                   const std::vector<ExcusedViolation>& excused);
 

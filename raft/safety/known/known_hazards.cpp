@@ -20,7 +20,8 @@ bool is_safe(EntryId entry, const ObservedCluster& cluster) {
            cluster.committed_in.term_at(entry.index) == entry.term;
 }
 
-// No commit rests on a learner, so its missing copy can only harm the learner itself.
+// Returns true if the server's missing copy of the entry can explain `harm`. No commit counts a
+// learner's copy, so a learner's loss explains only violations in which it is involved.
 bool needed_copy_of(NodeId server, EntryId entry, const Violation& harm,
                     const ObservedCluster& cluster) {
     return !cluster.voters_from || cluster.voters_from(entry.index).contains(server) ||
@@ -70,7 +71,9 @@ std::string KnownHazards::cause_of(const Violation& violation,
     return {};
 }
 
-// A count that is short follows from early promises only if these would have made it complete.
+// Of five voters, only the leader n1 has entry 7 on disk when it commits that entry. A known early
+// acknowledgment of n2 doesn't explain that, because two copies are still no majority. Early
+// acknowledgments of both n2 and n3 do.
 bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
                                const ObservedCluster& cluster) const {
     if (hazard.stake == Stake::everything) return true;
@@ -128,8 +131,9 @@ std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& clust
     return {};
 }
 
-// A leader that counts on a copy that doesn't exist may never send it again, or fail an assertion.
-// The other hazards only lead to states that Raft rules out.
+// n2 acknowledges entry 7 too early, and loses it in a crash. Its leader believes that n2 has the
+// entry, so it may never send it again, or fail an assertion. Hazards that lose no entries never
+// explain a server that stops.
 bool KnownHazards::shows(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster) {
     const auto leader =
         std::find_if(cluster.servers.begin(), cluster.servers.end(),

@@ -1,4 +1,4 @@
-// Remembers what the known hazards of a run have put at risk, to recognize the harm that they do.
+// Remembers what each hazard that `--known` excuses has put at risk, to recognize its consequences.
 #pragma once
 
 #include <functional>
@@ -17,38 +17,44 @@ struct ObservedCluster {
     std::span<const ObservedServer> servers;  // by node
     const TermRuns& committed;
     const TermRuns& committed_in;  // for each index, the term in which it was committed
-    std::function<bool(NodeSet, Index)> can_commit;  // with copies at these servers
-    std::function<NodeSet(Index)> voters_from{};     // of the configuration there, or any later one
+    std::function<bool(NodeSet, Index)> can_commit;  // true if copies at these servers suffice
+    // Returns the voters of the configuration at this index, and of all later ones.
+    std::function<NodeSet(Index)> voters_from{};
 };
 
-// Most hazards pass without harm: an early acknowledgement becomes true a moment later. So a hazard
-// explains a later violation only if what it put at risk is still missing.
+// The excused hazards of one run. Most do no harm: n2 acknowledges entry 7 too early, but has it on
+// disk a moment later. So that hazard explains a later loss of entry 7 only if n2 still lacks the
+// entry.
 class KnownHazards {
   public:
-    // Notes a violation that `word` excuses, if it is a hazard.
+    // Records the violation if it is a hazard. `word` is the `--known` value that excuses it.
     void note(const Violation& violation, const std::string& word, const ObservedCluster& cluster);
     // Notes the term and the vote that a server has found on its disk.
     void restarted(NodeId server, CastVote found);
 
-    // These return the word of the hazard that explains it, or an empty string.
+    // These return the `--known` value of the latest hazard that explains the violation or the
+    // symptom, or an empty string.
     std::string cause_of(const Violation& violation, const ObservedCluster& cluster) const;
     std::string cause_of(Symptom symptom, const ObservedCluster& cluster) const;
 
   private:
     // All violations of one kind by one server in one term.
     struct Hazard {
-        std::string word;
+        std::string word;  // the `--known` value that excuses them
         Check check{};
         Stake stake{};
         NodeId server;
         Term term;
-        EntryId entry{};            // of the latest one
-        Index reach{};              // the last entry at risk
-        bool is_forgotten = false;  // a restart has broken its promised vote
+        EntryId entry{};            // the main entry of the latest violation
+        Index reach{};              // the highest index at risk
+        bool is_forgotten = false;  // the server has restarted without its term or its vote
 
+        // Returns true if the entry may be one of those at risk.
         bool covers(EntryId other) const { return other.index <= reach && other.term <= term; }
     };
 
+    // These return true if the hazard explains a broken rule, a broken safety property, or a
+    // symptom.
     bool breaks_rule(const Hazard& hazard, const Violation& rule,
                      const ObservedCluster& cluster) const;
     static bool does_harm(const Hazard& hazard, const Violation& harm,

@@ -1,4 +1,4 @@
-// Applies the table to violations, and finds those that follow from known ones.
+// Applies raft/judge/table.cpp to violations, and finds those that follow from known ones.
 #include "raft/safety/known/ledger.hpp"
 
 #include "raft/judge/table.hpp"
@@ -7,8 +7,9 @@ namespace whitewater::raft {
 
 namespace {
 
-// Returns the known word for a request for votes whose term still isn't durable, if the violation
-// is a message that the same server sends as the leader. Otherwise, returns an empty string.
+// Returns the `--known` value for an early vote request, if that explains the violation; otherwise
+// an empty string. n1 asks for votes before term 3 is on its disk, which the user knows. It wins,
+// and sends entries while term 3 still isn't on disk. That is the same mistake.
 std::string early_request_behind(const Violation& violation, const Findings& findings,
                                  const ObservedCluster& cluster) {
     if (violation.id != "persisted_before_sent.replication") return {};
@@ -17,8 +18,9 @@ std::string early_request_behind(const Violation& violation, const Findings& fin
     return findings.word_for(violation_of(Check::persisted_before_sent, "vote_request", ""));
 }
 
-// Returns the event of the first violation that the hazard's server has caused at the same moment.
-// The order of the events within one call is only inferred, so it says nothing about causes.
+// Returns the event of the first violation that the hazard's server caused at the same instant. One
+// call into another Raft yields several events, and we only infer their order, so it says nothing
+// about causes.
 std::uint64_t start_of_call(const Violation& hazard, const std::vector<Violation>& earlier) {
     std::uint64_t start = hazard.event;
     for (auto each = earlier.rbegin(); each != earlier.rend() && each->at == hazard.at; ++each) {
@@ -47,9 +49,10 @@ bool Ledger::wants(Check check, Excuse excuse) {
     return false;
 }
 
-// The checks of one call may report harm before the hazard behind it. So a known hazard may explain
-// the violations that came before it in its call. After harm that isn't excused, anything can be
-// missing, so no hazard explains anything.
+// Within one call into the Raft, the checkers may report a broken property before the hazard that
+// caused it. So a known hazard may also explain the earlier violations of its call. But once a
+// property is broken without an excuse, that may be the cause of anything later, so no hazard
+// explains those.
 void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& cluster) {
     const Check check = check_of(violation);
     if (!excuse.empty()) violation.gravity = Gravity::advice;

@@ -1,4 +1,4 @@
-// Decides from the disks whether an entry is committed, whoever says so and however it knows.
+// Decides from the servers' disks whether an entry is really committed, whatever a server claims.
 #include <algorithm>
 
 #include "raft/judge/table.hpp"
@@ -43,8 +43,8 @@ std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId en
     return std::nullopt;
 }
 
-// Each of the holders had the entry before it voted in any later term, so it refuses candidates
-// that lack it.
+// Returns true if enough servers had the entry on disk while they were in the entry's term. Each
+// had it before it voted in any later term, so it refuses candidates that lack it.
 bool Checkers::had_quorum_in_its_term(EntryId entry) const {
     const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
     NodeSet holders;
@@ -55,8 +55,9 @@ bool Checkers::had_quorum_in_its_term(EntryId entry) const {
     return true;
 }
 
-// During a change of members, a voter of another configuration may lack the entry. It must not
-// have a log that the holders would vote for.
+// Returns true if all voters of `s` have the entry on disk, and no other server can win without it.
+// During a change of members, n4 may vote only in another configuration, and lack the entry. Then
+// its last entry must not be later, or the holders would vote for it.
 bool Checkers::is_with_all_voters(const ObservedServer& s, EntryId entry) const {
     const std::vector<ConfigurationEntry> in_use = configurations_without(entry);
     const NodeSet own = counted_by(s).voters();
@@ -69,8 +70,9 @@ bool Checkers::is_with_all_voters(const ObservedServer& s, EntryId entry) const 
     });
 }
 
-// A candidate that can win has the committed log. So it uses the committed configuration, or a
-// later one that some log still has, perhaps from a leader whose change was never completed.
+// Returns the configurations that a candidate without `entry` could use. To win, it must have the
+// committed log. So it uses the committed configuration, or a later one that some log still has,
+// perhaps from a leader whose change was never completed.
 std::vector<ConfigurationEntry> Checkers::configurations_without(EntryId entry) const {
     const EntryId end = committed_.last();
     std::vector<ConfigurationEntry> in_use{configuration_at(committed_, end.index)};
@@ -111,7 +113,9 @@ void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
         extend_committed(s, entry, *term);
 }
 
-// One call may commit a configuration, and go on by counting only the voters of that one.
+// Records the commits of configurations before the entry `before`. In one call, n1 may commit the
+// removal of n4, and then commit a later entry with two of the three voters that are left. That is
+// a majority only if we know of the first commit.
 void Checkers::discover_committed_changes(const ObservedServer& s, EntryId before) {
     for (const ConfigurationEntry& each : configurations_without(before))
         discover_commit(s, each.id);

@@ -1,4 +1,4 @@
-// Says whether a set of servers is a quorum, or meets them all.
+// Says whether a set of servers is a quorum, or overlaps every quorum that can elect a leader.
 #include "raft/safety/quorums/quorums.hpp"
 
 #include <algorithm>

@@ -17,15 +17,16 @@ struct QuorumSize {
 
     friend bool operator==(const QuorumSize&, const QuorumSize&) = default;
 };
-// Only those that aren't simple majorities
+// The quorum sizes that a Raft declares. A number of voters without an element uses majorities.
 using QuorumSizes = std::vector<QuorumSize>;
 
 // Returns the sizes for these voters, which are majorities unless `sizes` has others.
 QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes);
 
-// Safety needs no majority of copies, only enough to meet every quorum that elects. This class
-// knows how large those are: majorities, unless the Raft declares larger ones. What a run shows
-// never changes that: a candidate that happens to get five votes of five might have won with three.
+// The quorums of one Raft. A commit is safe if its copies overlap every quorum that can elect a
+// leader. With four voters, an election needs three votes, so two copies suffice. Elections need a
+// majority, unless the Raft declares more. We never infer that from a run, because a candidate that
+// happens to get five votes of five might have won with three.
 class Quorums {
   public:
     void declare(QuorumSizes sizes);
@@ -38,7 +39,8 @@ class Quorums {
     // Returns true if these votes are as many as the Raft says that it needs.
     bool can_elect(NodeSet votes, const Configuration& members) const;
 
-    // Only older programs call these three. They have no effect on the other functions.
+    // These three only keep programs for earlier releases compiling. They have no effect on the
+    // other functions.
     void committed_by(NodeSet holders, const Configuration& members);
     void elected_by(NodeSet /*votes*/, const Configuration& /*members*/) {}
     // Returns the fewest copies that committed_by() got for this many voters; 0: it got none.

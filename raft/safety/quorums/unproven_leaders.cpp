@@ -1,4 +1,5 @@
-// Follows leaders whose elections count only as long as no other server hears from them.
+// Tracks leaders whose own vote isn't on disk. That is harmless until another server hears from
+// them.
 //
 // A candidate may lead in memory while its own vote is being written, if its messages wait for
 // that. And the only voter may lead without any vote, even in the same term again after a restart.
@@ -9,7 +10,8 @@
 
 namespace whitewater::raft {
 
-// The only voter has no rival, so a new term on its disk is as good as a vote.
+// Returns true if the server's disk has its vote for itself in this term. The only voter of a
+// cluster has no rival, so for it, a term that it has saved since its start is enough.
 bool Checkers::has_own_vote(const ObservedServer& s, Term term) const {
     if (s.disk.term() != term) return false;
     if (s.disk.vote() != nobody) return s.disk.vote() == s.self;
@@ -18,7 +20,9 @@ bool Checkers::has_own_vote(const ObservedServer& s, Term term) const {
            (election == nullptr || election->leader == s.self);
 }
 
-// A vote that an earlier election has used proves nothing about this one.
+// Stops tracking the server's elections once its disk has its own vote, or a later term. There is
+// one exception: n1 wins term 3, crashes, restarts, and leads term 3 again. Its old vote is still
+// on its disk, but can't count for this second election.
 void Checkers::prove_election(ObservedServer& s) {
     std::erase_if(unproven_, [&](const UnprovenLeader& each) {
         if (each.leader != s.self) return false;
@@ -38,7 +42,8 @@ void Checkers::heard_from_leader(Term term, NodeId listener) {
     });
 }
 
-// Nobody will ever know of these elections, so their terms are free again.
+// Forgets the tracked elections of a server that restarts. No other server has heard of them, so a
+// later election in the same term is no violation.
 void Checkers::forget_unproven_elections(const ObservedServer& s) {
     std::erase_if(unproven_, [&](const UnprovenLeader& each) {
         if (each.leader != s.self) return false;

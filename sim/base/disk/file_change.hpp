@@ -17,12 +17,14 @@ class FileTree;
 using FileNumber = std::uint64_t;
 inline constexpr FileNumber root_folder = 1;
 
+// A directory entry: a folder, and one name in it.
 struct FileName {
     FileNumber folder = 0;
     std::string text{};
 };
 
-// The faults in force, as bits. The program makes real calls, so it must know of them beforehand.
+// The disk faults that are active, as bits. The library under test makes real file calls, so its
+// adapter must know beforehand which of them to fail.
 enum class FileError : std::uint32_t {
     none = 0,
     writes = 1,
@@ -34,7 +36,8 @@ enum class FileError : std::uint32_t {
     full = 64,
 };
 
-// whitewater.h says which fields each kind uses.
+// One call to the file system, such as a write or a rename. whitewater.h says which fields each
+// kind uses.
 struct FileChange {
     // Traces store these numbers.
     enum class Kind : std::uint8_t {
@@ -55,18 +58,21 @@ struct FileChange {
     FileName new_name{};
     std::uint64_t offset = 0;
     Bytes data{};
-    std::uint64_t ticket = 0;  // of a sync. With 0, `error` has already decided how it ends
-    FileError error{};         // the call failed because of this fault
+    // Identifies a sync when it ends. A sync with 0 fails only if `error` is set.
+    std::uint64_t ticket = 0;
+    FileError error{};  // the call failed because of this fault
 
+    // Returns true if the call creates, links, removes, or renames a file or folder.
     bool is_of_name() const { return kind <= Kind::rename; }
     bool is_sync() const { return kind == Kind::sync || kind == Kind::sync_data; }
 };
 
-// A machine's files, as the harness of such a program sees them.
+// The simulated disk of a Raft that uses its own storage code, as our harness sees it.
 struct OwnDisk {
     const sim::FileTree* files = nullptr;  // with all unsynced changes; null: no such disk
-    std::uint32_t errors = 0;  // FileErrors, and from bit 16 on, the reads before `one_read`
-    std::any* memo = nullptr;  // for the harness. It is wiped and backed up with the disk
+    // The active FileErrors. The bits from 16 on count the reads that succeed before `one_read`.
+    std::uint32_t errors = 0;
+    std::any* memo = nullptr;  // the harness's data; wiped and backed up with the disk
 };
 
 }  // namespace whitewater

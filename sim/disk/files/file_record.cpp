@@ -14,7 +14,8 @@ void FileRecord::change(const FileChange& change, Seq event, Time now, const std
     add_resize({event, change, words});
 }
 
-// Linux, too, writes back once much is dirty. So a store that never syncs can't fill our memory.
+// Makes everything durable once too many changes are pending, as Linux does with dirty pages.
+// Otherwise, a store that never syncs would fill our memory.
 void FileRecord::limit_pending(Seq now) {
     constexpr std::uint64_t most_pending = 16'384;
     constexpr std::uint64_t count_every = 1'024;
@@ -86,7 +87,7 @@ bool FileRecord::is_overwrite(const Pending& write) const {
     return write.end <= file.size && file.blocks.contains(write.position());
 }
 
-// Returns the last event whose place in the journal the sync must wait for; 0 if there is none.
+// Returns the event up to which the sync must save the journal; 0 if it needs none of it.
 Seq FileRecord::journal_forced_by(const Sync& sync) const {
     const FileTree::File* file = durable_.find(sync.file);
     if (file == nullptr) return 0;
@@ -111,8 +112,8 @@ Seq FileRecord::journal_forced_by(const Sync& sync) const {
     return last;
 }
 
-// A sync of a folder saves the names in it, and the earlier changes on which those build. Returns
-// the other changes of names up to `forced`.
+// Returns the changes of names up to the event `forced` that POSIX doesn't promise to save. A sync
+// of the folder `synced` saves only the names in it, and the earlier changes on which those build.
 std::set<Seq> FileRecord::names_left_by_posix(FileNumber synced, Seq forced) const {
     std::set<Seq> left;
     RelatedNames saved;
@@ -141,7 +142,8 @@ void FileRecord::fail_sync(const Sync& sync) {
         if (!page.writes.empty() && page.writes.back().event < sync.begun) page.has_failed = true;
 }
 
-// This saves no new block of any file: that enters the journal only when its data is written back.
+// Makes the changes of names and sizes up to the event `last` durable. It saves no appended block,
+// because such a block enters the journal only when its data is written back.
 void FileRecord::save_journal(Seq last, const std::set<Seq>& except) {
     for (Pending& each : journal_) {
         if (each.event > last) break;

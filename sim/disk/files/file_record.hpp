@@ -1,4 +1,5 @@
-// The record of a program's files: what is durable, what isn't yet, and what a power loss leaves.
+// A model of a file system: which changes are durable, which aren't yet, and what a power loss
+// leaves.
 //
 // The model allows what ext4 or XFS allow with their default options:
 //
@@ -35,41 +36,47 @@ enum class FileFate : std::uint8_t {
     lost,
     torn,         // a part of the write survived, or only the zeros of a truncation
     zeroed,       // the file has grown, but holds zeros there
-    sync_failed,  // rule 5
+    sync_failed,  // its sync had failed, so it was never written back (rule 5 above)
     posix,        // it is lost, although ext4 and XFS would have kept it
     kept,
 };
 
+// One machine's file system: the page cache, the durable state, and the changes between them.
 class FileRecord {
   public:
+    // Which losses are possible: those of ext4 and XFS, or all that POSIX allows.
     enum class Model : std::uint8_t { journal, posix };
     explicit FileRecord(Model model) : model_(model) {}
 
     // Returns the files as a program reads them.
     const FileTree& files() const { return cached_; }
 
-    // Makes a change in the page cache. `event` must grow from call to call, and Loss returns it
-    // with `words`. REQUIRES: files() has no problem with the change, and that is no sync or read.
+    // Makes a change in the page cache. `event` must grow from call to call. If a power loss hits
+    // the change, its Loss has this `event` and these `words`. REQUIRES:
+    // files().problem_with(change) is null, and the change is no sync or read.
     void change(const FileChange& change, Seq event, Time now, const std::string& words);
 
-    // A sync covers the changes before the event with which it began.
+    // An fsync or fdatasync of `file`. It covers the changes before the event `begun`.
     struct Sync {
         FileChange::Kind kind{};
         FileNumber file = 0;
         Seq begun = 0;
     };
+    // Makes the changes that the sync covers durable.
     void end_sync(const Sync& sync);
+    // Marks the blocks that the sync covers, so that later syncs skip them (rule 5 above).
     void fail_sync(const Sync& sync);
 
+    // A change that didn't survive a power loss whole.
     struct Loss {
         Seq event = 0;
         FileChange::Kind kind{};
         FileFate fate{};
         std::string words;
     };
-    // Makes some of the other changes durable, and returns those that didn't survive whole.
-    // `losing` keeps none, `keeping` all, and `prefix` the oldest ones. The model tears no sector,
-    // so `tearing` and `garbling` keep the whole journal, but little data.
+    // Simulates a power loss, and returns the unsynced changes that didn't survive whole. The crash
+    // style `losing` keeps none of them, `keeping` all, and `prefix` the oldest ones. The model
+    // tears no sector, so `tearing` and `garbling` keep the whole journal, but little data.
     // REQUIRES: the sector size divides the block size.
     std::vector<Loss> lose_power(const CrashDraw& draw);
 
@@ -79,13 +86,14 @@ class FileRecord {
         Seq event = 0;
         FileChange change;  // without data
         std::string words;
-        std::uint64_t end = 0;    // of the bytes that have changed
-        FileTree::Block block{};  // after the change; null if it touched none
-        FileNumber replaced = 0;  // by a rename
+        std::uint64_t end = 0;    // the offset after the last changed byte
+        FileTree::Block block{};  // its contents after the change; null if it touched none
+        FileNumber replaced = 0;  // the file that a rename has replaced; 0: none
         bool grows = false;
         bool shrinks = false;
-        bool needs_all_names = false;  // it removes a folder, or moves one to another
-        bool is_in_journal = false;    // so only Model::posix can lose it
+        // True if it removes, replaces, or moves a folder, and so depends on all earlier names.
+        bool needs_all_names = false;
+        bool is_in_journal = false;  // the saved journal has it, so only Model::posix loses it
 
         bool is_write() const { return change.kind == FileChange::Kind::write; }
         std::uint64_t position() const { return change.offset / FileTree::block_size; }
@@ -96,12 +104,12 @@ class FileRecord {
     // The pending writes to one block, oldest first.
     struct Page {
         std::vector<Pending> writes;
-        bool has_failed = false;  // rule 5
+        bool has_failed = false;  // its sync has failed, so later ones skip it (rule 5 above)
     };
     struct Inode {
         std::map<std::uint64_t, Page> pages;  // by position
-        std::int64_t timestamp = -1;
-        Seq stamped = 0;  // the write that set it
+        std::int64_t timestamp = -1;          // the modification time, in ticks of the kernel
+        Seq stamped = 0;                      // the write that last changed `timestamp`
     };
     // Even under POSIX, changes of one file or of one name keep their order. Otherwise, a program
     // that renames `log` to `old` and creates another `log` could lose the first file altogether.
@@ -132,12 +140,12 @@ class FileRecord {
     Model model_;
     FileTree cached_;
     FileTree durable_;
-    std::vector<Pending> journal_;  // names and sizes, oldest first
+    std::vector<Pending> journal_;  // unsynced changes of names and sizes, oldest first
     std::map<FileNumber, Inode> inodes_;
     std::uint64_t uncounted_ = 0;  // changes since limit_pending() has last counted
 };
 
-// All that a machine keeps for a program with files of its own.
+// The disk of a machine whose Raft uses its own storage code.
 struct OwnFiles {
     FileRecord record;
     FileTree at_start{};  // as the program found them at its latest start

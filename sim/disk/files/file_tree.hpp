@@ -11,7 +11,8 @@
 
 namespace whitewater::sim {
 
-// Blocks never change, so copies of a tree share them.
+// The files and folders of one disk. Copying a tree is cheap, because blocks are immutable and
+// shared.
 class FileTree {
   public:
     static constexpr std::uint64_t block_size = 4096;
@@ -20,11 +21,12 @@ class FileTree {
 
     struct File {
         bool is_folder = false;
-        std::vector<FileName> links{};              // its own names, oldest first
-        std::map<std::string, FileNumber> names{};  // in a folder
+        std::vector<FileName> links{};              // the names that refer to it, oldest first
+        std::map<std::string, FileNumber> names{};  // the entries, if it is a folder
         std::uint64_t size = 0;
         std::map<std::uint64_t, Block> blocks{};  // by position; all other bytes are zero
     };
+    // A file or folder with its whole path.
     struct Listed {
         FileNumber number = 0;
         std::string path;
@@ -32,10 +34,11 @@ class FileTree {
 
     // Returns why no file system could have made this change; null if it is possible.
     const char* problem_with(const FileChange& change) const;
-    // Makes a possible change. A file ends with its last name, so later writes to it do nothing.
+    // Makes the change. A file is deleted with its last name, so later writes to it do nothing.
+    // REQUIRES: problem_with(change) is null.
     void apply(const FileChange& change);
 
-    const File* find(FileNumber file) const;      // null if it has ended
+    const File* find(FileNumber file) const;      // null if it was deleted
     FileNumber find(const FileName& name) const;  // 0 if there is none
     FileNumber next_number() const { return next_number_; }
     std::string path_of(FileNumber file) const;
@@ -44,9 +47,10 @@ class FileTree {
     std::vector<Listed> list() const;
     std::uint64_t stored_bytes() const;
 
-    // A disk makes the parts of a change durable one by one.
+    // Adds a file or folder without a name. This and the next functions each do one part of
+    // apply(), because a disk makes these parts durable at different times.
     void add(const FileChange& creation);
-    // REQUIRES: `change.file` is set, for any kind.
+    // Adds, removes, or moves a name. REQUIRES: `change.file` is set, also for an unlink or rename.
     void change_name(const FileChange& change);
     void resize(FileNumber file, std::uint64_t size);
     // Replaces the block that holds the byte before `end`, and lets the file grow to `end`.

@@ -12,8 +12,9 @@ namespace whitewater::sim {
 // Decides about the pending changes, oldest first, and saves what survives.
 class FileRecord::PowerLoss {
   public:
-    // Most bugs need an extreme, such as a whole journal without any data. Independent draws for
-    // each change would rarely give one.
+    // Draws how much of the journal and of the data survives, for `all` pending changes. Most bugs
+    // need an extreme, such as the whole journal without any data. Independent draws for each
+    // change would rarely give one.
     PowerLoss(FileRecord& record, const CrashDraw& draw, std::uint64_t all)
         : record_(record), draw_(draw) {
         const std::uint64_t some = uniform(draw.key.with("journal"), 0, all);
@@ -69,8 +70,9 @@ class FileRecord::PowerLoss {
         return FileFate::kept;
     }
 
-    // The journal learns of a new block only once that is written whole. But ext4 can save the
-    // file's new size earlier.
+    // Decides about a write that makes the file longer, or fills a hole. The journal records a new
+    // block only once that is written whole. But ext4 can save the file's new size earlier, which
+    // leaves zeros.
     FileFate extend(const Pending& write) {
         const FileNumber number = write.change.file;
         const std::uint64_t begin = write.position() * FileTree::block_size;
@@ -91,14 +93,15 @@ class FileRecord::PowerLoss {
         return grows && in_place == FileFate::lost ? FileFate::zeroed : in_place;
     }
 
-    // A truncation frees the blocks behind it, so later writes there go to other places of the
-    // disk.
+    // Returns true if the write followed a lost truncation that had freed its block. It then went
+    // to another place on the disk, so it can't have changed the old contents.
     bool has_moved(const Pending& write) const {
         const auto cut = lost_cuts_.find(write.change.file);
         return cut != lost_cuts_.end() && cut->second <= write.position() * FileTree::block_size;
     }
 
-    // Bytes that the durable file already has change in place, without the journal.
+    // Decides about a write to bytes that the durable file already has. They change in place,
+    // sector by sector, without the journal.
     FileFate overwrite(const Pending& write) {
         const FileNumber number = write.change.file;
         const FileTree::File& file = *record_.durable_.find(number);
@@ -131,11 +134,11 @@ class FileRecord::PowerLoss {
     std::uint64_t draws_ = 0;
     std::uint64_t decided_ = 0;
     std::uint64_t journal_end_ = 0;  // the count of pending changes that the journal has reached
-    std::uint64_t data_end_ = 0;     // no later one has any effect
+    std::uint64_t data_end_ = 0;     // the count of pending changes whose data may survive
     Ratio share_;                    // of the data that was written back
-    // Each of these has missed a change, and so misses all later ones that build on it.
-    std::set<std::pair<FileNumber, std::uint64_t>> stale_;  // sectors, by their offset
-    std::map<FileNumber, std::uint64_t> lost_cuts_;         // the shortest size
+    // The sectors, by file and offset, that have missed a write, and so miss all later ones.
+    std::set<std::pair<FileNumber, std::uint64_t>> stale_;
+    std::map<FileNumber, std::uint64_t> lost_cuts_;  // the shortest size of a lost truncation
     RelatedNames lost_names_;
 };
 

@@ -69,6 +69,8 @@ class FaultWords {
     }
 
   private:
+    // Takes a word that says where the fault applies, such as "n1" or "from". Returns false for any
+    // other word.
     bool add_place(std::string_view word) {
         if (const NodeId id = address_named(word).value_or(nobody); id != nobody)
             (form_ == "partition" ? groups_.back() : sets_[set_]).insert(id);
@@ -84,6 +86,7 @@ class FaultWords {
         return true;
     }
 
+    // Takes a parameter, such as "30ms" or a kind of message. Returns false for any other word.
     bool add_value(std::string_view word) {
         using enum DetailKey;
         const DetailKey ratio = form_ == "clock drift" ? rate_ppm : share_ppm;
@@ -104,7 +107,7 @@ class FaultWords {
 
     const Schema& schema_;
     std::string form_;
-    DetailKey set_ = DetailKey::nodes;  // of the next address
+    DetailKey set_ = DetailKey::nodes;  // the set to which the next address belongs
     DetailKey moment_ = DetailKey::before;
     std::vector<NodeSet> groups_ = {NodeSet()};
     std::map<DetailKey, NodeSet> sets_;

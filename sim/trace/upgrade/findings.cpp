@@ -1,5 +1,5 @@
-// Gives an old trace its findings, from the texts of its violations and of its verdict. These don't
-// tell the variant, so the ID is only the name of the check.
+// Rebuilds the findings of an old trace from the texts of its violations and its verdict. Those
+// texts don't name the variant, so a finding's ID is only the name of its check.
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -100,7 +100,7 @@ void place_at(const Record& event, TraceFinding& finding) {
     finding.event = event.seq;
 }
 
-// A violation follows the event at which it was found.
+// Adds a finding for each `violation` event. The event before it is the one that broke the check.
 void read_violations(Trace& trace) {
     std::vector<std::uint64_t> counts(checks.size());
     const Record* found_at = nullptr;
@@ -120,7 +120,8 @@ void read_violations(Trace& trace) {
     }
 }
 
-// The sentence begins with the client, and its first time is that of the answer.
+// Finds the event of the answer that isn't linearizable. The finding's sentence begins with that
+// client's name, and the first time in it is that of the answer.
 void find_wrong_answer(const Trace& trace, TraceFinding& finding) {
     for (const Record& event : trace.records) {
         if (event.kind != result_kind || !finding.sentence.starts_with(name_of(event.node) + "'s "))
@@ -135,7 +136,7 @@ void find_wrong_answer(const Trace& trace, TraceFinding& finding) {
     }
 }
 
-// The sentence of a step's failure quotes the step.
+// Returns the scenario's line with the step that the finding's sentence quotes; 0 if there is none.
 std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
     if (finding.name == "recovery" || finding.name == "limit") return 0;
     std::uint64_t line = 0;

@@ -18,7 +18,8 @@ void upgrade_step_or_request(Record& event, std::string_view text, DetailList& d
 void upgrade_script_schema(Schema& schema);
 
 std::vector<std::string_view> split_at_spaces(std::string_view text);
-// Reads "-5ms" as microseconds, "0.25%" as parts per million, and "#3", in two's complement.
+// Parses "-5ms" as microseconds, "0.25%" as parts per million, and "#3" as 3. A negative amount is
+// in two's complement. Returns nullopt for any other word.
 std::optional<std::uint64_t> amount_in(std::string_view word);
 // Returns the label of the first old fault that begins with this word, or 0.
 std::uint8_t fault_with_verb(std::string_view verb);

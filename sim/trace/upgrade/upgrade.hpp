@@ -14,7 +14,7 @@ namespace whitewater::sim {
 // known form stays as it is. REQUIRES: the trace has no details and no findings.
 void upgrade(Trace& trace);
 
-// The part of upgrade() for violations and the verdict
+// Does the part of upgrade() that rebuilds the findings from the violations and the verdict.
 void upgrade_findings(Trace& trace);
 
 // Returns the addresses that are words of `text`.
