@@ -1,4 +1,4 @@
-// The connections between the clients and servers that have no sessions.
+// Gives clients the guarantees of TCP when they talk to servers that have no sessions.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +11,29 @@
 
 namespace whitewater::kv {
 
-// Our network loses and repeats messages, but a real client has TCP. So a request reaches one start
-// of one server at most once, a lost reply comes again, and a client knows if it couldn't connect.
-// All clients and servers of a run share this object, which stands for their kernels.
+// The connections of all clients and servers of a run. Our network loses and duplicates messages,
+// but a server without sessions relies on TCP. So this class delivers each attempt at most once,
+// repeats a lost reply, and lets a client learn that its attempt never arrived.
 class Connections {
   public:
+    // A client's request, and the reply that it gets.
     struct Call {
         NodeId client;
         OperationKind kind{};
         Reply reply;
     };
-    // At most one of these is set.
+    // The decision about a request that has reached a server. If neither field is set, it is
+    // dropped.
     struct Arrival {
         raft::ProposalId id{};        // the server gets the request under this ID
         std::optional<Call> again{};  // it has arrived before, and this is the reply
     };
 
+    // Decides whether the server gets the request. `incarnation` counts the server's starts: if it
+    // has restarted since the first arrival, a duplicate gets the reply "unknown".
     Arrival arrive(const Command& command, std::uint64_t incarnation);
-    // Returns false if this attempt has arrived. Otherwise, it now never will.
+    // Cancels an attempt, so that it is dropped if it arrives later. Returns false if it has
+    // already arrived.
     bool withdraw(NodeId client, std::uint64_t sequence, std::uint32_t attempt);
 
     // These return the reply to send, if there is one. The first throws raft::ConsensusFailure if

@@ -1,13 +1,15 @@
-// Passes requests to servers, replaces lost ones, and follows members and leases.
+// Passes the administrator's requests to servers, replaces lost servers, and tracks members and
+// leases.
 #include "kv/cluster/cluster.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-// Returns true if an empty `node` could decide an election although it has forgotten its votes and
-// entries. That takes an election or a term that is still going on, or an old majority in which
-// nobody has the leader's committed entry `latest`.
+// Returns true if it is unsafe to restart `node` with a blank disk, without its votes and entries.
+// It could vote twice while another candidate or leader is still running. Or it could form a
+// majority of an old configuration with servers that all lack `latest`, the leader's last committed
+// entry, and elect one of them.
 bool could_mislead(const Cluster& cluster, NodeId node, NodeId leader, raft::EntryId latest) {
     NodeSet behind = cluster.world().lost_disks().all();
     for (const NodeId id : cluster.servers()) {
@@ -30,8 +32,9 @@ void Cluster::ask(NodeId node, const raft::Input& request) {
     world_.call_process(node, [&] { replicas_[node.value]->step(request); });
 }
 
-// The new server starts in the term of the latest leader, so it follows no earlier one. Another
-// Raft can't be told that, so it gets a blank disk, and only if that is safe.
+// Our own Raft starts the new server in the term of the latest leader, so that it follows no
+// earlier one. Other Rafts can't be given a term, so they get a blank disk, and only if
+// could_mislead() is false.
 bool Cluster::replace(NodeId node) {
     const std::optional<NodeId> leading = leader(configuration().members());
     if (!leading || membership_.is_changing() || configuration().members().contains(node))
@@ -73,8 +76,9 @@ void Cluster::on_lease(NodeId node, std::optional<LocalTime> end) {
     report_lease(node, leases_[node].reported);
 }
 
-// The checkers need true times, and those move when a clock changes. Call this before each event
-// that the checkers compare with the leases.
+// Reports each lease again whose end has moved. A lease ends on its holder's clock, but the
+// checkers need the true time, which changes when that clock jumps or drifts. Call this before each
+// event that the checkers compare with the leases.
 void Cluster::report_moved_leases() {
     for (auto& [holder, lease] : leases_) {
         const Time true_end = world_.true_time(holder, lease.end);

@@ -20,8 +20,8 @@ std::optional<NodeId> Cluster::leader(NodeSet among) const {
     std::optional<NodeId> found;
     for (const NodeId id : among& servers_)
         if (is_leader(id) && (!found.has_value() || view(id).term > view(*found).term)) found = id;
-    // A whole server may report no terms. Then a leader that is cut off must not hide its
-    // successor.
+    // A server whose log we can't see may report no terms. If n1 is cut off but still believes that
+    // it leads, and n2 was elected later, the result must be n2.
     const bool lacks_terms =
         found && settings_.traits.hides_log && view(*found).term == raft::Term{};
     return lacks_terms && among.contains(last_elected_) && is_leader(last_elected_) ? last_elected_
@@ -55,7 +55,7 @@ const Store* Cluster::store(NodeId node) const {
 }
 
 // Returns true if an election timeout has passed since the last election or change of members. By
-// then, a leader has done what it does by itself.
+// then, a leader has done all that it does without a client, such as appending its no-op.
 bool Cluster::has_settled() const {
     return world_.now() >= unsettled_at_ + settings_.raft.election_min;
 }

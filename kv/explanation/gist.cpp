@@ -1,4 +1,4 @@
-// Chooses the most telling claim of a step, and the events around it.
+// Sums up a wrong decision in one sentence, and chooses the few events that show it.
 #include "kv/explanation/gist.hpp"
 
 #include <fmt/format.h>
@@ -75,8 +75,8 @@ std::string gist_of_agreement(const Step& step) {
     return {};
 }
 
-// Most sentences of the checks say why the deed is wrong. "n1 saved term 2 after term 3" is too
-// short for that.
+// Returns the violation's first sentence, which usually says why the action is wrong. A short one,
+// such as "n1 saved term 2 after term 3", doesn't, so it gets the broken rule appended.
 std::string gist_of_violation(const ViolationClaim& violation) {
     constexpr std::ptrdiff_t words_of_a_bare_deed = 10;
     std::string deed = first_sentence_of(violation.sentence);
@@ -88,7 +88,8 @@ std::string gist_of_violation(const ViolationClaim& violation) {
     return fmt::format("{}, but in a correct Raft, {}.", deed, demand_of(*check));
 }
 
-// A row of the table must be something that a server or a client did.
+// Returns true if the event deserves a row in the report's table of evidence. Violations and steps
+// are no actions, and a `send` adds nothing if its arrival is cited.
 bool is_worth_citing(const sim::Record& event, const std::vector<sim::Seq>& cited,
                      const sim::Trace& trace) {
     const auto is_its_arrival = [&](sim::Seq seq) {
@@ -98,7 +99,8 @@ bool is_worth_citing(const sim::Record& event, const std::vector<sim::Seq>& cite
            std::none_of(cited.begin(), cited.end(), is_its_arrival);
 }
 
-// etcd may lose a key while it restores a snapshot, and differ from the others much later.
+// Returns the server's last restart or snapshot up to `seq`; 0 if there is none. It may be the
+// cause: etcd may lose a key while it restores a snapshot, and differ from the others much later.
 sim::Seq last_restore(NodeId server, sim::Seq seq, const sim::Trace& trace) {
     for (; seq > 0; --seq) {
         const sim::Record& event = trace.records[seq - 1];
@@ -112,7 +114,8 @@ sim::Seq last_restore(NodeId server, sim::Seq seq, const sim::Trace& trace) {
 
 }  // namespace
 
-// The words before a colon are about the check, and not about Raft.
+// Drops the words before a colon in the check's description, because they describe the check and
+// not Raft's rule.
 std::string_view demand_of(raft::Check check) {
     const std::string_view meaning = raft::check_row(check).meaning;
     const std::size_t colon = meaning.find(": ");
@@ -124,7 +127,7 @@ std::string first_sentence_of(std::string_view text) {
     return std::string(text) + (text.ends_with('.') ? "" : ".");
 }
 
-// A claim says more than the violation beside it, which sees only the effect.
+// Prefers a claim about a wrong decision to the step's violation, which shows only the effect.
 std::string gist_of(const Step& step, const sim::Trace& trace) {
     for (std::string gist :
          {gist_of_read(step, trace), gist_of_storing(step), gist_of_agreement(step)})
@@ -145,7 +148,8 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
         if (is_harm || each.events.front() == cause)
             cited.insert(cited.end(), each.events.begin(), each.events.end());
     }
-    // A stall that nobody can be blamed for has only an arbitrary last event.
+    // If the cluster stalled and nobody is blamed, `cause` is only the last event, and shows
+    // nothing.
     if (essential.size() == 1 && explanation.gist.empty()) return {};
     if (traits_in(trace).has_own_state)
         for (const sim::Seq seq : cited) {
@@ -154,7 +158,7 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
                 essential.push_back(
                     last_restore(is_node(event.node) ? event.node : event.peer, seq, trace));
         }
-    // Near events come first, and the calls of clients last, because their answers imply them.
+    // Prefers events near the cause. Clients' calls come last, because their answers imply them.
     const auto rank = [&](sim::Seq seq) {
         return std::pair(has_kind(trace.records[seq - 1], TraceKind::invoke),
                          std::max(seq, cause) - std::min(seq, cause));

@@ -1,4 +1,4 @@
-// Collects the texts of a call's input and of the events that it caused.
+// Finds the lines that another Raft logged while it handled one input.
 #include "kv/explanation/guest_log.hpp"
 
 #include <fmt/format.h>
@@ -18,7 +18,8 @@ namespace {
 
 constexpr std::size_t max_lines = 8;
 
-// The other events have texts of their own.
+// Returns true if the event's text is log output. Other events use their text for a path, a
+// message, a value, or a configuration.
 bool may_have_lines(const Record& event) {
     if (event.kind == sim::Kind::file_call || event.kind == sim::Kind::file_lost) return false;
     if (event.kind == sim::Kind::file_error) return is_file_sync(event);

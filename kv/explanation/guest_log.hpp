@@ -9,13 +9,15 @@
 
 namespace whitewater::kv {
 
+// The diagnostic output (not the Raft log) of a Raft that runs through an adapter.
 class GuestLog {
   public:
     // `trace` must outlive it.
     explicit GuestLog(const sim::Trace& trace) : trace_(trace) {}
 
-    // Returns the first lines of the call in which the event happened, unless it has returned them
-    // before. REQUIRES: the trace has the event.
+    // Returns the first lines that the Raft logged while it handled the input behind the event.
+    // Returns none if it has already returned the lines of that input. REQUIRES: the trace has the
+    // event.
     std::vector<std::string> take_lines_of(sim::Seq seq);
 
     // Returns "n1 logged this at least 57 times: ..." for the most frequent warning or error in the
@@ -24,7 +26,7 @@ class GuestLog {
 
   private:
     const sim::Trace& trace_;
-    std::set<sim::Seq> taken_;  // the inputs of calls
+    std::set<sim::Seq> taken_;  // the inputs whose lines were returned
 };
 
 }  // namespace whitewater::kv

@@ -1,4 +1,4 @@
-// Takes the events that a finding cites, and adds a few of each topic.
+// Lists the events that a finding cites, with a few crashes, faults, and elections around them.
 #include "kv/explanation/own_state_story.hpp"
 
 #include <fmt/format.h>
@@ -19,7 +19,7 @@ class OwnStateStory {
   public:
     explicit OwnStateStory(const TraceIndex& trace) : trace_(trace) {}
 
-    // The events of `failure` are its evidence. It ends the story.
+    // Returns an explanation that has `failure`, the events that it cites, and their context.
     Explanation leading_to(Sentence failure) {
         const std::set<Seq> evidence(failure.events.begin(), failure.events.end());
         for (const Seq seq : evidence)
@@ -79,7 +79,9 @@ class OwnStateStory {
         return has_kind(event, stalled) ? std::optional(Topic::stall) : std::nullopt;
     }
 
-    // A crash, a pause, and the end of a fault have one. `elect` has the election.
+    // Returns true if another event already shows this fault, so that it needs no sentence. That is
+    // so for a crash, a pause, and a repair, and for the faults of `elect`, which the election
+    // shows.
     bool has_own_event(const Record& fault) const {
         const Seq begin = trace_.previous(fault.node, fault.seq, [&](const Record& each) {
             return each.kind == Kind::fault_on && each.a == fault.a;
@@ -122,7 +124,9 @@ class OwnStateStory {
         return text.empty() ? "" : fmt::format(" in {}", text.substr(0, text.find('\n')));
     }
 
-    // Names an answer, or else the stall that would have ended first, as `during stall` does.
+    // Returns a sentence about what the server was doing when it crashed, or an empty string. It
+    // had just answered a client, or else had a stalled thread. Of several stalls, this names the
+    // one that would have ended first, as `during stall` does.
     std::string moment_of(const Record& crash) const {
         std::map<std::uint64_t, Seq> stalls;  // by the time that was left
         for (Seq seq = crash.seq - 1; seq > 0; --seq) {
@@ -156,7 +160,8 @@ class OwnStateStory {
     NodeSet involved_;
 };
 
-// Adds where the position that a subscriber lacks was seen, if anywhere.
+// Returns the violation's sentence with its events. If a subscriber has missed a position, this
+// also cites the first event that observed that position.
 Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& found) {
     Sentence failure{found.sentence, {found.event}, {}, {}, found.property};
     for (const Seq seq : found.events)

@@ -5,7 +5,8 @@
 
 namespace whitewater::kv {
 
-// Returns true if the run's failure lies in what we can't see, so that Raft's rules say nothing.
+// Returns true if the failure lies in a state machine or a log that we can't see. Then Raft's rules
+// can't explain it, and own_state_story() must.
 bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& detected);
 
 // Tells the observations or answers that conflict, and the faults and operations around them. It
@@ -13,7 +14,7 @@ bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& de
 // repeats its events, so there are no claims to check.
 Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& detected);
 
-// Returns `"put x" at position 3 of 'revision'` for the parts of an event `observed`.
+// Describes an `observed` event, such as `"put x" at position 3 of 'revision'`.
 std::string observation_phrase(std::uint64_t position, std::string_view text, sim::Details details);
 
 }  // namespace whitewater::kv

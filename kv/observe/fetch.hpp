@@ -7,9 +7,11 @@
 
 namespace whitewater::kv {
 
-// A fetch does the work of a reply to an append, so it has that kind, and the same faults hit it.
-// But it has no outcome. It names the sender's last entry, and acknowledges that entry only if the
-// leader has it, too. Returns the term of that entry; nullopt for any other message.
+// Returns the term of the sender's last entry if the message is a fetch, and nullopt otherwise.
+//
+// In KRaft, followers pull entries. A fetch does the work of an AppendEntries reply, so it has that
+// kind, and the same faults hit it. But it says neither yes nor no. It names the sender's last
+// entry, and acknowledges that entry only if the leader has it, too.
 inline std::optional<std::uint64_t> last_term_of_fetch(const sim::Record& message,
                                                        sim::Details details) {
     if (raft::MessageKind{message.label} != raft::MessageKind::append_entries_reply)

@@ -27,7 +27,8 @@ Configuration first_configuration(const sim::Trace& trace) {
 
 }  // namespace
 
-// Once an entry is committed, each configuration with a smaller ID is either committed or dead.
+// Once an entry is committed, each configuration with a smaller ID is either committed, too, or can
+// never be. So it is no longer pending.
 bool Membership::follow(const raft::Observation& said, const ServerView& view) {
     if (is_log_hidden_) return follow_hidden(said);
     if (said.kind == ObservationKind::recovered) used_.erase(said.node);
@@ -41,8 +42,8 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
         used_[said.node] = said.configuration;
         if (std::find(ever_used_.begin(), ever_used_.end(), said.configuration) == ever_used_.end())
             ever_used_.push_back(said.configuration);
-        // A guest's entries are opaque, and it may switch only when its write has ended. So a
-        // server that has the entry on disk knows best what it holds.
+        // We can't read another Raft's entries, and it may switch to a configuration only once that
+        // is saved. So the report of a server with the entry on disk replaces an earlier one.
         const bool is_news = view.durable >= said.entry.index || !pending_.contains(said.entry);
         if (said.entry > committed_.id && is_news) pending_[said.entry] = said.configuration;
     } else if (said.kind == ObservationKind::commit_advanced) {
@@ -60,8 +61,9 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
     return committed_.id != before;
 }
 
-// Only leaders of whole servers report members, with their commit index. A new leader may not have
-// learned yet what its predecessor had committed.
+// If we can't see the log, only leaders report the members, together with their commit index. A
+// report with a lower index is ignored: a new leader may not know yet what its predecessor has
+// committed.
 bool Membership::follow_hidden(const raft::Observation& said) {
     if (said.kind != ObservationKind::configured || said.entry.index < committed_.id.index ||
         said.configuration == committed_.configuration)
@@ -148,7 +150,8 @@ Configuration parse_configuration(std::string_view text) {
     return found;
 }
 
-// A program that was written before there were details may build a trace without them.
+// Falls back on the event's text, because a program for an earlier release may build a trace
+// without details.
 Configuration configuration_of(const sim::Trace& trace, sim::Seq seq) {
     const sim::Details details = trace.details_of(seq);
     if (details.is_empty()) return parse_configuration(trace.text_of(seq));

@@ -7,7 +7,7 @@
 
 namespace whitewater::kv {
 
-// These replace what `details` holds.
+// These replace the contents of `details` with the fields of the message, such as its commit index.
 void fill_details(const raft::Outgoing& message, sim::DetailList& details);
 void fill_details(const Reply& reply, sim::DetailList& details);
 

@@ -1,4 +1,4 @@
-// Looks back from an action for the server's state, its input, and the replies that it had.
+// Finds the circumstances of a server's action: its state, its input, and the replies that it had.
 #include <algorithm>
 #include <map>
 
@@ -31,9 +31,9 @@ Index snapshot_of(const TraceIndex& trace, NodeId server, Seq seq) {
     return Index{found == 0 ? 0 : trace.event(found).a};
 }
 
-// Returns the arrival of the request that an acknowledgment or a vote answers. The answer may have
-// waited for the disk, so it isn't its cause. A server that fails in a call may have no other event
-// than the arrival itself. 0: there is none.
+// Returns the arrival of the request that an acknowledgment or a vote answers; 0 if there is none.
+// The answer may have waited for the disk, so its `cause` can be a sync. If `answer` is itself an
+// arrival, this returns it, because a server that fails on a message may have no later event.
 Seq request_before(const TraceIndex& trace, const Record& answer) {
     if (answer.kind == Kind::deliver && trace.servers().contains(answer.peer)) return answer.seq;
     const bool is_ack = trace.is(answer.seq, TraceKind::ack_sent);
@@ -92,7 +92,7 @@ std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
 
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
     const Record& done = trace.event(action);
-    // The cause of a timer is the call that set it, which may be long ago.
+    // A timer's cause is the call that set it. That may be long ago, so it isn't the trigger.
     if (done.kind == Kind::timer_fired) return {};
     const Record& message = trace.event(done.cause == 0 ? action : done.cause);
     const bool is_from_server = message.kind == Kind::deliver && message.node == done.node &&
@@ -122,7 +122,8 @@ KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at) {
     const NodeId server = trace.event(action).node;
     const ServerView& view = trace.server(server, at);
     KnowledgeClaim known{action, at, server, view.role, view.term, view.vote, {}, {}, {}, {}, {}};
-    // Each entry has an event, unless the trace is damaged.
+    // Each entry has an event, so the log is no longer than `at`. That bounds the loop for a
+    // damaged trace.
     for (Index index = std::min(view.last, Index{at}); index > Index{}; index = previous(index)) {
         const Term term = view.term_at(index);
         if (known.log.empty() || known.log.back().last.term != term) {

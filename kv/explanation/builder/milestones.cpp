@@ -1,4 +1,4 @@
-// Sorts events into kinds of milestones, and keeps the last few of each kind.
+// Adds context to an explanation: the last few elections, crashes, snapshots, and similar events.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -10,10 +10,11 @@ namespace whitewater::kv {
 
 namespace {
 
+// A kind of event that an explanation mentions as context.
 enum class Milestone : std::uint8_t {
-    of_step,  // all of these are kept
+    of_step,  // an effect of a scenario's step; all of these are kept
     election,
-    life,  // a crash or a restart
+    life,  // a crash, restart, pause, or resume
     failed_sync,
     members,
     log,  // a truncation or a snapshot
@@ -45,7 +46,7 @@ class Milestones {
     }
 
   private:
-    // REQUIRES: it is called for each event in turn.
+    // Returns the event's kind of milestone, or nullopt. REQUIRES: it gets all events in order.
     std::optional<Milestone> kind_of(const Record& event) {
         const auto is = [&](TraceKind kind) { return trace_.is(event.seq, kind); };
         if (is_progress_of_a_step(event)) return Milestone::of_step;
@@ -66,7 +67,9 @@ class Milestones {
         return std::nullopt;
     }
 
-    // An operation that waited for an earlier one has the result of that one as its cause.
+    // Returns true if the event proposes, reads, or answers an operation that a step such as `c1
+    // put x 1` began. If the operation had to wait for an earlier one, its cause isn't the step. So
+    // all operations count until the first load or the closing phase begins.
     bool is_progress_of_a_step(const Record& event) {
         if (trace_.is(event.seq, StepKind::load) || trace_.is(event.seq, StepKind::closing))
             has_load_ = true;
@@ -88,7 +91,7 @@ class Milestones {
                (trace_.is(event.seq, TraceKind::recovered) && crashed_.contains(event.node));
     }
 
-    // A leader begins the change, or it is committed.
+    // Returns true if a leader begins a change of members at this event, or if one is committed.
     bool is_change_of_members(const Record& event) {
         if (trace_.is(event.seq, TraceKind::members)) return event.a != 0;
         if (!trace_.is(event.seq, TraceKind::configured)) return false;
@@ -96,6 +99,7 @@ class Milestones {
         return view.role == raft::Role::leader && view.term.value == event.term;
     }
 
+    // Returns true if the event is a boot, and the server stopped right in it.
     bool is_refused_start(Seq boot) const {
         return boot != 0 && boot < trace_.last() && trace_.event(boot).kind == Kind::boot &&
                trace_.event(boot + 1).kind == Kind::crash && trace_.event(boot + 1).cause == boot;
@@ -120,7 +124,7 @@ class Milestones {
     }
 
     void add_lost_bytes(const Record& crash) {
-        if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;  // that says it all
+        if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;  // it loses all
         for (Seq seq = crash.seq + 1; seq <= trace_.last(); ++seq) {
             const Record& each = trace_.event(seq);
             if (each.kind != Kind::disk_lost || each.cause != crash.seq) return;
@@ -141,9 +145,9 @@ class Milestones {
     TraceIndex& trace_;
     Seq first_violation_;
     Steps& steps_;
-    std::set<Seq> told_;
-    std::set<OperationId> operations_;  // of steps
-    bool has_load_ = false;             // operations may have come from elsewhere
+    std::set<Seq> told_;                // the events that the explanation already has
+    std::set<OperationId> operations_;  // those that steps of the scenario began
+    bool has_load_ = false;             // true once clients may also act without a step
     NodeSet crashed_;
     std::set<NodeId> failed_;  // servers whose sync has failed
 };

@@ -1,4 +1,4 @@
-// The parts of the builder that need nothing but the trace, and what all its sources ask of events.
+// The functions that the sources of the explanation builder share. They need only the trace.
 #pragma once
 
 #include <optional>
@@ -30,7 +30,7 @@ inline bool is_success(const Record& result) {
     return word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
 }
 
-// violations.cpp: returns the first violation that is more than advice; null if there is none.
+// Returns the first violation that is more than advice; null if there is none (violations.cpp).
 const raft::Violation* first_grave(const raft::Findings& findings);
 
 // circumstances.cpp: what a server knew when it acted
@@ -40,12 +40,12 @@ Seq step_before(const TraceIndex& trace, Seq seq);
 // Returns the end of the server's log after the event.
 EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq);
 
-// Returns what the server of the event was responding to, and what it knew. Returns nothing if the
-// event is not the action of a running server.
+// Returns claims about the input to which a server responded with the event `action`, and about its
+// state. Returns none if the event is not the action of a running server.
 std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action);
 
-// Returns the message from a server that caused the action, and its contents; nothing if there was
-// no such message.
+// Returns claims about the message from another server that caused the action; none if there was no
+// such message.
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action);
 
 // Returns the state of the server of `action` after the event `at`.
@@ -55,13 +55,14 @@ KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at);
 // `seq`.
 MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim::Use use);
 
-// Returns the acceptances that the server of the event had received. Returns nullopt if it is no
-// leader, if it has no peers, or if its Raft doesn't say which replies accept.
+// Returns the successful AppendEntries replies that a leader had received before its event `seq`.
+// Returns nullopt if the server is no leader, has no peers, or if its Raft doesn't say which
+// replies succeed.
 std::optional<RepliesClaim> replies_to(TraceIndex& trace, Seq seq, RepliesClaim::Topic topic);
 
 // Returns the votes that other servers gave the leader of this election.
 std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election);
-// Adds to the vote when the voter had last heard from another leader.
+// Sets the fields of `vote` that say when the voter had last heard from another leader.
 void add_last_contact(const TraceIndex& trace, VoteClaim& vote);
 
 // milestones.cpp: the events that connect the steps of a scenario with its failure

@@ -1,5 +1,5 @@
-// A step of the scenario joins the sentence about its effect. One that only waits or watches joins
-// the next sentence, whatever that is about.
+// Weaves the steps of the scenario into an explanation. A step such as `crash n1` joins the
+// sentence about its effect. A step such as `wait 1s` has no effect, so it joins the next sentence.
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -26,6 +26,7 @@ Seq horizon_of(const TraceIndex& trace, const std::vector<Step>& explanation) {
     return horizon;
 }
 
+// Returns true if the step only says that events happened, and draws no conclusion.
 bool is_plain(const Step& step) {
     return std::all_of(step.claims.begin(), step.claims.end(), [](const Claim& claim) {
         return std::holds_alternative<EventClaim>(claim) ||
@@ -59,6 +60,7 @@ std::optional<TrafficClaim> traffic_of(const TraceIndex& trace, Seq fault, Seq h
     return made.count == 0 ? std::nullopt : std::optional(made);
 }
 
+// Merges the scenario's steps with the sentences about events, in the order of time.
 class Story {
   public:
     Story(TraceIndex& trace, Seq horizon, std::vector<Step> events)
@@ -86,6 +88,8 @@ class Story {
     }
 
   private:
+    // Returns true if the scenario's step does something to the cluster, and doesn't only wait or
+    // check.
     bool acts(Seq step) const {
         using enum StepKind;
         return trace_.is(step, fault) || trace_.is(step, request) || trace_.is(step, operation) ||
@@ -109,7 +113,8 @@ class Story {
         }
     }
 
-    // A sentence has one time, so it can't go on with something much later.
+    // Returns true if the event can join the last sentence. A sentence is printed with one time, so
+    // both must be within 50 ms.
     bool continues_last_sentence(const Step& event) const {
         constexpr Duration moment = milliseconds(50);
         return !told_.empty() && is_plain(event) && is_plain(told_.back()) &&
@@ -129,13 +134,13 @@ class Story {
         return call != nullptr && trace_.event(call->invoke).cause == step;
     }
 
-    // Tells the last action by itself, if no sentence about its effect has followed it.
+    // Gives the step `action_` a sentence of its own, unless one about its effect has included it.
     void tell_open_action() {
         if (action_ == 0 || is_told(action_)) return;
         tell({beginning_of(action_), Step::Importance::context}, action_);
     }
 
-    // Returns what the step began or ended.
+    // Returns claims about the faults, operations, and requests that the step began or ended.
     std::vector<Claim> beginning_of(Seq step) const {
         if (trace_.is(step, StepKind::closing)) return {trace_.claim_about(step)};
         std::vector<Claim> claims;
@@ -153,7 +158,7 @@ class Story {
         return claims;
     }
 
-    // Adds the sentence, together with the untold steps up to `last`.
+    // Adds the sentence to the result, together with the waiting steps up to the event `last`.
     void tell(Step sentence, Seq last) {
         const auto end = std::find_if(untold_.begin(), untold_.end(),
                                       [&](const ScenarioStepClaim& s) { return s.seq > last; });
@@ -165,11 +170,11 @@ class Story {
 
     TraceIndex& trace_;
     Seq horizon_;
-    std::vector<Step> events_;  // in the order of time
-    std::size_t next_ = 0;      // the first of them that isn't told
-    std::vector<Step> told_;
-    std::vector<ScenarioStepClaim> untold_;
-    Seq action_ = 0;  // the last step that acts, while only its effects have followed it
+    std::vector<Step> events_;               // in the order of time
+    std::size_t next_ = 0;                   // the first of `events_` that isn't in the result
+    std::vector<Step> told_;                 // the result so far
+    std::vector<ScenarioStepClaim> untold_;  // steps that wait for a sentence to join
+    Seq action_ = 0;  // the last step that acts; 0 once an unrelated event has followed it
 };
 
 // Returns true if the step only says that a step of the scenario was taken, or began a fault.
@@ -202,7 +207,8 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
     for (Step& step : explanation)
         if (!repeats_the_scenario(trace, step, horizon))
             events.add(step.importance, std::move(step.claims));
-    // Most of what chaos does is irrelevant.
+    // A `chaos` step causes many crashes and elections, and most have nothing to do with the
+    // failure.
     if (!has_chaos) add_milestones(trace, horizon, first_violation, events);
     return Story(trace, horizon, events.in_order()).with(scenario);
 }

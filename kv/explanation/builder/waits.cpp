@@ -1,4 +1,4 @@
-// Sums up the requests of the last part of a run.
+// Sums up the requests that each server kept sending at the end of a run, and the answers to them.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -37,7 +37,8 @@ class Requests {
             answer.peer = event.peer;
             ++answer.sent;
         }
-        // A network that loses 4% doesn't explain why none of 200 requests was answered.
+        // Once one request has arrived, lost ones no longer count. A network that loses 4% doesn't
+        // explain why none of 200 requests was answered.
         if (event.kind == Kind::deliver && event.peer == sender_ &&
             answers_.contains({kind, event.node}) && reached_.insert({kind, event.node}).second)
             note(kind, event.node, Answer::Fate::silent, 0);
@@ -69,7 +70,8 @@ class Requests {
              details.find(TraceDetail::reason).value_or(0));
     }
 
-    // A reply says more than anything that happens to a later request.
+    // Records the latest outcome of the requests to `peer`. After a reply, only another reply
+    // replaces it, because a refusal explains more than a later loss.
     void note(MessageKind kind, NodeId peer, Answer::Fate fate, std::uint64_t reason) {
         const auto known = answers_.find({kind, peer});
         if (known == answers_.end()) return;
@@ -105,8 +107,8 @@ Seq last_message(const TraceIndex& trace, NodeId from, NodeId to, MessageKind ki
     });
 }
 
-// Adds the last round trip with the first follower that answers but doesn't catch up. If the leader
-// believes that it has more than it has, adds where that belief comes from.
+// Adds the leader's last round trip with the first follower that answers but doesn't catch up. If
+// the leader's match index is beyond that follower's log, also adds the event that set it.
 void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) {
     const raft::Index end = trace.server(wait.node, trace.last()).last;
     for (const WaitClaim::Requests& requests : wait.requests) {

@@ -23,7 +23,7 @@ bool brings_log(const Record& event) {
            brings(event, MessageKind::install_snapshot);
 }
 
-// Returns the runs that end the log.
+// Groups a log's entries by term, and returns the last few groups. `terms[0]` is that of entry 1.
 std::vector<KnowledgeClaim::Run> runs_in(const std::vector<std::uint64_t>& terms) {
     std::vector<KnowledgeClaim::Run> runs;
     for (std::size_t i = 0; i < terms.size(); ++i) {
@@ -83,7 +83,7 @@ bool ClaimChecker::holds(const MessageClaim& claim) const {
         holds(EventClaim{sent, claim.text, request_of(sent.op)}) &&
         std::equal(details.begin(), details.end(), claim.details.begin(), claim.details.end());
     Seq crash = 0;
-    Seq latest = 0;  // message that the claim's use could mean
+    Seq latest = 0;  // the last message that fits `claim.use`
     for (const Record& each : trace_.records) {
         const bool is_before = each.seq <= claim.seq;
         if (each.kind == Kind::crash && each.node == sent.node && each.seq > sent.seq && is_before)

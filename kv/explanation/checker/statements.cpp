@@ -1,4 +1,5 @@
-// Counts events again, and leaves single events and states to the ClaimChecker.
+// Verifies the evidence of a statement. It recounts events itself, and asks the ClaimChecker about
+// single events and states.
 #include "kv/explanation/checker/statements.hpp"
 
 #include <algorithm>

@@ -1,11 +1,12 @@
-// Checks the grounds of a statement against the trace.
+// Checks the evidence of a statement against the trace.
 #pragma once
 
 #include "kv/explanation/claims/statement.hpp"
 
 namespace whitewater::kv {
 
-// Returns true if the trace confirms every ground. REQUIRES: judge_offline(trace) succeeds.
+// Returns true if the trace confirms all evidence in `statement.grounds`. REQUIRES:
+// judge_offline(trace) succeeds.
 bool is_confirmed(const Statement& statement, const sim::Trace& trace);
 
 }  // namespace whitewater::kv

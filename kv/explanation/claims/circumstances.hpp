@@ -23,16 +23,17 @@ struct ScenarioStepClaim {
     std::string text;
 };
 
-// The messages that a fault of the network met while it lasted.
+// A network fault lost, delayed, or duplicated `count` messages while it lasted.
 struct TrafficClaim {
+    // The fault's effect on the messages.
     enum class Fate : std::uint8_t { lost, late, repeated };
 
     sim::Seq seq = 0;  // the fault begins
-    sim::Seq end = 0;  // the last event that counts
+    sim::Seq end = 0;  // the last event up to which messages are counted
     Fate fate{};
     std::uint64_t count = 0;  // at least 1
-    sim::Record example;      // the sending of the first one or, if they were late, of the slowest
-    Duration took;            // until the example arrived; only if they were late
+    sim::Record example;      // the `send` of the first message or, for `late`, of the slowest
+    Duration took;            // the example's time in flight; only for `late`
 };
 
 // The state of a server just before it acted.
@@ -46,22 +47,23 @@ struct KnowledgeClaim {
     static constexpr std::size_t max_runs = 4;
 
     sim::Seq seq = 0;  // the action
-    sim::Seq at = 0;   // the state is that after this event
+    sim::Seq at = 0;   // the other fields hold the state after this event
     NodeId node;
     raft::Role role{};
     raft::Term term;
     NodeId vote;
-    std::vector<Run> log;  // its end
-    raft::Index snapshot;  // the end of the last one that it took or loaded since its start
+    std::vector<Run> log;  // the last `max_runs` terms of the log
+    raft::Index snapshot;  // the last index of its latest snapshot since its start
     raft::Index durable;
     raft::Index committed;
-    std::string members;  // its configuration; empty if it has used no other since its start
+    std::string members;  // its configuration; empty if unchanged since its start
 };
 
 // The contents of a message.
 struct MessageClaim {
+    // Why the explanation mentions the message.
     enum class Use : std::uint8_t {
-        trigger,   // a TriggerClaim has just named it
+        trigger,   // it caused the action, as the TriggerClaim before this one says
         received,  // the last one of its kind that the server had from that sender
         sent,      // the sender's last one of this kind to that receiver
     };
@@ -71,37 +73,39 @@ struct MessageClaim {
     sim::Record sent;
     std::vector<sim::Detail> details;
     std::string text;             // in the words of its Raft; may be empty
-    sim::Seq sender_crashed = 0;  // between its sending and `seq`; 0: it didn't
+    sim::Seq sender_crashed = 0;  // the sender's first crash between `sent` and `seq`; 0: none
 };
 
 // A server voted for a candidate, with these logs.
 struct VoteClaim {
     sim::Seq seq = 0;
-    sim::Seq request = 0;  // its arrival
+    sim::Seq request = 0;  // the arrival of the vote request
     NodeId voter;
     NodeId candidate;
     raft::Term term;
-    raft::EntryId voter_last;      // when the request arrived
-    raft::EntryId candidate_last;  // when it was sent
-    raft::Index snapshot;          // of the voter, as in KnowledgeClaim
-    sim::Seq heard = 0;  // the last entries or heartbeat of another server arrive; 0: not named
+    raft::EntryId voter_last;      // the voter's last entry when the request arrived
+    raft::EntryId candidate_last;  // the candidate's last entry when it sent the request
+    raft::Index snapshot;          // the voter's, as in KnowledgeClaim
+    // The last append or snapshot that the voter got from another leader; 0: not claimed.
+    sim::Seq heard = 0;
     NodeId heard_from;
-    Duration since_heard;  // until the request arrived
+    Duration since_heard;  // from `heard` to `request`
 
     bool is_wrong() const { return candidate_last < voter_last; }
 };
 
-// The acceptances that a leader had received in its term.
+// The successful AppendEntries replies that a leader had received in its term.
 struct RepliesClaim {
     enum class Topic : std::uint8_t {
         entries,  // how far each server had acknowledged the log
         time,     // when each one had last confirmed the leader
     };
+    // A summary of one peer's replies.
     struct Reply {
         NodeId peer;
-        raft::Index acknowledged;  // the highest index
-        Duration received;         // from the arrival of the last one to `seq`
-        // From the sending of the message that the last one answers; nullopt: unknown.
+        raft::Index acknowledged;  // the highest index that it acknowledged
+        Duration received;         // the time from its last reply to the event `seq`
+        // The time from the request that its last reply answers to `seq`; nullopt: unknown.
         std::optional<Duration> asked;
         friend bool operator==(const Reply&, const Reply&) = default;
     };
@@ -111,17 +115,17 @@ struct RepliesClaim {
     NodeId leader;
     raft::Term term;
     std::vector<Reply> replies;  // by peer
-    NodeSet silent;              // the other servers
-    // From the arrival of the read that the event serves; nullopt: it serves none.
+    NodeSet silent;              // the peers without such a reply
+    // How long the read that the event serves had waited; nullopt: it serves none.
     std::optional<Duration> read_age;
 };
 
-// A sync failed.
+// A server's sync of a file returned an error.
 struct FailedSyncClaim {
     sim::Seq seq = 0;
     NodeId node;
     raft::FileId file{};
-    bool went_on = false;  // the server's next event is no crash
+    bool went_on = false;  // true if the server kept running
 };
 
 // A server stopped while it was starting, before it had recovered its state.
@@ -133,13 +137,14 @@ struct RefusedStartClaim {
 
 // The requests that a server kept sending at the end of the run, and what became of them.
 struct WaitClaim {
-    // The fate of the requests to one server: the last reply or, without any, the last that
-    // happened to one of them.
+    // The outcome of the requests to one server: its last reply or, if there was none, the last
+    // thing that happened to a request.
     struct Answer {
+        // `silent` means no reply, and `answered` a reply that says neither yes nor no.
         enum class Fate : std::uint8_t { silent, lost, ignored, refused, granted, answered };
 
         NodeId peer;
-        std::uint64_t sent = 0;
+        std::uint64_t sent = 0;  // the number of requests
         Fate fate{};
         std::uint8_t reason = 0;  // a DropCause, DropReason, or Refusal
         friend bool operator==(const Answer&, const Answer&) = default;
@@ -150,11 +155,11 @@ struct WaitClaim {
         friend bool operator==(const Requests&, const Requests&) = default;
     };
 
-    sim::Seq seq = 0;    // its last event
-    sim::Seq since = 0;  // only later events count
-    Duration span;       // from `since` to the end of the run
-    NodeId node;         // a server or a client
-    raft::Term first_term;
+    sim::Seq seq = 0;       // its last event
+    sim::Seq since = 0;     // only later events count
+    Duration span;          // from `since` to the end of the run
+    NodeId node;            // a server or a client
+    raft::Term first_term;  // its term at `since`
     raft::Term term;
     std::vector<Requests> requests;  // by kind
 };

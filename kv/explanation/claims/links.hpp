@@ -8,7 +8,7 @@
 
 namespace whitewater::kv {
 
-// Returns what the fault does to messages; nullopt if it is none of the three.
+// Returns whether the fault loses, delays, or duplicates messages; nullopt for any other fault.
 constexpr std::optional<TrafficClaim::Fate> fate_under(const FaultRow& fault) {
     const std::string_view label = fault.label;
     if (label == "partition" || label == "cut" || label == "drop") return TrafficClaim::Fate::lost;
@@ -17,7 +17,8 @@ constexpr std::optional<TrafficClaim::Fate> fate_under(const FaultRow& fault) {
     return std::nullopt;
 }
 
-// Returns true if the event shows that its message had this fate.
+// Returns true if the event is the drop, the first arrival, or a repeated arrival of a message, for
+// `lost`, `late`, or `repeated`.
 constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
     if (event.msg == 0) return false;
     if (fate == TrafficClaim::Fate::lost)

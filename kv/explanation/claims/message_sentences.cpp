@@ -20,7 +20,7 @@ using sim::Record;
 
 namespace {
 
-// A damaged trace may have any number.
+// Returns `words[number]`, or "" if a damaged trace has a number out of range.
 template <std::size_t size>
 const char* word_at(const std::array<const char*, size>& words, std::uint64_t number) {
     return number < size ? words[static_cast<std::size_t>(number)] : "";

@@ -20,13 +20,13 @@ constexpr bool is_request(raft::MessageKind kind) {
            kind == read_index;
 }
 
-// REQUIRES: is_request(kind).
+// Returns the kind of message that answers this one. REQUIRES: is_request(kind).
 constexpr raft::MessageKind reply_to(raft::MessageKind kind) {
     return static_cast<raft::MessageKind>(static_cast<int>(kind) + 1);
 }
 static_assert(reply_to(raft::MessageKind::request) == raft::MessageKind::reply);
 
-// Returns nullopt if `reply` is no reply.
+// Returns the kind of request that `reply` answers; nullopt if it is no reply.
 constexpr std::optional<raft::MessageKind> request_of(raft::MessageKind reply) {
     const auto request = static_cast<raft::MessageKind>(static_cast<int>(reply) - 1);
     return is_request(request) ? std::optional(request) : std::nullopt;
@@ -39,6 +39,7 @@ inline bool is_refusal(sim::Details reply) {
     return outcome == refused || outcome == rejected || outcome == busy || outcome == expired;
 }
 
+// Returns whether the reply with these details grants, refuses, or doesn't say.
 inline WaitClaim::Answer::Fate fate_in(sim::Details reply) {
     using enum WaitClaim::Answer::Fate;
     if (!reply.find(TraceDetail::outcome)) return answered;

@@ -16,15 +16,19 @@ struct EventPattern {
     enum class Answer : std::uint8_t { any, yes, no };
     static constexpr std::uint64_t unlimited = std::numeric_limits<std::uint64_t>::max();
 
-    // These return a narrower pattern. A second labeled() adds an alternative.
+    // These return a copy of the pattern with one more condition. Only a second labeled() widens
+    // it: then either label matches.
     template <class Label>
     EventPattern labeled(Label label) const {
         return where(&EventPattern::labels, labels | 1U << static_cast<unsigned>(label));
     }
     EventPattern where(std::uint64_t EventPattern::*field, std::uint64_t value) const;
+    // Requires that the event's peer is `other`.
     EventPattern with(NodeId other) const;
+    // Requires a reply that says yes, or one that says no.
     EventPattern saying(Answer said) const;
     EventPattern in_term(std::uint64_t term) const;
+    // Requires that the event's log index is at least `index`.
     EventPattern reaching(std::uint64_t index) const;
 
     bool matches(const sim::Trace& trace, const sim::Record& event) const;
@@ -33,64 +37,71 @@ struct EventPattern {
     NodeId node{};
     NodeId peer{};
     Answer answer{};
-    std::uint64_t labels = 0;  // one bit for each
+    std::uint64_t labels = 0;  // one bit for each label that matches
     std::uint64_t operation = 0;
     std::uint64_t min_index = 0;
     std::uint64_t min_term = 0;
     std::uint64_t max_term = unlimited;
     std::uint64_t min_commit = 0;
-    std::uint64_t previous_below = unlimited;  // the index before the entries of an append
+    std::uint64_t previous_below = unlimited;  // an append's previous index must be lower
 };
 
-// The trace has this event. If it sends, brings, or loses a message, these are its contents.
+// An event that a statement cites, with the contents of its message if it sends, delivers, or drops
+// one.
 struct CitedEvent {
     EventClaim event;
     std::vector<sim::Detail> details;
-    std::string words;  // of the message's Raft
+    std::string words;  // the message, as its own Raft describes it
 };
 
-// Exactly `count` events match after the event `after`, up to `until`. With 0, that is an omission.
+// A claim that exactly `count` events after `after`, up to `until`, match the pattern. With a count
+// of 0, it says that something never happened.
 struct EventCount {
     EventPattern pattern;
     sim::Seq after = 0;
     sim::Seq until = 0;
     Duration span{};
     std::uint64_t count = 0;
-    NodeSet peers{};           // of these events
-    bool is_majority = false;  // with the server itself, in its configuration; false: not claimed
+    NodeSet peers{};           // the other servers in the matching events
+    bool is_majority = false;  // also claims that `peers` and the server are a majority
 };
 
-// The run's first finding says that a server stopped with these words.
+// The message with which a server panicked or exited, from the run's first finding.
 struct LastWords {
     std::string text;
 };
 
+// One piece of evidence for a Statement, which is_confirmed() can check against the trace.
 using Ground = std::variant<CitedEvent, KnowledgeClaim, EventCount, LastWords>;
 
-// In `form`, "{1.node}" stands for a field of grounds[1]. statement.cpp lists the fields.
+// Sentences about the event `seq`, as a template and the evidence that fills it in. In `form`,
+// "{1.node}" stands for a field of grounds[1]. statement.cpp lists the fields.
 struct Statement {
     sim::Seq seq = 0;
     std::string form{};
     std::vector<Ground> grounds{};
-    std::string gist{};  // a form for one short sentence, which numbers the grounds as `form` does
+    std::string gist{};  // a template for a one-sentence summary, with the same grounds
 
-    // Appends a form, which numbers its own grounds from 0. REQUIRES: it has at most ten.
+    // Appends the template `more`, in which {0} is the first of `its_grounds`. REQUIRES: there are
+    // at most ten of those.
     Statement& add(const char* more, std::initializer_list<Ground> its_grounds = {});
+    // Sets the template of the summary.
     Statement& in_short(const char* its_gist) {
         gist = its_gist;
         return *this;
     }
 };
 
+// Returns the statement's text, with all placeholders filled in.
 std::string words_of(const Statement& statement);
 // Returns the statement's own event, followed by the others that it cites.
 std::vector<sim::Seq> events_in(const Statement& statement);
 
-// Returns "an append of entry 3 (after entry 2 of term 1, commit index 2)".
+// Describes a message: "an append of entry 3 (after entry 2 of term 1, commit index 2)".
 std::string message_phrase(const CitedEvent& message);
-// Returns "held entries 1 to 3 (term 1) and 4 (term 2)".
+// Describes a log: "held entries 1 to 3 (term 1) and 4 (term 2)".
 std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log);
-// Returns ", and its commit index was 3".
+// Returns a clause such as ", and its commit index was 3"; empty for index 0.
 std::string commit_clause(raft::Index committed);
 
 }  // namespace whitewater::kv

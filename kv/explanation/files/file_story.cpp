@@ -1,4 +1,4 @@
-// Lists all calls of the server, and keeps those near a loss, an error, and the failure.
+// Lists a server's file calls, and keeps those near a power loss, an I/O error, or the failure.
 #include "kv/explanation/files/file_story.hpp"
 
 #include <fmt/format.h>
@@ -18,6 +18,8 @@ namespace whitewater::kv {
 
 namespace {
 
+// One server's file calls, crashes, and promises. A promise is the store's report that a term, a
+// vote, or entries are saved.
 class FileHistory {
   public:
     FileHistory(const sim::Trace& trace, std::span<const Record> events, NodeId server)
@@ -29,7 +31,7 @@ class FileHistory {
             if (each.node == server) add(each);
     }
 
-    // Returns true if the store has promised nothing since a crash or an error.
+    // Returns true if the store has reported no successful save since a crash or an I/O error.
     bool is_recovering() const { return std::max(crash_, error_) > promise_; }
 
     FileStory story() const {
@@ -77,9 +79,9 @@ class FileHistory {
         lost_.push_back(event);
     }
 
-    // A power loss tears n1's log, but n1 recovers. After its next crash, it lacks its term.
-    // Nothing connects the two. The torn write keeps its row, because a store may have appended
-    // behind it.
+    // Sets aside the losses of an earlier crash from which the server has recovered. A power loss
+    // tears n1's log, but n1 restarts. After its next crash, it lacks its term. We don't name the
+    // torn write as the cause. But it keeps its row, because the store may have appended behind it.
     void note_crash(const Record& crash) {
         crash_ = crash.seq;
         if (lost_.empty() || recovery_ < lost_.back().seq) return;
@@ -88,7 +90,8 @@ class FileHistory {
         lost_.clear();
     }
 
-    // Finds a file that a store removed in the middle of a change, which the last crash cut short.
+    // Tracks in `removal_` a file that was removed before the last crash, and not yet replaced. For
+    // example, a store removes `meta`, and crashes before it renames `meta.new` to `meta`.
     void follow_names(const Record& call) {
         using enum FileChange::Kind;
         const FileChange::Kind kind{call.label};
@@ -99,8 +102,9 @@ class FileHistory {
         if (kind == unlink && is_first_change) removal_ = call.seq;
     }
 
-    // n1 lacks its term, and has lost a write to `log` that it hadn't promised yet. That explains
-    // nothing if it saved the term without touching `log`.
+    // Returns true if the lost write can't explain a lost term or vote. n1 lacks its term, and has
+    // lost a write to `log` that it hadn't promised yet. That explains nothing if it saved the term
+    // without touching `log`.
     bool is_beside_the_term(const Record& loss) const {
         const std::string& id = trace_.findings.front().id;
         return (id == "storage.lost_term" || id == "storage.lost_vote") && loss.a > promise_ &&
@@ -116,7 +120,8 @@ class FileHistory {
         if (has_kind(event, TraceKind::recovered)) last_promised_ = event.a;
         if (has_kind(event, TraceKind::truncated)) add_truncation(event);
         if (has_kind(event, TraceKind::persisting)) add_promise(event);
-        // A hidden log makes no promises, but its store works if the server applies entries.
+        // If we can't see the log, the trace has no promises. An applied entry then shows that the
+        // store works.
         if (has_kind(event, TraceKind::applied) && event.term == 0) note_promise(event.seq);
         if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
@@ -146,7 +151,8 @@ class FileHistory {
         if (rows_.empty() || rows_.back().words != words) rows_.push_back({event, words});
     }
 
-    // The trace takes back the entries of a failed append as a truncation.
+    // Adds a row for a truncation. One beyond the promised entries is really a failed append, which
+    // the trace records as a removal of those entries.
     void add_truncation(const Record& cut) {
         if (cut.a > last_promised_) {
             has_failed_ = true;
@@ -157,7 +163,8 @@ class FileHistory {
         truncation_ = cut.seq;
     }
 
-    // After a failed append, the trace repeats the old state, which is no new promise.
+    // Adds a row for the state that the store has promised. After a failed append, the trace
+    // repeats the old state, which gets no row.
     void add_promise(const Record& state) {
         std::vector<std::string> parts{fmt::format("term {}", state.term)};
         if (state.peer != nobody) parts.push_back("its vote for " + name_of(state.peer));
@@ -178,7 +185,8 @@ class FileHistory {
         changed_.clear();
     }
 
-    // hashicorp/raft creates and removes `permTest` at each start. Losing both changes nothing.
+    // Returns true if the power loss undid both the creation and the removal of the file, which
+    // changes nothing. hashicorp/raft creates and removes `permTest` at each start.
     bool is_of_scratch_file(const Record& loss) const {
         const auto first = [&](FileChange::Kind kind) {
             return std::find_if(lost_.begin(), lost_.end(), [&](const Record& each) {
@@ -190,7 +198,9 @@ class FileHistory {
         return removal != lost_.end() && first(FileChange::Kind::create) < removal;
     }
 
-    // A store without syncs loses hundreds of writes to one file. The oldest one stands for all.
+    // Returns sentences about at most three lost changes, and about a file that was never replaced.
+    // A store without syncs loses hundreds of writes to one file, so only the oldest of a kind is
+    // named.
     std::vector<Sentence> losses() const {
         constexpr std::size_t most = 3;
         std::vector<Sentence> all;
@@ -204,7 +214,8 @@ class FileHistory {
             all.back().text +=
                 fmt::format(" It also hit {} other {}.", others, plural("change", others));
         if (removal_ == 0) return all;
-        // Only the loss of something promised says more.
+        // The removed file comes first, unless a change was lost that the store had already
+        // promised.
         all.insert(!all.empty() && all.front().events[1] < promise_ ? all.end() : all.begin(),
                    {fmt::format("'{}' was removed, and the server went down before another file "
                                 "had taken that name for good.",
@@ -213,6 +224,7 @@ class FileHistory {
         return all;
     }
 
+    // A series of writes to one file, which share a row.
     struct Writes {
         Seq first = 0;
         std::uint64_t count = 0;
@@ -222,21 +234,22 @@ class FileHistory {
     const sim::Trace& trace_;
     NodeId server_;
     bool has_files_ = false;
-    bool has_failed_ = false;             // an append, since the latest promise
-    std::map<Seq, std::string> fates_;    // by call
-    std::set<std::string_view> changed_;  // paths, since the latest promise
-    std::set<std::string_view> of_term_;  // those before the latest promise of a new term or vote
+    bool has_failed_ = false;             // an append has failed since the latest promise
+    std::map<Seq, std::string> fates_;    // a word such as "torn" for each call that went wrong
+    std::set<std::string_view> changed_;  // the paths changed since the latest promise
+    std::set<std::string_view> of_term_;  // the paths changed to save the latest term or vote
     std::vector<FileStory::Row> rows_;
-    // Each of these is the latest one.
+    // The changes that the latest power loss hit. The fields below also hold the latest of their
+    // kind.
     std::vector<Record> lost_;
     Writes writes_;
-    std::uint64_t last_promised_ = 0;  // an index
+    std::uint64_t last_promised_ = 0;  // the last log index that the store has promised
     Seq truncation_ = 0;
     Seq promise_ = 0;
     Seq crash_ = 0;
     Seq recovery_ = 0;
     Seq removal_ = 0;
-    Seq earlier_loss_ = 0;  // its call
+    Seq earlier_loss_ = 0;  // a call that an earlier crash lost
     Seq error_ = 0;
 };
 
@@ -262,7 +275,8 @@ FileStory file_story(const sim::Trace& trace) {
     return finding.name == "storage" || history.is_recovering() ? history.story() : FileStory{};
 }
 
-// A sentence has one time. It ends with a crash, so that the losses come before the restart.
+// Joins rows with the same time into one sentence. A crash ends its sentence, so that the losses
+// can be printed between it and the restart.
 std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& trace) {
     std::vector<Sentence> all;
     bool is_open = false;

@@ -8,23 +8,26 @@
 
 namespace whitewater::kv {
 
+// The file calls of one server that led to a storage failure, and the changes that it lost.
 struct FileStory {
-    // A call, a series of writes to one file, a promise, or an end or a start of the process.
+    // One line: a file call, a series of writes to one file, a finished save, a crash, or a
+    // restart.
     struct Row {
         sim::Seq event = 0;
-        std::string words{};  // "synced 'log'"
-        std::string fate{};   // "torn"; empty if nothing went wrong
-        bool follows_gap = false;
+        std::string words{};       // "synced 'log'"
+        std::string fate{};        // "torn"; empty if nothing went wrong
+        bool follows_gap = false;  // true if rows before this one were left out
     };
 
     NodeId server{};
     std::vector<Row> rows{};  // none if the run's failure has nothing to do with files
-    // "'a' was renamed to 'b', but its folder was never synced. ..." Only for what the store found
-    // missing at its last start. The first event of each is the loss, and the second one is the
-    // call.
+    // Sentences about the changes that were missing at the last start, such as "'a' was renamed to
+    // 'b', but its folder was never synced." Each cites the loss first, and then the call.
     std::vector<Sentence> losses{};
 };
 
+// Returns the story of the server in the run's first finding. It has no rows if that finding has
+// nothing to do with files.
 FileStory file_story(const sim::Trace& trace);
 
 // Returns the calls and the losses as steps of an explanation.

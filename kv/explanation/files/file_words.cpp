@@ -1,4 +1,4 @@
-// Has the forms for each kind of call and each fate, and finds the sync that a change lacked.
+// Words file calls and their losses, and finds the sync that a lost change lacked.
 #include "kv/explanation/files/file_words.hpp"
 
 #include <fmt/format.h>
@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::string_view rename_arrow = " -> ";
 
-// In the order of FileChange::Kind. The last rows of both tables are for damaged traces.
+// The phrases for one kind of file call. The table is in the order of FileChange::Kind, and its
+// last row is for unknown kinds in a damaged trace.
 struct FileCallForms {
     const char* noun;
     const char* active;
@@ -35,7 +36,8 @@ constexpr auto file_call_forms = std::to_array<FileCallForms>({
     {"use of", "used '{path}'"},
 });
 
-// In the order of sim::FileFate.
+// The phrases for one effect of a power loss. The table is in the order of sim::FileFate, and its
+// last row is for a damaged trace.
 struct FileFateForms {
     const char* word;
     const char* sentence;
@@ -63,8 +65,8 @@ std::string with_call(const char* form, const sim::Record& call, std::string_vie
                        fmt::arg("bytes", fmt::format("{} {}", call.b, plural("byte", call.b))));
 }
 
-// Returns what became of the first sync after the call that should have saved it. A store may write
-// `a`, rename it to `b`, and sync `b`, so this follows the renames.
+// Returns why no sync saved the call, such as "the sync of the file failed". A store may write `a`,
+// rename it to `b`, and sync `b`, so this follows the renames.
 std::string lacking_sync(const sim::Trace& trace, const sim::Record& call, sim::Seq loss) {
     const bool is_of_name = FileChange::Kind{call.label} <= FileChange::Kind::rename;
     std::string path(paths_in(call, trace.text_of(call.seq)).second);

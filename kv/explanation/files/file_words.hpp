@@ -10,13 +10,14 @@
 
 namespace whitewater::kv {
 
-// Returns true if the event begins or ends a sync. REQUIRES: it is about own files.
+// Returns true if the event begins or ends a sync. REQUIRES: it is one of the file_* events.
 inline bool is_file_sync(const sim::Record& event) {
     const FileChange::Kind kind{event.label};
     return kind == FileChange::Kind::sync || kind == FileChange::Kind::sync_data;
 }
 
-// Returns the paths before and after the call.
+// Returns the old and the new path of a rename, or the same path twice for any other call. `text`
+// is the event's text.
 std::pair<std::string_view, std::string_view> paths_in(const sim::Record& call,
                                                        std::string_view text);
 
@@ -26,11 +27,11 @@ const char* file_call_noun(const sim::Record& event);
 // Returns "wrote 14 bytes to 'log' at offset 0", for a file_call or the file_error in its place.
 std::string file_call_words(const sim::Record& call, std::string_view path);
 
-// Returns "torn" for a file_lost.
+// Returns a word such as "lost" or "torn" for a file_lost event.
 const char* file_fate_word(const sim::Record& loss);
 
-// Says which change a file_lost is about, why that wasn't durable, and what is left of it.
-// REQUIRES: its call is an earlier event.
+// Returns sentences about a file_lost event: which change was lost, why it wasn't durable, and what
+// is left of it. REQUIRES: `loss.a` is an earlier event.
 std::string file_loss_sentence(const sim::Trace& trace, const sim::Record& loss);
 
 }  // namespace whitewater::kv

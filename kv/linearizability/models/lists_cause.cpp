@@ -27,11 +27,12 @@ struct ListPart {
     const Datum& value() const { return part().items[2]; }
 };
 
+// The appends and reads of one key.
 struct AppendedList {
-    bool is_overwritten = false;
+    bool is_overwritten = false;  // some transaction writes the key, so it is skipped
     std::map<std::string, std::vector<ListPart>> appends;  // by element
-    std::vector<ListPart> acknowledged;                    // in the order of their ends
-    std::vector<ListPart> longest;  // reads so far that were longer than all before them
+    std::vector<ListPart> acknowledged;  // the appends so far, in the order of their answers
+    std::vector<ListPart> longest;       // reads so far that were longer than all before them
 };
 
 // A read, with the texts of its elements.
@@ -41,6 +42,7 @@ struct ListRead : ListPart {
     bool lacks(const Datum& element) const { return !elements.contains(to_text(element)); }
 };
 
+// Finds the first read that can't be a state of its list, and explains why.
 class ListsCause {
   public:
     explicit ListsCause(const Log& log) : log_(log) {
@@ -87,7 +89,7 @@ class ListsCause {
         return {};
     }
 
-    // Adds the element to those of the read, unless it can't be there.
+    // Returns why the read can't have this element, or an empty cause. Adds it to `read.elements`.
     Cause of_element(ListRead& read, const AppendedList& list, const Datum& element) const {
         const auto [text, is_new] = read.elements.insert(to_text(element));
         const auto appends = list.appends.find(*text);
@@ -118,8 +120,9 @@ class ListsCause {
             append);
     }
 
-    // Stops at the first append that is missing, so this takes no more steps than the read has
-    // elements, unless they repeat.
+    // Returns a cause if the read misses an append that had ended before it, or one of its own
+    // transaction. It stops at the first, so it takes no more steps than the read has elements,
+    // unless they repeat.
     Cause lacks_append(const ListRead& read, const AppendedList& list) const {
         for (const ListPart& append : list.acknowledged) {
             if (!is_over_before(*append.txn, *read.txn)) break;
@@ -170,7 +173,7 @@ class ListsCause {
                      earlier);
     }
 
-    // Finds another transaction of which the reads show one append, but not all.
+    // Returns a cause if the reads of one transaction show some appends of another, but not all.
     Cause seen_in_part(const std::map<std::string, ListRead>& reads) const {
         std::set<Position> examined;  // the calls of such transactions
         for (const auto& [key, read] : reads)
@@ -206,7 +209,8 @@ class ListsCause {
                            when_ended(*read.txn));
     }
 
-    // Returns the cause that the read has this fault, which `other` shows.
+    // Returns a cause that says "c1's txn read x = ..., which `fault`", and cites `other` as
+    // evidence.
     Cause about(const ListPart& read, const std::string& fault, const ListPart& other) const {
         Cause cause =
             cause_about(log_, fmt::format("{}, which {}", reading(read), fault), {read.txn});

@@ -60,9 +60,10 @@ std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const Logge
 
 namespace {
 
+// The call or the end of an operation.
 struct Step {
     bool is_call = false;
-    std::optional<std::uint32_t> process;  // if that has one operation at a time
+    std::optional<std::uint32_t> process;  // nullopt if a process may have several open operations
 };
 
 // Returns the first process that ends an operation and then calls another one.
@@ -76,11 +77,13 @@ std::optional<std::uint32_t> first_to_call_again(std::span<const Step> steps) {
 
 }  // namespace
 
-// Numbers the events again, so that among those with the same time, calls come first. Nobody knows
-// which came first, and a wrong guess could make a correct history look wrong.
+// Renumbers the events so that, among those with the same time, calls come before ends. Such
+// operations then overlap. We can't know which came first, and a wrong guess could make a correct
+// history look wrong.
 //
-// A process without IDs waits for each answer, so its own order is known. Between the calls and the
-// ends of the others, there is room for one such process.
+// There is one exception. If operations have no IDs, a process waits for each answer. So if c1 ends
+// a put and calls a get at the same time, they keep that order, between the calls and the ends of
+// the others. Only one process per instant can be placed like this.
 void LogBuilder::let_simultaneous_overlap() {
     const bool has_ids = std::any_of(collected_.begin(), collected_.end(),
                                      [](const LoggedEvent& event) { return !event.id.empty(); });

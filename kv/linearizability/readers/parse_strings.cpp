@@ -16,7 +16,7 @@ bool DataParser::read_string(Datum& datum) {
     return true;
 }
 
-// Reads a string that cannot be used as it is written. Its characters from `start` on were read.
+// Reads the rest of a string that needs unescaping. Its characters from `start` on were plain.
 bool DataParser::read_escapes(Datum& datum, std::size_t start) {
     std::string text(text_.substr(start, at_ - start));
     while (!is_at_end() && peek() != '"') {
@@ -57,7 +57,7 @@ bool DataParser::read_escape(std::string& text) {
     return read_code_point(text);
 }
 
-// Reads the digits after \u. A character above U+FFFF is written as two halves.
+// Reads the digits after \u. A character above U+FFFF is written as a surrogate pair.
 bool DataParser::read_code_point(std::string& text) {
     std::uint32_t point = 0;
     if (!read_hex(point)) return false;

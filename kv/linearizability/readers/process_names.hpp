@@ -11,11 +11,12 @@
 
 namespace whitewater::linearizability {
 
-// A file may use these numbers itself.
+// The highest process number that is taken from a file as it is.
 inline constexpr std::uint32_t max_process = 1'000'000'000;
 
-// While a file is read, nobody knows which small numbers it will use. So a name gets a number above
-// max_process at first, and a small one in the end.
+// Numbers the processes that have names, such as "client-a". A later line may use any small number
+// for another process. So a name first gets a number above max_process, and renumber() gives it a
+// small one at the end.
 class ProcessNames {
   public:
     // Returns the same number for the same name.

@@ -1,7 +1,7 @@
 // Finds the wrong decisions that no safety check reports: those behind stalls and panics.
 //
-// These rules never make a run fail. They only run when it has failed, and each one asks for so
-// much evidence that it rather names nobody than a server that did its duty.
+// These rules never make a run fail. They only explain one that has failed. Each needs strong
+// evidence, because blaming nobody is better than blaming a correct server.
 #pragma once
 
 #include <optional>
@@ -10,16 +10,19 @@
 
 namespace whitewater::kv::decisions {
 
+// A statement about a server's wrong decision; nullopt if no server can be blamed.
 using Decision = std::optional<Statement>;
 
-// Returns the first message before the event that a server sent or answered against its own state.
+// Returns the first message before the event `before` that contradicts its server's own state, such
+// as a rejection of an append that fits the log.
 Decision wrong_message(const Inquiry& run, Seq before);
 
-// Returns what a server omitted for good, if the run failed for lack of progress.
+// Returns something that a server should have done but never did, such as answering a vote request.
+// Finds one only if the run failed because the cluster didn't recover.
 Decision omission(const Inquiry& run);
 
-// Returns the input on which a server stopped, if that ended the run. It is a wrong decision only
-// if its sender broke a rule, because a panic may come long after the mistake.
+// Returns the input on which a server panicked or exited, if that ended the run. It blames the
+// message's sender only if that broke a rule, because a panic may come long after the mistake.
 Decision decision_behind_stop(const Inquiry& run);
 
 }  // namespace whitewater::kv::decisions

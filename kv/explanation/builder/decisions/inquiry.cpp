@@ -1,4 +1,4 @@
-// Each question is one pass over the trace.
+// Finds and counts the events that match a pattern, by scanning the trace.
 #include "kv/explanation/builder/decisions/inquiry.hpp"
 
 namespace whitewater::kv::decisions {

@@ -8,8 +8,9 @@ namespace whitewater::kv::decisions {
 
 namespace {
 
-// Returns the last event with which the scenario interfered. Returns 0 if a server is still paused
-// or has a bad disk or clock, or if messages are still damaged: then it may be unable to act.
+// Returns the last fault, repair, crash, start, or step. Returns 0 if a server is still paused or
+// has a bad disk or clock, or if messages are still damaged, because a correct server may then be
+// unable to act.
 Seq last_interference(const Inquiry& run) {
     using enum FaultRow::Course;
     Seq last = 0;
@@ -32,7 +33,8 @@ Seq last_interference(const Inquiry& run) {
     return hindrances.empty() ? last : 0;
 }
 
-// Requests for votes don't count, because a server that hears from a leader may ignore them.
+// Blames a server that keeps getting appends or their replies from a later term, but stays in its
+// own. Vote requests don't count, because a server that hears from a leader may ignore them.
 void find_ignored_term(Stall& stall, NodeId server) {
     const Inquiry& run = stall.run;
     const std::uint64_t later = stall.finally[server].term.value + 1;
@@ -90,8 +92,9 @@ void find_silence(Stall& stall, const EventPattern& requests, const EventPattern
                 "{0.node} never answered {0.message} from {0.peer}, although more kept arriving."));
 }
 
-// The liveness phase waits as long as the settings demand. A step's own deadline may be too short
-// for any Raft, so it proves no omission.
+// Examines only failures of the final recovery check, which waits as long as the Raft's timeouts
+// need. A step such as `await leader within 10ms` may be too short for any Raft, so its failure
+// proves no omission.
 Decision omission(const Inquiry& run) {
     using enum raft::Evidence;
     if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};

@@ -7,42 +7,46 @@
 
 namespace whitewater::kv::decisions {
 
-// A duty counts as neglected if it was due at `middle`, and is still open at the end. The statement
-// then goes back to the first input on which the server should have acted.
+// The end of a run in which the cluster makes no progress, from the last fault on. A server is
+// blamed if it should have acted by `middle`, and still hasn't at the end. The statement then names
+// the first input on which it should have acted.
 struct Stall {
-    // One unanswered message may have been overtaken, or have met a full queue.
+    // How often a message must go unanswered before we blame its receiver. A single one may have
+    // been overtaken, or have met a full queue.
     static constexpr std::uint64_t repetitions = 3;
 
     // Returns true if such events keep happening after `middle`.
     bool repeats(const EventPattern& pattern) const;
-    // Returns true if none happens after `middle`.
+    // Returns true if no event after `middle` matches.
     bool lacks(const EventPattern& pattern) const;
-    // Returns the server's last such event, or its last start if that is later.
+    // Returns the last matching event, or the last start of the pattern's server if that is later.
     Seq since(const EventPattern& pattern) const;
     // Returns the configuration that the server uses at the end.
     raft::Configuration members_of(NodeId server) const;
-    // Keeps the earliest decision, because later ones may be its consequences.
+    // Records the decision in `found`, unless that has an earlier one, which may be its cause.
     void blame(const Statement& decision);
 
     const Inquiry& run;
-    Seq calm = 0;    // the last fault, repair, or step
-    Seq middle = 0;  // halfway from there to the end
-    NodeSet running{};
-    std::map<NodeId, ServerView> halfway{};
-    std::map<NodeId, ServerView> finally{};
+    Seq calm = 0;                            // the last fault, repair, or step
+    Seq middle = 0;                          // the event halfway in time from `calm` to the end
+    NodeSet running{};                       // the servers that are up at `middle` and at the end
+    std::map<NodeId, ServerView> halfway{};  // each server's state at `middle`
+    std::map<NodeId, ServerView> finally{};  // each server's state at the end
     Decision found{};
 };
 
 // Blames the receiver of these requests if it has stopped sending these replies.
 void find_silence(Stall& stall, const EventPattern& requests, const EventPattern& replies);
 
-// stalled_elections.cpp. REQUIRES: no server leads from `middle` to the end.
+// Blames a server that keeps the cluster from electing or keeping a leader. REQUIRES: no server
+// leads from `middle` to the end.
 void examine_elections(Stall& stall);
 
-// For these, the winner of `election` must lead from `middle` to the end.
-// stalled_replication.cpp: entries must reach each follower, and be committed and applied.
+// Blames a server that keeps entries from being replicated, committed, or applied. REQUIRES: the
+// winner of `election` leads from `middle` to the end.
 void examine_replication(Stall& stall, const Record& election);
-// stalled_requests.cpp: clients and the administrator must be served.
+// Blames a server that never serves a client or the administrator. REQUIRES: the winner of
+// `election` leads from `middle` to the end.
 void examine_requests(Stall& stall, const Record& election);
 
 }  // namespace whitewater::kv::decisions

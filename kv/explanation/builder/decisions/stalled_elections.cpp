@@ -1,4 +1,5 @@
-// Follows an election from the timeout over requests and votes to the leader's heartbeats.
+// Finds the step at which elections get stuck: the timeout, the requests, the votes, or the
+// heartbeats.
 #include <algorithm>
 
 #include "kv/explanation/builder/decisions/stall.hpp"
@@ -8,7 +9,7 @@ namespace whitewater::kv::decisions {
 
 namespace {
 
-constexpr int max_rounds = 20;  // that are examined for each server
+constexpr int max_rounds = 20;  // the most election rounds to examine for one server
 
 EventPattern wins(NodeId server) {
     return does(server, TraceKind::role_changed).labeled(Role::leader);
@@ -40,7 +41,8 @@ bool is_undisturbed(const Inquiry& run, const Record& begin, Seq end) {
     return true;
 }
 
-// A round begins with the candidate's own vote, or with its first request for a pre-vote.
+// Blames a server that gets a majority of votes but never leads, or of pre-votes but never starts
+// the election. A round begins with its own vote, or with its first request for a pre-vote.
 void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
     const Inquiry& run = stall.run;
     const bool is_real = kind == request_vote;
@@ -87,7 +89,9 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
     }
 }
 
-// Without a leader, a voter has only two reasons to refuse: its term and vote, or its log.
+// Blames a voter that keeps refusing a candidate with a later term and a log as good as its own.
+// Without a leader, it has no reason to. If the request understates the candidate's log, this
+// blames the candidate.
 void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
     const Inquiry& run = stall.run;
     if (!stall.repeats(replies.saying(no)) || !stall.lacks(replies.saying(yes))) return;
@@ -142,7 +146,8 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
                      {run.cite(stood), run.never(requests, stood)})
                 .in_short(
                     "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
-    // Many Rafts ignore strangers, and outdated requests.
+    // Many Rafts ignore a request from a server that they don't know as a voter, or from an earlier
+    // term, so neither silence is blamed.
     if (!stall.members_of(voter).voters().contains(candidate)) return;
     for (const MessageKind kind : {pre_vote, request_vote}) {
         const EventPattern arrivals = gets(voter, kind).with(candidate);
@@ -161,8 +166,8 @@ bool can_win(Stall& stall, NodeId server) {
     return members.voters().contains(server) && members.is_met_by(supporters);
 }
 
-// n4 is a learner in its own log, but a voter in n2's shorter one. So n2 needs a vote that n4 must
-// refuse. REQUIRES: no voter can win.
+// Blames a learner that has the best log but never stands. n4 is a learner in its own log, but a
+// voter in n2's shorter one. So n2 needs a vote that n4 must refuse. REQUIRES: no voter can win.
 void find_blocking_learner(Stall& stall, NodeId server) {
     const Inquiry& run = stall.run;
     const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).saying(no);
@@ -185,6 +190,7 @@ void find_blocking_learner(Stall& stall, NodeId server) {
                       "could win without it."));
 }
 
+// Blames a server that hears from no leader, but never starts an election.
 void find_missing_candidate(Stall& stall, NodeId server) {
     const Inquiry& run = stall.run;
     const EventPattern heartbeats = gets(server, append_entries);
@@ -219,13 +225,15 @@ void find_missing_candidate(Stall& stall, NodeId server) {
              run.never(asks(server), last), run.never(stands(server), last)})
         .in_short(
             "{0.node} never asked for a vote, although it heard from no leader for {1.span}.");
-    // The start itself was lawful, and the trace doesn't show what went wrong after it.
+    // If the silence begins with a restart, the trace doesn't show what went wrong, so the
+    // statement cites no rule.
     if (!has_kind(run[last], TraceKind::recovered))
         said.add(" A correct voter starts an election whenever its timeout passes (§3.4).");
     stall.blame(said);
 }
 
-// Leaders come and go. Examines how the first one after the last fault lost its office.
+// Blames the first leader after the last fault if it stepped down wrongly, or stopped sending
+// heartbeats. Call it if leaders keep changing.
 void find_lost_leadership(Stall& stall) {
     const Inquiry& run = stall.run;
     const Record& won = run[run.first(wins(nobody), stall.calm)];

@@ -1,5 +1,4 @@
-// Follows the first entry that is stuck: to each follower and back, to its commit, and to the
-// store.
+// Finds the step at which replication gets stuck: sending, acknowledging, committing, or applying.
 #include <algorithm>
 
 #include "kv/explanation/builder/decisions/stall.hpp"
@@ -9,7 +8,8 @@ namespace whitewater::kv::decisions {
 
 namespace {
 
-// The exchange between the leader and one follower.
+// Examines the messages between the leader and one follower, and blames the one that keeps the
+// follower from catching up.
 class Exchange {
   public:
     Exchange(Stall& stall, const Record& election, NodeId follower)
@@ -33,7 +33,8 @@ class Exchange {
             ack = run_.first(replies().saying(yes).reaching(needed), ack);
             needed = std::max(needed, run_[ack].a + 1);
         }
-        // n2 has lost entries that it had acknowledged, and the leader need not expect that.
+        // If the follower has lost entries that it had acknowledged, a correct leader may never
+        // send them again.
         if (needed > stall_.finally[follower_].last.value + 1) return;
         find_unknown_commit(needed - 1);
         if (needed > stall_.halfway[leader_].last.value || find_unused_snapshot()) return;
@@ -43,7 +44,8 @@ class Exchange {
     }
 
   private:
-    // These four are the stations of a round trip.
+    // These four match the steps of a round trip: the leader sends, the follower receives, the
+    // follower answers, and the leader receives the answer.
     EventPattern appends() const {
         return sends(leader_, append_entries).labeled(install_snapshot).with(follower_);
     }
@@ -63,7 +65,8 @@ class Exchange {
             .in_term(election_.term);
     }
 
-    // If followers pull, the round trip begins at the follower, and the leader answers.
+    // Examines a Raft whose followers pull entries, as KRaft's do. Then answers() and replies()
+    // match the fetches, and appends() the leader's responses.
     void examine_fetches() {
         const ServerView& has = stall_.finally[follower_];
         const ServerView& due = stall_.halfway[leader_];
@@ -98,7 +101,8 @@ class Exchange {
                                    "it lacked entries."));
     }
 
-    // A leader may leave a follower alone that has everything.
+    // Blames a leader that sends nothing to a follower that is behind. It may leave one alone that
+    // is up to date.
     void find_missing_heartbeats() {
         const ServerView& has = stall_.finally[follower_];
         const ServerView& due = stall_.halfway[leader_];
@@ -118,6 +122,7 @@ class Exchange {
                                    "although {0.peer} was behind."));
     }
 
+    // Blames a leader that never sends the entry `needed`, although the follower keeps answering.
     void find_missing_append(std::uint64_t needed) {
         const EventPattern useful = appends().reaching(needed);
         const Seq sent = run_.last(useful.in_term(election_.term));
@@ -172,6 +177,7 @@ class Exchange {
                           "kept sending."));
     }
 
+    // Blames a leader that is rejected again and again, but never goes back far enough in its log.
     void find_unheeded_rejection() {
         const EventPattern probes = sends(leader_, append_entries).with(follower_).reaching(1);
         const std::uint64_t previous = run_.detail(run_.last(probes), TraceDetail::prev_index);
@@ -217,7 +223,9 @@ class Exchange {
                           "had loaded it."));
     }
 
-    // A snapshot in chunks has details, and may never have arrived in full.
+    // Returns true if a snapshot keeps arriving that the follower never installs. Blames the
+    // follower only if it comes in one message, because one in chunks may never have arrived in
+    // full.
     bool find_unused_snapshot() {
         const auto snapshots = gets(follower_, install_snapshot)
                                    .in_term(election_.term)
@@ -239,6 +247,8 @@ class Exchange {
         return true;
     }
 
+    // Blames the follower or the leader if the follower never commits entries that it has
+    // acknowledged, and that the leader has committed.
     void find_unknown_commit(std::uint64_t acknowledged) {
         const ServerView& has = stall_.finally[follower_];
         const std::uint64_t due = std::min(acknowledged, stall_.halfway[leader_].committed.value);
@@ -326,7 +336,8 @@ void find_missing_commit(Stall& stall, const Record& election) {
                               "majority had stored it."));
 }
 
-// Only commands count, because a Raft may keep other entries from its state machine.
+// Blames a server that has committed a command, but never applies it. Other entries don't count,
+// because a Raft need not pass them to its state machine.
 void find_missing_apply(Stall& stall, NodeId server) {
     const Inquiry& run = stall.run;
     const ServerView& view = stall.halfway[server];

@@ -9,8 +9,8 @@ namespace {
 
 enum class Access : std::uint8_t { read, write };
 
-// Returns the arrival of the first such request since the server last did this for one. Returns 0
-// unless that is early, and more of them arrive later.
+// Returns the arrival of the first read or write since the server last served one, as `serves`
+// matches it. Returns 0 unless it came before `stall.middle`, and at least three went unserved.
 Seq first_unserved(const Stall& stall, Access access, const EventPattern& serves, Seq after) {
     const Inquiry& run = stall.run;
     Seq first = 0;

@@ -33,8 +33,10 @@ Seq last_event(const Inquiry& run, const sim::TraceFinding& finding) {
     return 0;
 }
 
-// A heartbeat that names no previous entry can't be checked against the follower's log. n1 sends
-// one with commit index 5 to n2, whose log ends at 3. If n2 has acknowledged 5, it is n2's problem.
+// Blames a leader whose heartbeat has a commit index beyond the follower's log. n1 sends commit
+// index 5 to n2, whose log ends at 3, and n2 panics. If the heartbeat names no previous entry, n2
+// can't check it, so n1 must not exceed what n2 has acknowledged. If n2 has acknowledged entry 5,
+// n1 isn't blamed.
 Decision unfounded_commit(const Inquiry& run, const Record& arrival) {
     const std::uint64_t commit = run.detail(arrival.seq, TraceDetail::commit);
     if (arrival.a != 0 || commit <= run.index().server(arrival.node, arrival.seq).last.value)
@@ -102,8 +104,8 @@ Statement failed_start(const Inquiry& run, const Record& boot, const LastWords& 
 
 Decision failed_call(const Inquiry& run, const Record& event, const LastWords& words) {
     const bool is_input = of_kind(Kind::deliver, Kind::timer_fired, Kind::sync_done)(event);
-    // The administrator's calls have no events. If the trace ends with something that n2 has done,
-    // the leader n1 may have failed in the next call.
+    // The administrator's calls into a Raft have no events. If the trace ends with an action of the
+    // follower n2, the leader n1 may have failed in such a call, so n2 isn't blamed.
     const bool leads = run.index().server(event.node, event.seq).role == Role::leader;
     const bool is_named = !run.index().finding()->servers.empty();
     if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
@@ -130,7 +132,8 @@ Decision failed_call(const Inquiry& run, const Record& event, const LastWords& w
     return said;
 }
 
-// A server that has lost data or can't write is right to stop.
+// Returns true if a fault made the server lose data, or made its disk fail. Then it is right to
+// stop.
 bool had_bad_disk(const Inquiry& run, NodeId server) {
     const EventPattern faults{Kind::fault_on};
     for (Seq seq = run.first(faults, 0); seq != 0; seq = run.first(faults, seq))

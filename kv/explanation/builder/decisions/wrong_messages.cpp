@@ -9,11 +9,13 @@ namespace whitewater::kv::decisions {
 
 namespace {
 
+// Reads a trace in order, and finds messages that contradict their server's own state.
 class MessageReader {
   public:
     explicit MessageReader(const Inquiry& run) : run_(run) {}
 
-    // REQUIRES: it is called for each event in turn.
+    // Returns the wrong decision that the event shows, if any. REQUIRES: it gets all events in
+    // order.
     Decision read(const Record& event) {
         if (event.kind == Kind::fault_on && sim::row_of(event).verb == "disk")
             bad_disks_ = bad_disks_ | run_.index().details(event.seq).nodes(sim::DetailKey::nodes);
@@ -27,7 +29,7 @@ class MessageReader {
         const sim::Details details = run_.index().details(event.seq);
         if (event.kind != Kind::send || details.is_empty() || bad_disks_.contains(event.node))
             return {};
-        if (details.find(TraceDetail::retransmission)) return {};  // the original was read
+        if (details.find(TraceDetail::retransmission)) return {};  // we checked the original
         if (kind == append_entries) return wrong_append(event);
         if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
         if (kind == append_entries_reply && is_refusal(details)) return wrong_rejection(event);
@@ -39,6 +41,7 @@ class MessageReader {
         return run_.index().server(event.node, event.seq);
     }
 
+    // Returns true if a correct follower has no reason to reject the append that arrives.
     bool must_accept(const Record& arrival) {
         const ServerView& view = view_at(arrival);
 
@@ -80,7 +83,9 @@ class MessageReader {
                 "entry.");
     }
 
-    // The entry must come from this append: one call may also save what an earlier one has brought.
+    // Blames a follower that appends an entry although it lacks the append's previous entry. The
+    // entry must be the first of this very append, because one call may also save entries that an
+    // earlier append has brought.
     Decision wrong_acceptance(const Record& entry) const {
         const Record& arrival = run_[entry.cause];
         const Index previous{run_.detail(arrival.seq, TraceDetail::prev_index)};
@@ -102,7 +107,8 @@ class MessageReader {
                 "entry.");
     }
 
-    // A leader that adopts a later term but keeps its role looks as if it had won that term.
+    // Blames a leader that gets an append from a later term, and adopts that term but keeps its
+    // role. In the trace, that looks like an election without a vote.
     Decision unheeded_leader(const Record& role) const {
         const Record& arrival = run_[run_.input_behind(role.seq)];
         const auto appends = gets(role.node, append_entries).labeled(install_snapshot);
@@ -140,7 +146,7 @@ class MessageReader {
         const Index previous{run_.detail(sent.seq, TraceDetail::prev_index)};
         const Term own = view.term_at(previous);
         if (view.role != Role::leader || view.term.value != sent.term || own == Term{}) return {};
-        // A snapshot's entries have only the terms that the trace suggests.
+        // The trace only suggests the terms of entries within a snapshot, so they prove nothing.
         const auto snapshot = compacted_.find(sent.node);
         if (snapshot != compacted_.end() && previous.value < snapshot->second) return {};
         if (own.value == run_.detail(sent.seq, TraceDetail::prev_term)) return {};
@@ -156,9 +162,10 @@ class MessageReader {
     }
 
     const Inquiry& run_;
-    NodeSet bad_disks_;  // a server that can't write may reject anything
-    std::map<NodeId, std::uint64_t> compacted_;
-    std::map<std::pair<NodeId, NodeId>, std::uint64_t> may_reject_;  // by follower and leader
+    NodeSet bad_disks_;                          // a server that can't write may reject anything
+    std::map<NodeId, std::uint64_t> compacted_;  // the last index of each server's snapshot
+    // By follower and leader: how many appends deserve a rejection that hasn't been sent yet.
+    std::map<std::pair<NodeId, NodeId>, std::uint64_t> may_reject_;
 };
 
 }  // namespace

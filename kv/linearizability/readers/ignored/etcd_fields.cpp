@@ -7,7 +7,7 @@
 namespace whitewater::linearizability {
 namespace {
 
-// These occur in requests and in answers.
+// The fields that occur both in requests and in answers.
 constexpr std::array<std::string_view, 11> common_etcd_fields = {
     "Range",    "Txn", "LeaseGrant", "LeaseRevoke", "Defragment", "Compact",
     "Revision", "Key", "Value",      "Hash",        "LeaseID"};
@@ -36,6 +36,7 @@ bool is_zero_value(const Datum& value) {
     return true;
 }
 
+// Walks through a request or an answer, and notes each field that isn't `known`.
 struct FieldSearch {
     const EtcdFields& known;
     Ignored unknown;

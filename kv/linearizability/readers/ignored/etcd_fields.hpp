@@ -8,8 +8,8 @@
 
 namespace whitewater::linearizability {
 
-// Notes each unknown field in one operation of a report, at any depth. Go writes the fields that a
-// request doesn't use, too, so only one with a value other than zero raises a doubt.
+// Notes each unknown field in one operation of a report, at any depth. Go also writes unused
+// fields, with their zero values, so only a field with another value makes the verdict doubtful.
 void note_unknown_etcd_fields(const Datum& operation, std::string_view file, Omissions& omissions);
 
 }  // namespace whitewater::linearizability

@@ -1,4 +1,4 @@
-// Keeps one count for each name.
+// Counts the ignored lines, operations, and fields by their names.
 #include "kv/linearizability/readers/ignored/omissions.hpp"
 
 namespace whitewater::linearizability {
@@ -14,7 +14,7 @@ void Omissions::note(const Ignored& ignored, std::string_view file, int line) {
         return all_.push_back({added.kind, std::string(added.name), added.doubt, added.why, 1,
                                std::string(file), line});
     ++known->count;
-    if (line < known->line && file == known->file) known->line = line;  // events were sorted
+    if (line < known->line && file == known->file) known->line = line;  // sorted by time, not line
 }
 
 Omission* Omissions::find(const Ignored& ignored) {

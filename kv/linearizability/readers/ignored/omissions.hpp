@@ -8,38 +8,42 @@
 
 namespace whitewater::linearizability {
 
-// The verdicts that could be wrong because something was left out.
+// Which verdicts could be wrong because a reader ignored a part of the file: none, only "not
+// linearizable", or any.
 enum class Doubt : std::uint8_t { none, of_violation, of_any_verdict };
 
-// Something that is left out for one reason.
+// A line, operation, or field of a history file that a reader doesn't use.
 struct Ignored {
     enum class Kind : std::uint8_t { line, operation, field };
 
     Kind kind = Kind::line;
     std::string_view name;  // of the field, or of this sort of line or operation
     Doubt doubt = Doubt::none;
-    std::string_view why{};  // if there is a doubt: a literal that goes on after the name
+    // The reason for the doubt, such as "may be the outcome". REQUIRES: it is a string literal.
+    std::string_view why{};
 };
 
-// All occurrences of one Ignored.
+// How often a reader has ignored the same thing, and where it did so first.
 struct Omission {
     Ignored::Kind kind = Ignored::Kind::line;
     std::string name;
     Doubt doubt = Doubt::none;
     std::string_view why;
     std::uint64_t count = 0;
-    std::string file;  // with the first one
+    std::string file;  // the place of the first occurrence, with `line`
     int line = 0;
 };
 
+// Everything that the readers of one history have ignored.
 class Omissions {
   public:
     // Beyond this many names, all further ones are counted as "other".
     static constexpr std::size_t max_names = 64;
 
+    // Counts one occurrence.
     void note(const Ignored& ignored, std::string_view file, int line);
 
-    // Returns them in the order of their first occurrences.
+    // Returns the omissions in the order of their first occurrences.
     const std::vector<Omission>& all() const { return all_; }
 
   private:

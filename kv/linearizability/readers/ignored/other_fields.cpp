@@ -1,4 +1,4 @@
-// Keeps a hash of each value, and follows the values that could be times.
+// Hashes the values of unknown fields, and guesses which of these fields hold times.
 #include "kv/linearizability/readers/ignored/other_fields.hpp"
 
 #include <utility>
@@ -51,7 +51,9 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     return plain;
 }
 
-// A time grows from a call to its end. The number of a server also goes back, but doesn't do that.
+// Updates the guess that the field is a time by which the lines should have been sorted. Such a
+// time sometimes falls from one line to the next, but grows from a call to its end. A field such as
+// "node" also falls between lines, but stays the same within an operation.
 void OtherFields::follow_time(Known& known, const Datum& value, const Logged& operation) {
     const std::optional<ExactTime> time = exact_time(value);
     known.is_time = time && (!operation.ending || operation.number < known.calls.size());

@@ -15,7 +15,7 @@
 
 namespace whitewater::linearizability {
 
-// The content that the words in a field's name suggest. No reader or verdict uses it.
+// The content that the words in a field's name suggest. Only programs for earlier releases use it.
 enum class FieldMeaning : std::uint8_t {
     unknown,
     remark,    // where, by whom, or how fast an operation ran
@@ -30,24 +30,26 @@ FieldMeaning meaning_of_field(std::string_view name);
 // Returns true if the end of a read or a transaction shows no value.
 bool shows_nothing(const Logged& read);
 
+// Collects the unknown fields of a history, with a hash of each operation's value.
 class OtherFields {
   public:
-    // Notes a field of the latest event of `operation`, which is its end if it has one.
-    // `event_time` is the time of that event, if the reader found one. The result has a doubt if
-    // this value alone raises one.
+    // Records an unknown field of the latest event of `operation`, and returns how to count it. The
+    // result has a doubt if this value alone raises one, as "applied":false does in a cas.
+    // `event_time` is the time of that event, if the reader found one.
     Ignored judge(std::string_view name, const Datum& value, const Logged& operation,
                   std::optional<std::int64_t> event_time);
     // Sets Log::unknown_fields. Call it after the last event.
     void move_to(Log& log);
 
   private:
+    // An unknown field that has occurred, and the evidence on whether it holds times.
     struct Known {
         UnknownField field;
-        bool is_time = true;  // until a value shows that it isn't
-        bool grows = false;
-        bool goes_back = false;
+        bool is_time = true;     // until a value shows that it isn't
+        bool grows = false;      // some operation has a higher value at its end than at its call
+        bool goes_back = false;  // some line has a lower value than the one before it
         ExactTime latest{};
-        std::vector<ExactTime> calls{};  // the times, by Logged::number
+        std::vector<ExactTime> calls{};  // the value at each call, by Logged::number
     };
 
     static void follow_time(Known& known, const Datum& value, const Logged& operation);

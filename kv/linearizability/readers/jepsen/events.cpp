@@ -12,7 +12,7 @@
 namespace whitewater::linearizability {
 namespace {
 
-// go-elle calls its nemesis -1.
+// Returns true for the process that injects faults. go-elle gives it the number -1.
 bool is_nemesis(const Datum& process) {
     if (process.kind == Datum::Kind::integer) return process.integer == -1;
     return in_lower_case(process.text).find("nemesis") != std::string::npos;
@@ -30,12 +30,13 @@ bool is_part_of_transaction(const Datum& part) {
                                             in_lower_case(part.items[0].text)) != known.end());
 }
 
-// Returns a list at the place of `original`.
+// Returns a list of `items` with the line and column of `original`.
 Datum with_items(Datum original, const std::vector<Datum>& items, DataStore& store) {
     original.items = store.keep(Datum::Items(items.data(), items.size()));
     return original;
 }
 
+// Rewrites each [:r key] in the transaction as [:r key nil].
 void complete_reads(Datum& transaction, DataStore& store) {
     const Datum::Items& items = transaction.items;
     if (std::none_of(items.begin(), items.end(), is_read_without_value)) return;

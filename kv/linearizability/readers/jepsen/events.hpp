@@ -1,4 +1,4 @@
-// Interprets the parts that an event of Jepsen has in all of its files.
+// Interprets the parts of a Jepsen event that are the same in EDN, JSON, and log files.
 #pragma once
 
 #include <optional>
@@ -27,8 +27,8 @@ std::optional<Diagnostic> take_origin(const Datum& type, const Datum& process, L
 // Returns true for a value such as [[:r 1 nil] [:append 2 3]].
 bool is_transaction(const Datum& value);
 
-// Rewrites what Jepsen's relatives write in other ways: a cas with [key expected new], a read or
-// write whose value is a transaction, and [:r key] without its nil.
+// Rewrites the variants that tools similar to Jepsen write into Jepsen's own form: a cas with [key
+// expected new], a read or write whose value is a transaction, and [:r key] without its nil.
 void unify_forms(Log& log);
 
 }  // namespace whitewater::linearizability

@@ -34,7 +34,8 @@ bool begins_like_operation(std::string_view message) {
            (message[0] == ':' || looks_like_a_number(message));
 }
 
-// Jepsen puts tabs around the type, and other lines have no reason to.
+// Returns the start of the word before a type such as "\t:ok\t", or nullopt. Jepsen puts tabs
+// around the type of an operation, which other log lines hardly do.
 std::optional<std::size_t> start_by_tabs(std::string_view line) {
     constexpr std::array<std::string_view, 4> types = {"\t:invoke\t", "\t:ok\t", "\t:fail\t",
                                                        "\t:info\t"};

@@ -16,7 +16,7 @@ namespace whitewater::linearizability {
 //     2026-01-02 10:00:00,001{GMT} INFO [jepsen worker 0] jepsen.print: 0 :invoke :read nil
 std::optional<std::size_t> start_of_operation(std::string_view written);
 
-// Returns true if one of the text's lines calls an operation in this way.
+// Returns true if some line of the text is a Jepsen operation with :invoke.
 bool has_logged_call(std::string_view written);
 
 }  // namespace whitewater::linearizability

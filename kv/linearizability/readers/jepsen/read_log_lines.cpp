@@ -35,6 +35,7 @@ int rank_of_prefix(std::string_view prefix) {
     return prefix.find_first_not_of(" \t") != std::string_view::npos ? 1 : 0;
 }
 
+// Reads a Jepsen log line by line, and passes its operations to the builder.
 class LogLines {
   public:
     LogLines(std::string_view text, LogBuilder& builder) : text_(text), builder_(builder) {}
@@ -49,9 +50,10 @@ class LogLines {
     }
 
   private:
-    // After a failed run, the checker prints a heading and parts of the history, without the
-    // logger. If the logger's operations go on after such lines, these may have been history after
-    // all.
+    // Returns true if the line only repeats an operation. After a failed run, Jepsen's checker
+    // prints a heading and parts of the history again, without the logger's prefix. If operations
+    // with the prefix follow, the skipped lines may have been real, which makes the verdict
+    // doubtful.
     bool is_reprint(std::string_view prefix, int number) {
         if (follows_text_ && rank_of_prefix(prefix) < rank_of_prefix(prefix_)) {
             builder_.ignore({Ignored::Kind::line, "reprint"}, number);
@@ -127,7 +129,8 @@ class LogLines {
         return std::nullopt;
     }
 
-    // Nothing marks the end of a number, so a read of 12 may be the beginning of a read of 123.
+    // Checks the last value of a file that ends within a line. Nothing marks the end of a number,
+    // so a read of 12 may be a read of 123 that was cut off.
     Problem take_last_word(const LoggedEvent& event) {
         const bool is_bare =
             event.value.kind == Datum::Kind::integer || event.value.kind == Datum::Kind::name;
@@ -156,8 +159,8 @@ class LogLines {
 
     const std::string_view text_;
     LogBuilder& builder_;
-    std::string_view prefix_;    // of the latest operation
-    bool follows_text_ = false;  // true if another line has come since then
+    std::string_view prefix_;    // the logger's text before the latest operation
+    bool follows_text_ = false;  // true if a line without an operation has come since then
     int last_reprint_ = 0;
     bool has_operations_ = false;
     bool has_logger_ = false;  // true in a log, false in history.txt

@@ -7,7 +7,8 @@
 namespace whitewater::linearizability {
 namespace {
 
-// pandas writes 1 as 1.0 in a column that has gaps. As in JSON, both are the same number.
+// Returns the value of a cell. "1.0" is the integer 1, because pandas writes it so in a column that
+// has gaps.
 Datum datum_of_cell(std::string_view cell, int line, std::size_t column) {
     if (cell.ends_with(".0")) {
         Datum whole = datum_of_word(cell.substr(0, cell.size() - 2), line, column);
@@ -17,13 +18,15 @@ Datum datum_of_cell(std::string_view cell, int line, std::size_t column) {
     return datum_of_word(cell, line, column);
 }
 
+// A cursor that splits CSV text into rows and cells.
 struct CsvRows {
-    std::string_view text;  // that is left
+    std::string_view text;  // the unread rest
     char separator;
     DataStore& store;
     int line = 1;
 
-    // Removes a cell up to its separator. Within quotes, "" is a quote, and lines may end.
+    // Reads a cell, and stops at its separator. A quoted cell may have line breaks, and "" for a
+    // quote.
     std::string_view take_cell() {
         std::string cell;
         std::size_t length = 0;  // without the blanks at its end
@@ -59,7 +62,7 @@ struct CsvRows {
     }
 };
 
-// Returns a map whose items are in `memory`.
+// Returns a map from the header's names to the row's cells. It is valid until `memory` changes.
 Datum map_of_row(const std::vector<Datum>& names, const std::vector<Datum>& row,
                  std::vector<Datum>& memory) {
     memory.clear();

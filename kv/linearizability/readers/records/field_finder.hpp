@@ -12,7 +12,7 @@
 
 namespace whitewater::linearizability {
 
-// Our name for a field, operation, outcome, or event, and what a file calls it.
+// The user's --field options: pairs of our name for a field or a value, and the file's name for it.
 using Renamings = std::vector<std::pair<std::string, std::string>>;
 
 // Returns our name for a value, such as "put" for 1 or "PUT". The value 1 may also stand for an
@@ -31,29 +31,32 @@ bool is_blank(const Datum& value);
 // Returns the value that a word of CSV or logfmt stands for: nil, a boolean, a number, or a text.
 Datum datum_of_word(std::string_view word, int line, std::size_t column);
 
-// The fields of one map, and of the maps in it. The map must outlive their use.
+// Looks up the fields of one JSON object or CSV row, including nested ones, and remembers which
+// were used. The object must outlive the lookups.
 class FieldFinder {
   public:
     using Names = std::initializer_list<std::string_view>;
+    // Where a lookup searches: only in the map that make_home() chose, or at any depth.
     enum class Reach : std::uint8_t { home, anywhere };
 
     struct Field {
         const Datum* name;
         const Datum* value;
-        std::size_t parent;     // the position of the field around it, plus 1; or 0
+        std::size_t parent;     // 1 + the index of the enclosing field; 0 at the top
         bool is_taken = false;  // true if a reader has used it
         bool is_open = false;   // true if a reader has used a field in it
     };
 
     explicit FieldFinder(const Renamings& renamings) : renamings_(renamings) {}
+    // Starts over with the fields of `map`.
     void assign(const Datum& map);
 
     // Returns the field that the user gave for the first name, or else the first unused field with
     // one of the names, or nullptr. "Input.Key" is a path, and "entryTerm" equals "entry_term".
     const Field* find(Names names, Reach reach = Reach::anywhere);
-    // Does the same, marks the field as used, and returns its value.
+    // Finds a field as find() does, marks it as used, and returns its value or nullptr.
     const Datum* take(Names names, Reach reach = Reach::anywhere);
-    // Prefers the fields beside this one from now on. At first, home is the outermost map.
+    // Makes lookups prefer the map that holds this field. At first, they prefer the outermost map.
     void make_home(const Field& field) { home_ = field.parent; }
 
     const std::vector<Field>& fields() const { return fields_; }

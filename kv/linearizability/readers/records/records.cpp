@@ -19,13 +19,13 @@ bool is_given(const Datum* value) {
     return value != nullptr && !is_blank(*value);
 }
 
-// Go writes most errors as {}, because their fields are private.
+// Returns true if the field reports an error. {} does, because Go marshals most errors like that.
 bool is_error(const Datum* value) {
     if (value != nullptr && value->kind == Datum::Kind::map) return true;
     return is_given(value) && to_text(*value) != "0" && to_text(*value) != "false";
 }
 
-// Porcupine's users give an operation without an answer the latest possible end.
+// Returns false if the operation got no answer. Porcupine's users mark that with the largest int64.
 bool is_time_of_answer(const Datum* end) {
     return is_given(end) && end->integer != std::numeric_limits<std::int64_t>::max();
 }
@@ -71,8 +71,8 @@ void RecordReader::take_argument(LoggedEvent& event) {
     if (value == nullptr) value = record_.take({"input.value"});
     if (value == nullptr) value = record_.take({"input"}, FieldFinder::Reach::home);
     if (key != nullptr && !key->is_nil()) event.take_key(*key, *builder_.log().store);
-    // A field that happens to be called "group" may be anything, so only the user can name this
-    // one.
+    // With --field group=NAME, the key includes the Raft group. We never guess that field, because
+    // one that happens to be called "group" may mean anything.
     for (const auto& [ours, theirs] : dialect_.renamings)
         if (const Datum* group =
                 ours == "group" && event.has_key ? record_.take({theirs}) : nullptr)
@@ -143,7 +143,8 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
     end.type = is_time_of_answer(ended) ? EventType::ok : EventType::info;
     if (Problem problem = take_outcome(end)) return problem;
-    // The first operation shows whether we know the name of the field. So does a read with a value.
+    // A record without an end field may be an operation without an answer. But in the first record,
+    // or in a read that has a value, the field more likely has a name that we don't know.
     if (ended == nullptr &&
         (builder_.calls() == 0 || (is_read_operation(call.f) && !is_blank(call.value))))
         return builder_.wrong(call,
@@ -213,7 +214,8 @@ Problem RecordReader::take_result(LoggedEvent& end) {
                               "the result of a cas should be true or false; name its field with "
                               "--field swapped=NAME");
     end.is_mismatch = is_given(swapped) && swapped->integer == 0;
-    // The value of such a cas repeats the call, or is an empty cell. It isn't what the cas found.
+    // In a cas that didn't swap, a pair only repeats the arguments, and nil is an empty cell.
+    // Neither is the value that the cas found.
     if (end.is_mismatch && (end.value.is_list_of(2) || end.value.is_nil())) end.has_value = false;
     if (is_given(result) && result != swapped) {
         const std::optional<EventType> word = type_of(*result);

@@ -10,10 +10,10 @@
 
 namespace whitewater::linearizability {
 
-// The user's names for a history's fields, and the form of its times as far as it was read.
+// The conventions of one history: the user's names for its fields, and the form of its times.
 struct Dialect {
     const Renamings& renamings;
-    std::optional<bool> has_dates{};
+    std::optional<bool> has_dates{};  // false: they are numbers; nullopt: none was read yet
 };
 
 // Turns each record into one event or, if it has a start, into the two events of an operation.
@@ -24,8 +24,9 @@ class RecordReader {
     RecordReader(LogBuilder& builder, Dialect& dialect)
         : builder_(builder), dialect_(dialect), record_(dialect.renamings) {}
 
-    // Also returns an error if the caller must read all files again: at a whole operation, if
-    // the builder doesn't sort by time.
+    // Adds the events of one record, or returns an error. A record with a start and an end needs a
+    // builder that sorts by time. Otherwise, this sets Log::has_whole_operations and fails, and the
+    // caller must read all files again.
     Problem take(const Datum& map);
 
   private:
@@ -46,7 +47,8 @@ class RecordReader {
 // Returns true if one of the first lines is the header of a table with a column of operations.
 bool is_csv_history(std::string_view text, const Renamings& renamings);
 
-// These are like the functions in formats.hpp and log.hpp.
+// These read a history as their counterparts in formats.hpp and log.hpp do, but with the user's
+// names for the fields.
 std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder, Dialect& dialect);
 std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder, Dialect& dialect);
 std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,

@@ -9,14 +9,15 @@
 
 namespace whitewater::linearizability {
 
-// Reads a number such as 12, 1.5, or 2e-3, or a date, which counts microseconds.
+// Parses a time without rounding: a number such as 12, 1.5, or 2e-3, or a date, as microseconds
+// since 1970. Returns nullopt for anything else.
 std::optional<ExactTime> exact_time(const Datum& datum);
 
 // Returns the microseconds since 1970 of a time such as 2026-03-01T10:00:00.25+01:00, and removes
 // it from the start of `text`. Without a zone, it is in UTC. The year must be from 1970 to 2199.
 std::optional<std::int64_t> take_date(std::string_view& text);
 
-// Does the same for a text that has nothing else.
+// Returns the microseconds since 1970 if the whole text is a date for take_date(); else nullopt.
 inline std::optional<std::int64_t> date_in(std::string_view text) {
     const std::optional<std::int64_t> time = take_date(text);
     return text.empty() ? time : std::nullopt;
