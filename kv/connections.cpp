@@ -4,7 +4,7 @@
 namespace whitewater::kv {
 
 Connections::Arrival Connections::arrive(const Command& command, std::uint64_t incarnation) {
-    Latest& latest = latest_[command.client];
+    LatestAttempt& latest = latest_[command.client];
     const std::pair number(command.sequence, command.attempt);
     const Call unanswered{command.client,
                           command.kind,
@@ -59,7 +59,7 @@ std::optional<Connections::Call> Connections::refuse(const raft::Refused& refusa
 Connections::Call Connections::close(raft::ProposalId id, ReplyStatus status) {
     Call call = std::move(open_.extract(id).mapped());
     call.reply.status = status;
-    if (Latest& latest = latest_[call.client]; latest.id == id) latest.answered = call;
+    if (LatestAttempt& latest = latest_[call.client]; latest.id == id) latest.answered = call;
     return call;
 }
 

@@ -43,7 +43,7 @@ class Connections {
 
   private:
     // The latest attempt of a client that has arrived or was withdrawn.
-    struct Latest {
+    struct LatestAttempt {
         std::pair<std::uint64_t, std::uint32_t> number{};  // of the operation, and of the attempt
         raft::ProposalId id{};                             // 0: it was withdrawn
         std::uint64_t incarnation = 0;
@@ -52,7 +52,7 @@ class Connections {
 
     Call close(raft::ProposalId id, ReplyStatus status);
 
-    std::map<NodeId, Latest> latest_;
+    std::map<NodeId, LatestAttempt> latest_;
     std::map<raft::ProposalId, Call> open_;  // the attempts of each client's latest operation
     std::uint64_t arrivals_ = 0;
 };

@@ -10,7 +10,7 @@ namespace {
 // It could vote twice while another candidate or leader is still running. Or it could form a
 // majority of an old configuration with servers that all lack `latest`, the leader's last committed
 // entry, and elect one of them.
-bool could_mislead(const Cluster& cluster, NodeId node, NodeId leader, raft::EntryId latest) {
+bool is_unsafe_to_wipe(const Cluster& cluster, NodeId node, NodeId leader, raft::EntryId latest) {
     NodeSet behind = cluster.world().lost_disks().all();
     for (const NodeId id : cluster.servers()) {
         const ServerView& view = cluster.view(id);
@@ -34,7 +34,7 @@ void Cluster::ask(NodeId node, const raft::Input& request) {
 
 // Our own Raft starts the new server in the term of the latest leader, so that it follows no
 // earlier one. Other Rafts can't be given a term, so they get a blank disk, and only if
-// could_mislead() is false.
+// is_unsafe_to_wipe() is false.
 bool Cluster::replace(NodeId node) {
     const std::optional<NodeId> leading = leader(configuration().members());
     if (!leading || membership_.is_changing() || configuration().members().contains(node))
@@ -42,7 +42,7 @@ bool Cluster::replace(NodeId node) {
     const raft::Index committed = view(*leading).committed;
     if (view(*leading).term_at(committed) != last_led_) return true;
     const raft::EntryId latest{last_led_, committed};
-    if (!settings_.can_replace && could_mislead(*this, node, *leading, latest)) return false;
+    if (!settings_.can_replace && is_unsafe_to_wipe(*this, node, *leading, latest)) return false;
     if (settings_.can_replace) joins_after_[node] = latest;
     const auto files = settings_.can_replace ? raft::files_with(last_led_, {}) : raft::SavedFiles{};
     world_.replace_machine(node, files, [&] { report_replaced(node); });

@@ -78,14 +78,14 @@ std::string gist_of_agreement(const Step& step) {
 // Returns the violation's first sentence, which usually says why the action is wrong. A short one,
 // such as "n1 saved term 2 after term 3", doesn't, so it gets the broken rule appended.
 std::string gist_of_violation(const ViolationClaim& violation) {
-    constexpr std::ptrdiff_t words_of_a_bare_deed = 10;
-    std::string deed = first_sentence_of(violation.sentence);
+    constexpr std::ptrdiff_t min_words = 10;
+    std::string action = first_sentence_of(violation.sentence);
     const std::optional<raft::Check> check = raft::check_named(violation.check);
     if (!check || raft::is_property(*check) ||
-        std::count(deed.begin(), deed.end(), ' ') >= words_of_a_bare_deed)
-        return deed;
-    deed.pop_back();
-    return fmt::format("{}, but in a correct Raft, {}.", deed, demand_of(*check));
+        std::count(action.begin(), action.end(), ' ') >= min_words)
+        return action;
+    action.pop_back();
+    return fmt::format("{}, but in a correct Raft, {}.", action, demand_of(*check));
 }
 
 // Returns true if the event deserves a row in the report's table of evidence. Violations and steps

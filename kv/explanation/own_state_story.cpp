@@ -34,7 +34,7 @@ class OwnStateStory {
     }
 
   private:
-    enum class Topic : std::uint8_t { life, fault, request, election, snapshot, stall, write };
+    enum class Topic : std::uint8_t { lifecycle, fault, request, election, snapshot, stall, write };
 
     // Adds, for each topic, the last events before the first evidence, and the first and last ones
     // after it. Crashes of other servers must not crowd out those of the servers in question.
@@ -65,8 +65,8 @@ class OwnStateStory {
         using enum TraceKind;
         if (of_kind(Kind::crash, Kind::pause, Kind::resume)(event) ||
             (event.kind == Kind::boot && event.a > 1))
-            return Topic::life;
-        if (of_kind(Kind::fault_on, Kind::fault_off)(event) && !has_own_event(event))
+            return Topic::lifecycle;
+        if (of_kind(Kind::fault_on, Kind::fault_off)(event) && !is_shown_elsewhere(event))
             return Topic::fault;
         if (event.kind == Kind::file_error || step_kind(event) == StepKind::closing)
             return Topic::fault;
@@ -82,7 +82,7 @@ class OwnStateStory {
     // Returns true if another event already shows this fault, so that it needs no sentence. That is
     // so for a crash, a pause, and a repair, and for the faults of `elect`, which the election
     // shows.
-    bool has_own_event(const Record& fault) const {
+    bool is_shown_elsewhere(const Record& fault) const {
         const Seq begin = trace_.previous(fault.node, fault.seq, [&](const Record& each) {
             return each.kind == Kind::fault_on && each.a == fault.a;
         });
@@ -116,7 +116,7 @@ class OwnStateStory {
         const std::string plain = words_of(Claim{trace_.claim_about(event.seq)});
         if (has_kind(event, TraceKind::result) && !is_success(event) && text == never_happened)
             return plain + " The servers promised that it never happened.";
-        return event.kind == Kind::crash ? plain + moment_of(event) + losses_of(event) : plain;
+        return event.kind == Kind::crash ? plain + activity_at(event) + losses_of(event) : plain;
     }
 
     std::string place_of(Seq stall) const {
@@ -127,7 +127,7 @@ class OwnStateStory {
     // Returns a sentence about what the server was doing when it crashed, or an empty string. It
     // had just answered a client, or else had a stalled thread. Of several stalls, this names the
     // one that would have ended first, as `during stall` does.
-    std::string moment_of(const Record& crash) const {
+    std::string activity_at(const Record& crash) const {
         std::map<std::uint64_t, Seq> stalls;  // by the time that was left
         for (Seq seq = crash.seq - 1; seq > 0; --seq) {
             const Record& each = trace_.event(seq);

@@ -14,7 +14,7 @@ namespace {
 enum class Milestone : std::uint8_t {
     of_step,  // an effect of a scenario's step; all of these are kept
     election,
-    life,  // a crash, restart, pause, or resume
+    lifecycle,  // a crash, restart, pause, or resume
     failed_sync,
     members,
     log,  // a truncation or a snapshot
@@ -54,8 +54,8 @@ class Milestones {
             return Milestone::of_step;
         if (event.kind == Kind::crash && !is_refused_start(event.cause))
             crashed_.insert(event.node);
-        if (is_change_of_life(event))
-            return trace_.step_behind(event.seq) != 0 ? Milestone::of_step : Milestone::life;
+        if (is_lifecycle_event(event))
+            return trace_.step_behind(event.seq) != 0 ? Milestone::of_step : Milestone::lifecycle;
         if (trace_.is_election(event.seq)) return Milestone::election;
         if (event.kind == Kind::sync_failed && failed_.insert(event.node).second)
             return Milestone::failed_sync;
@@ -84,7 +84,7 @@ class Milestones {
                 (event.seq == call.proposals.front() || event.seq == call.proposals.back()));
     }
 
-    bool is_change_of_life(const Record& event) const {
+    bool is_lifecycle_event(const Record& event) const {
         if (event.kind == Kind::crash) return !is_refused_start(event.cause);
         if (event.kind == Kind::pause || event.kind == Kind::resume) return true;
         return is_refused_start(event.seq) ||

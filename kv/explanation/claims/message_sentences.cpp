@@ -148,11 +148,11 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
         fates += (fates.empty() ? "" : "; ") + fate_of(requests.kind, answer, alike);
         told = told | alike;
     }
-    const char* deed = word_at(std::array{"asked for votes", "", "asked for pre-votes", "",
+    const char* verb = word_at(std::array{"asked for votes", "", "asked for pre-votes", "",
                                           "sent entries or heartbeats", "", "sent a snapshot", "",
                                           "", "sent its request", "", "", "asked for a read index"},
                                static_cast<std::uint64_t>(requests.kind));
-    return fmt::format("{} {}: {}", deed, count == 1 ? "once" : fmt::format("{} times", count),
+    return fmt::format("{} {}: {}", verb, count == 1 ? "once" : fmt::format("{} times", count),
                        fates);
 }
 

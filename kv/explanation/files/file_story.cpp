@@ -25,7 +25,7 @@ class FileHistory {
     FileHistory(const sim::Trace& trace, std::span<const Record> events, NodeId server)
         : trace_(trace), server_(server) {
         for (const Record& each : events)
-            if (each.node == server) note_fate(each);
+            if (each.node == server) note_outcome(each);
         if (!has_files_) return;
         for (const Record& each : events)
             if (each.node == server) add(each);
@@ -63,7 +63,7 @@ class FileHistory {
     }
 
   private:
-    void note_fate(const Record& event) {
+    void note_outcome(const Record& event) {
         has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
         if (event.kind == Kind::crash) note_crash(event);
@@ -92,7 +92,7 @@ class FileHistory {
 
     // Tracks in `removal_` a file that was removed before the last crash, and not yet replaced. For
     // example, a store removes `meta`, and crashes before it renames `meta.new` to `meta`.
-    void follow_names(const Record& call) {
+    void track_removal(const Record& call) {
         using enum FileChange::Kind;
         const FileChange::Kind kind{call.label};
         const std::string_view path = paths_in(call, trace_.text_of(call.seq)).second;
@@ -105,15 +105,15 @@ class FileHistory {
     // Returns true if the lost write can't explain a lost term or vote. n1 lacks its term, and has
     // lost a write to `log` that it hadn't promised yet. That explains nothing if it saved the term
     // without touching `log`.
-    bool is_beside_the_term(const Record& loss) const {
+    bool is_unrelated_to_term(const Record& loss) const {
         const std::string& id = trace_.findings.front().id;
         return (id == "storage.lost_term" || id == "storage.lost_vote") && loss.a > promise_ &&
-               FileChange::Kind{loss.label} == FileChange::Kind::write && !of_term_.empty() &&
-               !of_term_.contains(trace_.text_of(loss.seq));
+               FileChange::Kind{loss.label} == FileChange::Kind::write && !term_paths_.empty() &&
+               !term_paths_.contains(trace_.text_of(loss.seq));
     }
 
     void add(const Record& event) {
-        if (event.kind == Kind::file_call) follow_names(event);
+        if (event.kind == Kind::file_call) track_removal(event);
         if (event.kind == Kind::file_call ||
             (event.kind == Kind::file_error && !is_file_sync(event)))
             add_call(event);
@@ -175,7 +175,7 @@ class FileHistory {
         add_once(state.seq, words);
         const Record* before = promise_ == 0 ? nullptr : &trace_.records[promise_ - 1];
         if (before == nullptr || before->term != state.term || before->peer != state.peer)
-            of_term_ = changed_;
+            term_paths_ = changed_;
         note_promise(state.seq);
     }
 
@@ -208,7 +208,7 @@ class FileHistory {
         for (const Record& loss : lost_)
             if (all.size() < most &&
                 kinds.emplace(trace_.text_of(loss.seq), loss.label, loss.b).second &&
-                !is_of_scratch_file(loss) && !is_beside_the_term(loss))
+                !is_of_scratch_file(loss) && !is_unrelated_to_term(loss))
                 all.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
         if (const std::size_t others = lost_.size() - all.size(); others > 0 && !all.empty())
             all.back().text +=
@@ -234,10 +234,10 @@ class FileHistory {
     const sim::Trace& trace_;
     NodeId server_;
     bool has_files_ = false;
-    bool has_failed_ = false;             // an append has failed since the latest promise
-    std::map<Seq, std::string> fates_;    // a word such as "torn" for each call that went wrong
-    std::set<std::string_view> changed_;  // the paths changed since the latest promise
-    std::set<std::string_view> of_term_;  // the paths changed to save the latest term or vote
+    bool has_failed_ = false;                // an append has failed since the latest promise
+    std::map<Seq, std::string> fates_;       // a word such as "torn" for each call that went wrong
+    std::set<std::string_view> changed_;     // the paths changed since the latest promise
+    std::set<std::string_view> term_paths_;  // the paths changed to save the latest term or vote
     std::vector<FileStory::Row> rows_;
     // The changes that the latest power loss hit. The fields below also hold the latest of their
     // kind.

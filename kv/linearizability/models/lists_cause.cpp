@@ -72,7 +72,7 @@ class ListsCause {
                     if (Cause found = of_read(read, list->second); !found.empty()) return found;
                 }
             }
-            if (Cause found = seen_in_part(reads); !found.empty()) return found;
+            if (Cause found = fractured_read(reads); !found.empty()) return found;
         }
         return {};
     }
@@ -174,7 +174,7 @@ class ListsCause {
     }
 
     // Returns a cause if the reads of one transaction show some appends of another, but not all.
-    Cause seen_in_part(const std::map<std::string, ListRead>& reads) const {
+    Cause fractured_read(const std::map<std::string, ListRead>& reads) const {
         std::set<Position> examined;  // the calls of such transactions
         for (const auto& [key, read] : reads)
             for (const std::string& element : read.elements) {

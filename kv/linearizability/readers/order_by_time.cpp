@@ -61,16 +61,16 @@ std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const Logge
 namespace {
 
 // The call or the end of an operation.
-struct Step {
+struct CallOrEnd {
     bool is_call = false;
     std::optional<std::uint32_t> process;  // nullopt if a process may have several open operations
 };
 
 // Returns the first process that ends an operation and then calls another one.
-std::optional<std::uint32_t> first_to_call_again(std::span<const Step> steps) {
+std::optional<std::uint32_t> first_to_call_again(std::span<const CallOrEnd> steps) {
     if (steps.size() < 2) return std::nullopt;
     std::set<std::uint32_t> seen;
-    for (const Step& step : steps)
+    for (const CallOrEnd& step : steps)
         if (step.process && !seen.insert(*step.process).second && step.is_call) return step.process;
     return std::nullopt;
 }
@@ -87,7 +87,7 @@ std::optional<std::uint32_t> first_to_call_again(std::span<const Step> steps) {
 void LogBuilder::let_simultaneous_overlap() {
     const bool has_ids = std::any_of(collected_.begin(), collected_.end(),
                                      [](const LoggedEvent& event) { return !event.id.empty(); });
-    std::vector<Step> steps(log_.events);
+    std::vector<CallOrEnd> steps(log_.events);
     for (const Logged& operation : log_.operations) {
         const auto process = has_ids ? std::nullopt : std::optional(operation.process);
         steps[operation.called] = {true, process};
@@ -97,7 +97,7 @@ void LogBuilder::let_simultaneous_overlap() {
     for (std::uint32_t from = 0, to = 0; from < log_.events; from = to) {
         while (to < log_.events && placed_[to]->when() == placed_[from]->when()) ++to;
         const auto ordered = first_to_call_again({steps.data() + from, to - from});
-        const auto turn_of = [&ordered](const Step& step) {
+        const auto turn_of = [&ordered](const CallOrEnd& step) {
             if (ordered && step.process == ordered) return 1;
             return step.is_call ? 0 : 2;
         };

@@ -13,7 +13,7 @@ using enum Check;
 // Pairs of rules: a correct server can break the second because some server has broken the first.
 // If n2 acknowledges an entry before it is on disk, a correct leader commits it with too few
 // durable copies. For the safety properties that a rule can break, see harms_of().
-constexpr std::pair<Check, Check> broken_next[] = {
+constexpr std::pair<Check, Check> rule_consequences[] = {
     {persisted_before_sent, quorum_recount},
     {persisted_before_sent, acknowledged_before_durable},
     {persisted_before_sent, vote_once_per_term},
@@ -44,7 +44,7 @@ constexpr std::pair<Check, Check> broken_next[] = {
 
 // Returns true if no other server can make a correct one break this rule. For example, a correct
 // server never votes twice in a term, even after the logs have diverged.
-bool is_kept_alone(const Violation& violation) {
+bool is_local_rule(const Violation& violation) {
     constexpr Check rules[] = {
         counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
         commits_own_term_only, durable_state_recovered, keeps_saved_vote};
@@ -75,7 +75,8 @@ Stake stake_of(const Violation& hazard) {
 
 bool can_lead_to(Check cause, Check effect) {
     if (is_property(effect)) return harms_of(cause).contains(effect);
-    return std::count(std::begin(broken_next), std::end(broken_next), std::pair(cause, effect)) > 0;
+    return std::count(std::begin(rule_consequences), std::end(rule_consequences),
+                      std::pair(cause, effect)) > 0;
 }
 
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {
@@ -97,9 +98,9 @@ std::string harm_behind(const Violation& violation, const std::vector<ExcusedVio
     const ExcusedViolation* harm = divergence_in(excused);
     if (harm == nullptr || violation.event < harm->violation.event) return {};
     if (violation.gravity != Gravity::hazard) return harm->word;
-    const bool is_reason = violation.event == harm->violation.event &&
-                           can_lead_to(check_of(violation), check_of(harm->violation));
-    return is_reason || is_kept_alone(violation) ? "" : harm->word;
+    const bool is_cause = violation.event == harm->violation.event &&
+                          can_lead_to(check_of(violation), check_of(harm->violation));
+    return is_cause || is_local_rule(violation) ? "" : harm->word;
 }
 
 std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,

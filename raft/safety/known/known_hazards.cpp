@@ -127,14 +127,14 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
 
 std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& cluster) const {
     for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard)
-        if (shows(*hazard, symptom, cluster)) return hazard->word;
+        if (explains(*hazard, symptom, cluster)) return hazard->word;
     return {};
 }
 
 // n2 acknowledges entry 7 too early, and loses it in a crash. Its leader believes that n2 has the
 // entry, so it may never send it again, or fail an assertion. Hazards that lose no entries never
 // explain a server that stops.
-bool KnownHazards::shows(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster) {
+bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster) {
     const auto leader =
         std::find_if(cluster.servers.begin(), cluster.servers.end(),
                      [&](const ObservedServer& server) { return server.leads_in(hazard.term); });

@@ -59,7 +59,7 @@ class KnownHazards {
                      const ObservedCluster& cluster) const;
     static bool does_harm(const Hazard& hazard, const Violation& harm,
                           const ObservedCluster& cluster);
-    static bool shows(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster);
+    static bool explains(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster);
 
     std::vector<Hazard> hazards_;
 };

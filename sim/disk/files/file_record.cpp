@@ -66,7 +66,7 @@ void FileRecord::add_write(const FileChange& write, Seq event, Time now, const s
     Inode& inode = inodes_[write.file];
     constexpr Duration tick = milliseconds(4);  // of the kernel's clock for files, with HZ=250
     const std::int64_t timestamp = now.us / tick.us;
-    if (std::exchange(inode.timestamp, timestamp) != timestamp) inode.stamped = event;
+    if (std::exchange(inode.timestamp, timestamp) != timestamp) inode.timestamp_event = event;
 
     const std::uint64_t end = write.offset + write.data.size();
     for (std::uint64_t at = write.offset; at < end; ++uncounted_) {
@@ -104,7 +104,7 @@ Seq FileRecord::journal_forced_by(const Sync& sync) const {
     }
     const auto inode = inodes_.find(sync.file);
     if (inode == inodes_.end()) return last;
-    if (is_full) last = std::max(last, std::min(inode->second.stamped, sync.begun));
+    if (is_full) last = std::max(last, std::min(inode->second.timestamp_event, sync.begun));
     for (const auto& [position, page] : inode->second.pages)
         for (const Pending& each : page.writes)
             if (each.event < sync.begun && (each.end > shortest || !is_overwrite(each)))
@@ -150,7 +150,7 @@ void FileRecord::save_journal(Seq last, const std::set<Seq>& except) {
         each.is_in_journal = true;
         if (except.contains(each.event)) continue;
         save(each);
-        if (each.shrinks) cut_writes(each);
+        if (each.shrinks) truncate_writes(each);
         for (const FileNumber number : {each.change.file, each.replaced})
             if (durable_.find(number) == nullptr) inodes_.erase(number);
     }
@@ -178,7 +178,7 @@ void FileRecord::save(const Pending& pending) {
 
 // A program writes 100 bytes to `log`, cuts it to 40, and syncs another file. That saves the new
 // size, so bytes 40 to 99 can never come back.
-void FileRecord::cut_writes(const Pending& resize) {
+void FileRecord::truncate_writes(const Pending& resize) {
     const std::uint64_t size = resize.change.offset;
     auto& pages = inodes_[resize.change.file].pages;
     for (auto page = pages.lower_bound(resize.position()); page != pages.end(); ++page) {

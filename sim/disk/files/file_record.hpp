@@ -109,7 +109,7 @@ class FileRecord {
     struct Inode {
         std::map<std::uint64_t, Page> pages;  // by position
         std::int64_t timestamp = -1;          // the modification time, in ticks of the kernel
-        Seq stamped = 0;                      // the write that last changed `timestamp`
+        Seq timestamp_event = 0;              // the write that last changed `timestamp`
     };
     // Even under POSIX, changes of one file or of one name keep their order. Otherwise, a program
     // that renames `log` to `old` and creates another `log` could lose the first file altogether.
@@ -135,7 +135,7 @@ class FileRecord {
     void save_journal(Seq last, const std::set<Seq>& except);
     void save_data(Inode& inode, Seq before);
     void save(const Pending& pending);
-    void cut_writes(const Pending& resize);
+    void truncate_writes(const Pending& resize);
 
     Model model_;
     FileTree cached_;

@@ -15,11 +15,11 @@ EventPattern wins(NodeId server) {
     return does(server, TraceKind::role_changed).labeled(Role::leader);
 }
 
-EventPattern stands(NodeId server) {
+EventPattern self_votes(NodeId server) {
     return does(server, TraceKind::voted).with(server);
 }
 
-EventPattern asks(NodeId server) {
+EventPattern vote_requests(NodeId server) {
     return sends(server, request_vote).labeled(pre_vote);
 }
 
@@ -46,8 +46,8 @@ bool is_undisturbed(const Inquiry& run, const Record& begin, Seq end) {
 void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
     const Inquiry& run = stall.run;
     const bool is_real = kind == request_vote;
-    const EventPattern rounds = is_real ? stands(server) : sends(server, pre_vote);
-    const EventPattern success = is_real ? wins(server) : stands(server);
+    const EventPattern rounds = is_real ? self_votes(server) : sends(server, pre_vote);
+    const EventPattern success = is_real ? wins(server) : self_votes(server);
     if (!stall.lacks(success)) return;
     Seq begin = stall.since(success);
     for (int round = 0; round < max_rounds; ++round) {
@@ -99,7 +99,7 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
     if (offered < end_of(stall.finally[requests.node])) return;
     // Until its own timeout, a voter may still believe in the last leader.
     const Seq heard = run.last(gets(requests.node, append_entries));
-    const Seq timeout = heard == 0 ? stall.calm : run.first(asks(requests.node), heard);
+    const Seq timeout = heard == 0 ? stall.calm : run.first(vote_requests(requests.node), heard);
     Seq arrival = std::max(stall.since(replies.saying(yes)), timeout == 0 ? stall.middle : timeout);
     for (int round = 0; round < max_rounds; ++round) {
         arrival = run.first(requests, arrival);
@@ -136,8 +136,8 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
 void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
     const Inquiry& run = stall.run;
     const EventPattern requests = sends(candidate, request_vote).with(voter);
-    const Seq stood = run.first(stands(candidate), stall.since(requests));
-    if (stood != 0 && stall.repeats(stands(candidate)) && stall.lacks(requests))
+    const Seq stood = run.first(self_votes(candidate), stall.since(requests));
+    if (stood != 0 && stall.repeats(self_votes(candidate)) && stall.lacks(requests))
         stall.blame(
             Statement{stood}
                 .add("{0.node} stood for election in term {0.term}, but never asked "
@@ -174,7 +174,7 @@ void find_blocking_learner(Stall& stall, NodeId server) {
     if (stall.members_of(server).voters().contains(server) || !stall.repeats(refusals)) return;
     for (const NodeId rival : stall.running)
         if (end_of(stall.finally[server]) < end_of(stall.finally[rival])) return;
-    const Seq refusal = run.first(refusals, std::max(stall.calm, run.last(asks(server))));
+    const Seq refusal = run.first(refusals, std::max(stall.calm, run.last(vote_requests(server))));
     if (refusal == 0 || refusal > stall.middle) return;
     stall.blame(
         Statement{refusal}
@@ -185,7 +185,7 @@ void find_blocking_learner(Stall& stall, NodeId server) {
                 "stands while others need its log, even if it is no voter in its own configuration "
                 "(§4.2.2).",
                 {run.cite(refusal), run.state(server, refusal),
-                 run.state(run[refusal].peer, refusal), run.never(asks(server), refusal)})
+                 run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
             .in_short("{0.node} kept refusing its vote, but never stood itself, although no voter "
                       "could win without it."));
 }
@@ -194,8 +194,8 @@ void find_blocking_learner(Stall& stall, NodeId server) {
 void find_missing_candidate(Stall& stall, NodeId server) {
     const Inquiry& run = stall.run;
     const EventPattern heartbeats = gets(server, append_entries);
-    const Seq last =
-        std::max({stall.since(heartbeats), run.last(asks(server)), run.last(stands(server))});
+    const Seq last = std::max(
+        {stall.since(heartbeats), run.last(vote_requests(server)), run.last(self_votes(server))});
     // Each vote that a server grants puts off its own election.
     if (last > stall.middle || !stall.lacks(does(server, TraceKind::vote_sent))) return;
     const Seq began =
@@ -205,8 +205,8 @@ void find_missing_candidate(Stall& stall, NodeId server) {
         said.add(
             "{0.node} became {0.role}, but neither asked for a vote nor voted for itself in the "
             "next {1.span}.",
-            {run.state(server, began), run.never(asks(server), began),
-             run.never(stands(server), began)});
+            {run.state(server, began), run.never(vote_requests(server), began),
+             run.never(self_votes(server), began)});
         const EventPattern votes = gets(server, pre_vote_reply);
         if (run.first_majority(votes, began) == began)
             said.add(" Its own pre-vote was a majority.", {run.majority(votes, began, began)});
@@ -222,7 +222,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
             "never "
             "asked for a vote.",
             {run.state(server, run.end()), run.never(heartbeats, last),
-             run.never(asks(server), last), run.never(stands(server), last)})
+             run.never(vote_requests(server), last), run.never(self_votes(server), last)})
         .in_short(
             "{0.node} never asked for a vote, although it heard from no leader for {1.span}.");
     // If the silence begins with a restart, the trace doesn't show what went wrong, so the

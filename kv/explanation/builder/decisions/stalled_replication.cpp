@@ -10,9 +10,9 @@ namespace {
 
 // Examines the messages between the leader and one follower, and blames the one that keeps the
 // follower from catching up.
-class Exchange {
+class FollowerExchange {
   public:
-    Exchange(Stall& stall, const Record& election, NodeId follower)
+    FollowerExchange(Stall& stall, const Record& election, NodeId follower)
         : stall_(stall),
           run_(stall.run),
           election_(election),
@@ -38,7 +38,7 @@ class Exchange {
         if (needed > stall_.finally[follower_].last.value + 1) return;
         find_unknown_commit(needed - 1);
         if (needed > stall_.halfway[leader_].last.value || find_unused_snapshot()) return;
-        if (stall_.repeats(replies().saying(no))) return find_unheeded_rejection();
+        if (stall_.repeats(replies().saying(no))) return find_ignored_rejection();
         if (stall_.lacks(appends().reaching(needed))) return find_missing_append(needed);
         find_missing_acknowledgment(needed);
     }
@@ -178,7 +178,7 @@ class Exchange {
     }
 
     // Blames a leader that is rejected again and again, but never goes back far enough in its log.
-    void find_unheeded_rejection() {
+    void find_ignored_rejection() {
         const EventPattern probes = sends(leader_, append_entries).with(follower_).reaching(1);
         const std::uint64_t previous = run_.detail(run_.last(probes), TraceDetail::prev_index);
         const ServerView& has = stall_.finally[follower_];
@@ -367,7 +367,7 @@ void examine_replication(Stall& stall, const Record& election) {
     if (!stall.run.sees({commits, acks_sent, members})) return;
     find_missing_commit(stall, election);
     for (const NodeId server : stall.members_of(election.node).members() & stall.running) {
-        if (server != election.node) Exchange(stall, election, server).examine();
+        if (server != election.node) FollowerExchange(stall, election, server).examine();
         if (stall.run.sees({states})) find_missing_apply(stall, server);
     }
 }

@@ -37,7 +37,7 @@ Seq last_event(const Inquiry& run, const sim::TraceFinding& finding) {
 // index 5 to n2, whose log ends at 3, and n2 panics. If the heartbeat names no previous entry, n2
 // can't check it, so n1 must not exceed what n2 has acknowledged. If n2 has acknowledged entry 5,
 // n1 isn't blamed.
-Decision unfounded_commit(const Inquiry& run, const Record& arrival) {
+Decision commit_beyond_log(const Inquiry& run, const Record& arrival) {
     const std::uint64_t commit = run.detail(arrival.seq, TraceDetail::commit);
     if (arrival.a != 0 || commit <= run.index().server(arrival.node, arrival.seq).last.value)
         return {};
@@ -154,7 +154,7 @@ Decision decision_behind_stop(const Inquiry& run) {
     const Record& event = run[finding.event > run.end() ? 0 : last_event(run, finding)];
     if (event.seq == 0) return {};
     if (event.kind == Kind::deliver && run.sees({raft::Evidence::log}))
-        if (Decision senders = unfounded_commit(run, event)) return senders;
+        if (Decision senders = commit_beyond_log(run, event)) return senders;
     const LastWords words = last_words(finding);
     if (has_kind(event, TraceKind::requested))
         return Statement{event.seq}

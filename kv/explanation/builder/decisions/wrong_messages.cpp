@@ -22,7 +22,7 @@ class MessageReader {
         if (has_kind(event, TraceKind::snapshot_taken)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::snapshot_loaded)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::appended)) return wrong_acceptance(event);
-        if (run_.index().is_election(event.seq)) return unheeded_leader(event);
+        if (run_.index().is_election(event.seq)) return ignored_later_leader(event);
         const auto kind = static_cast<MessageKind>(event.label);
         if (event.kind == Kind::deliver && kind == append_entries && !must_accept(event))
             ++may_reject_[{event.node, event.peer}];
@@ -109,7 +109,7 @@ class MessageReader {
 
     // Blames a leader that gets an append from a later term, and adopts that term but keeps its
     // role. In the trace, that looks like an election without a vote.
-    Decision unheeded_leader(const Record& role) const {
+    Decision ignored_later_leader(const Record& role) const {
         const Record& arrival = run_[run_.input_behind(role.seq)];
         const auto appends = gets(role.node, append_entries).labeled(install_snapshot);
         if (!appends.in_term(role.term).matches(run_.trace(), arrival)) return {};

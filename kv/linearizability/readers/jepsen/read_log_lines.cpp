@@ -119,7 +119,7 @@ class LogLines {
         Datum extra;
         const bool has_more = parser.next(extra) || parser.error("");
         event.is_mismatch = event.type == LoggedEvent::Type::fail && !has_more && event.f == "cas";
-        if (!has_more) return is_unfinished_ ? take_last_word(event) : std::nullopt;
+        if (!has_more) return is_unfinished_ ? check_cut_off(event) : std::nullopt;
         if (!may_go_on_ &&
             (extra.column < 2 || line[static_cast<std::size_t>(extra.column) - 2] != '\t'))
             return builder_.wrong(extra.line > 0 ? extra : event.value,
@@ -131,7 +131,7 @@ class LogLines {
 
     // Checks the last value of a file that ends within a line. Nothing marks the end of a number,
     // so a read of 12 may be a read of 123 that was cut off.
-    Problem take_last_word(const LoggedEvent& event) {
+    Problem check_cut_off(const LoggedEvent& event) {
         const bool is_bare =
             event.value.kind == Datum::Kind::integer || event.value.kind == Datum::Kind::name;
         if (!is_bare || event.type != LoggedEvent::Type::ok) return std::nullopt;
