@@ -25,13 +25,6 @@ constexpr auto styles =
     std::to_array<std::string_view>({"losing", "keeping", "prefix", "any", "tearing"});
 constexpr auto actions = std::to_array<std::string_view>({"write", "sync", "send"});
 
-template <class List>
-std::optional<std::uint64_t> position_in(const List& list, std::string_view word) {
-    const auto found = std::find(list.begin(), list.end(), word);
-    if (found == list.end()) return std::nullopt;
-    return static_cast<std::uint64_t>(found - list.begin());
-}
-
 std::optional<std::uint64_t> decimal_in(std::string_view digits) {
     std::uint64_t number = 0;
     const char* const end = digits.data() + digits.size();

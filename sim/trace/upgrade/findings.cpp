@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/trace/names.hpp"
-#include "sim/trace/upgrade/upgrade.hpp"
+#include "sim/trace/upgrade/script.hpp"
 
 namespace whitewater::sim {
 
@@ -15,7 +15,6 @@ namespace {
 
 // The numbers of kv/trace_schema.hpp
 constexpr Kind result_kind{81};
-constexpr Kind step_kind{83};
 constexpr Kind violation_kind{85};
 
 // The checks of format 3, in the order of their labels in format 4
@@ -110,9 +109,9 @@ void read_violations(Trace& trace) {
             continue;
         }
         TraceFinding finding = finding_in("safety", trace.text_of(event.seq));
-        const auto check = std::find(checks.begin(), checks.end(), finding.name);
-        if (check == checks.end()) continue;
-        event.label = static_cast<std::uint8_t>(check - checks.begin());
+        const std::optional<std::uint64_t> check = position_in(checks, finding.name);
+        if (!check) continue;
+        event.label = static_cast<std::uint8_t>(*check);
         event.a = ++counts[event.label];
         place_at(found_at == nullptr ? event : *found_at, finding);
         finding.events = {finding.event};
@@ -142,7 +141,7 @@ std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
     std::uint64_t line = 0;
     for (const Trace::TextOf& each : trace.texts) {
         const Record& event = trace.records[each.seq - 1];
-        if (event.kind == step_kind &&
+        if (event.kind == step_event &&
             finding.sentence.find("'" + std::string(each.text) + "'") != std::string::npos)
             line = event.a;
     }

@@ -1,6 +1,7 @@
-// Converts the texts of old faults, steps, and requests to labels and details.
+// Converts the texts of old faults, steps, requests, and violations, for upgrade().
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -10,9 +11,23 @@
 
 namespace whitewater::sim {
 
+// The number of a step's event in kv/trace_schema.hpp
+inline constexpr Kind step_event{83};
+
+// Returns the index of the word in the list, or nullopt.
+template <class List>
+std::optional<std::uint64_t> position_in(const List& list, std::string_view word) {
+    const auto found = std::find(list.begin(), list.end(), word);
+    if (found == list.end()) return std::nullopt;
+    return static_cast<std::uint64_t>(found - list.begin());
+}
+
 // These set the label of the event and add its details. They ignore other kinds of events.
 void upgrade_fault(Record& event, std::string_view text, const Schema& schema, DetailList& details);
 void upgrade_step_or_request(Record& event, std::string_view text, DetailList& details);
+
+// Rebuilds the trace's findings from the texts of its violations and its verdict.
+void upgrade_findings(Trace& trace);
 
 // Adds the names of these labels and details. REQUIRES: the schema has no key above 34.
 void upgrade_script_schema(Schema& schema);

@@ -1,5 +1,4 @@
 // Reads the texts of old steps and requests, and adds their names to the schema.
-#include <algorithm>
 #include <string>
 
 #include "sim/trace/names.hpp"
@@ -13,7 +12,6 @@ namespace {
 using WordViews = std::vector<std::string_view>;
 
 // The numbers and words of kv/trace_schema.hpp
-constexpr Kind step_event{83};
 constexpr Kind requested_event{97};
 constexpr DetailKey lasting_key{35};
 constexpr DetailKey for_load_key{36};
@@ -31,8 +29,7 @@ Schema::LabelList request_labels() {
 }
 
 std::uint8_t label_in(const Schema::LabelList& list, std::string_view word) {
-    const auto found = std::find(list.words.begin(), list.words.end(), word);
-    return static_cast<std::uint8_t>(found == list.words.end() ? 0 : found - list.words.begin());
+    return static_cast<std::uint8_t>(position_in(list.words, word).value_or(0));
 }
 
 std::string_view kind_of_step(std::string_view verb) {

@@ -14,9 +14,6 @@ namespace whitewater::sim {
 // known form stays as it is. REQUIRES: the trace has no details and no findings.
 void upgrade(Trace& trace);
 
-// Does the part of upgrade() that rebuilds the findings from the violations and the verdict.
-void upgrade_findings(Trace& trace);
-
 // Returns the addresses that are words of `text`.
 NodeSet addresses_in(std::string_view text);
 
