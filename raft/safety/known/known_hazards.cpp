@@ -71,7 +71,7 @@ std::string KnownHazards::cause_of(const Violation& violation,
     return {};
 }
 
-// Of five voters, only the leader n1 has entry 7 on disk when it commits that entry. A known early
+// n1 leads five voters, and commits entry 7 while only its own disk has it. A known early
 // acknowledgment of n2 doesn't explain that, because two copies are still no majority. Early
 // acknowledgments of both n2 and n3 do.
 bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
