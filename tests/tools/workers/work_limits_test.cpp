@@ -30,14 +30,14 @@ Shrunk shrunk_within(WorkLimits limits, const SimulationOptions& options = with_
 TEST(WorkLimits, OfRunsAndEventsGiveTheSameScenarioWithAnyWorkers) {
     const Shrunk whole = shrunk_within({});
     EXPECT_EQ(whole.cutoff, Cutoff::none);
-    SimulationOptions of_crew = with_jobs(3);
-    of_crew.crew = std::make_shared<Crew>();
+    SimulationOptions persistent = with_jobs(3);
+    persistent.persistent_workers = std::make_shared<PersistentWorkers>();
     for (const WorkLimits limits :
          {WorkLimits{.runs = whole.runs / 2}, WorkLimits{.events = 5'000}}) {
         const Shrunk part = shrunk_within(limits);
         EXPECT_EQ(part.cutoff, Cutoff::runs);
         EXPECT_LE(part.runs, whole.runs / 2);
-        const Shrunk again = shrunk_within(limits, of_crew);
+        const Shrunk again = shrunk_within(limits, persistent);
         EXPECT_EQ(print(again.scenario), print(part.scenario));
         EXPECT_EQ(again.runs, part.runs);
     }

@@ -8,14 +8,14 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/judge.hpp"
-#include "tools/whitewater/campaign/workers/crew_task.hpp"
+#include "tools/whitewater/campaign/workers/persistent_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
 
 namespace {
 
-bool is_lost(const Outcome& outcome) {
+bool was_killed_from_outside(const Outcome& outcome) {
     const std::optional<Death>& death = outcome.death;
     return death && death->cause == Death::Cause::signal && death->code == SIGKILL;
 }
@@ -33,16 +33,17 @@ void blame_exit_on_interrupt(scenarios::RunResult& result) {
 }
 
 // Prints a line about a run, in place of the progress line.
-void remark(const Campaign& campaign, const RunId& run, const std::string& text) {
+void print_about_run(const Campaign& campaign, const RunId& run, const std::string& text) {
     if (ProgressLine::is_visible()) print_err_bytes("\r\033[K");
     print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
 }
 
 void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
-    if (slow.running < campaign.patience) return;
-    remark(campaign, campaign.run_of({slow.seed, slow.scenario}),
-           fmt::format("is slow: still running after {} s, at {} of simulated time, {} events",
-                       slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
+    if (slow.running < campaign.slow_run_after) return;
+    print_about_run(
+        campaign, campaign.run_of({slow.seed, slow.scenario}),
+        fmt::format("is slow: still running after {} s, at {} of simulated time, {} events",
+                    slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
 }
 
 // People debug a shared object by printing from it. A program's log is only kept for failures.
@@ -89,28 +90,28 @@ Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
         .is_interrupted = options.is_interrupted,
         .report = campaign.show_progress,
         .report_slow = [&campaign](const SlowSeed& slow) { name_slow_seed(campaign, slow); }};
-    if (options.crew == nullptr) return {campaign.work, campaign.task, how};
-    options.crew->set_task(crew_task(run_options(options), campaign.task));
+    if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, how};
+    options.persistent_workers->set_task(persistent_task(run_options(options), campaign.task));
     how.jobs_at_first = workers_worth_starting(campaign.work);
-    return {campaign.work, *options.crew, how};
+    return {campaign.work, *options.persistent_workers, how};
 }
 
 }  // namespace
 
-void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
+void run_campaign(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
     Pool pool = pool_of(campaign, options);
     std::set<std::pair<std::size_t, std::string>> confirmed;  // scenarios and IDs
     for (Next next = Next::run; next != Next::nothing;) {
         const Stopwatch waited;
         std::optional<Outcome> outcome = pool.next();
         if (!outcome) return;
-        if (is_lost(*outcome))
+        if (was_killed_from_outside(*outcome))
             outcome = outcome_alone(campaign.task,
                                     {outcome->scenario, outcome->seed, options.is_interrupted});
         const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
         pass_on_output(*outcome, options.guest.get());
         if (outcome->has_slept && !outcome->death)
-            remark(campaign, run, "slept for seconds, but not when it was repeated");
+            print_about_run(campaign, run, "slept for seconds, but not when it was repeated");
         ScenarioAnswer answer =
             outcome->death
                 ? answer_up_to_death(campaign.scenario_of(run), *outcome, options, campaign.reach)

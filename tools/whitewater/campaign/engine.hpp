@@ -21,7 +21,7 @@ struct Campaign {
     std::function<void(const Activity&)> show_progress;
     // Returns the run for a seed and a scenario of `work`, in case that counts something else.
     std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
-    std::chrono::seconds patience{};                    // a slow seed is named no sooner than this
+    std::chrono::seconds slow_run_after{};              // a slow seed is named no sooner than this
     scenarios::Reach reach = scenarios::Reach::as_run;  // that of `task`
 };
 
@@ -29,6 +29,6 @@ struct Campaign {
 // failures. A run whose worker was killed gets another one. The first failure of each kind is
 // repeated alone, to see that it doesn't depend on earlier runs. The summary gets the time that the
 // runs took.
-void carry_out(const Campaign& campaign, const SimulationOptions& options, Summary& summary);
+void run_campaign(const Campaign& campaign, const SimulationOptions& options, Summary& summary);
 
 }  // namespace whitewater::tools

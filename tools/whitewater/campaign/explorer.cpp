@@ -42,7 +42,7 @@ void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& dige
 
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options) {
-    Handling how = handling_of_campaign(plan, folder.path());
+    PipelineOptions how = pipeline_options_for(plan, folder.path());
     how.scenario_of = [&runs](const RunId& run) { return runs.scenario(run); };
     how.options_of = [&runs](const RunId&) { return runs.options(); };
     how.is_resumed = folder.has_plan();

@@ -23,7 +23,7 @@ SimulationOptions despite_interrupts(SimulationOptions options) {
 
 }  // namespace
 
-Handling handling_of_campaign(const Plan& plan, const std::string& folder) {
+PipelineOptions pipeline_options_for(const Plan& plan, const std::string& folder) {
     return {.command_for =
                 [&plan](const FailedRun& failed) {
                     return command_to_repeat(plan, failed.run, failed.behind);
@@ -43,7 +43,7 @@ void Pipeline::count(RunRecord record) {
         each.command = how_.command_for(each);
     }
     how_.apply_known(record);
-    if (!how_.holds(record)) admit(std::move(record));
+    if (!how_.holds_back(record)) admit(std::move(record));
 }
 
 void Pipeline::admit(RunRecord record) {
@@ -89,13 +89,13 @@ std::string Pipeline::free_folder(const FailedRun& failed, const std::string& st
 std::string Pipeline::folder_of_example(const FailedRun& failed) {
     const FailureFolder first(
         std::exchange(first_folders_.at({failed.finding.id, failed.signs.symptom}), ""));
-    if (holds(first, failed)) return first.path();
+    if (has_scenario_of(first, failed)) return first.path();
     if (first.path().empty() || first.has(failure_files::shrunk)) return free_folder(failed);
     examples_.erase(first.path());
     return first.path();
 }
 
-bool Pipeline::holds(const FailureFolder& folder, const FailedRun& failed) const {
+bool Pipeline::has_scenario_of(const FailureFolder& folder, const FailedRun& failed) const {
     return folder.is_complete() &&
            folder.text_of(failure_files::scenario).ends_with(print(how_.scenario_of(failed.run)));
 }
@@ -164,7 +164,7 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     // Saving would remove a shrunk scenario, which somebody may have edited.
     const FailureFolder folder(failed.folder);
     if (folder.has(failure_files::shrunk) ||
-        (how_.is_resumed && folder.has(failure_files::report) && holds(folder, failed)))
+        (how_.is_resumed && folder.has(failure_files::report) && has_scenario_of(folder, failed)))
         return;
     const SimulationOptions options = despite_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;

@@ -22,7 +22,7 @@
 namespace whitewater::tools {
 
 // The ways in which the commands differ.
-struct Handling {
+struct PipelineOptions {
     std::function<std::string(const scenarios::FailedRun&)> command_for;
     // Returns the folder for a failure. If it is empty, nothing is saved.
     std::function<std::string(const scenarios::Finding&)> folder_for{};
@@ -32,7 +32,7 @@ struct Handling {
     // Takes the failures that a project knows out of a run, before it is counted.
     std::function<void(RunRecord&)> apply_known = [](RunRecord&) {};
     // Returns true to keep such a run back for now. Pipeline::admit() counts it later.
-    std::function<bool(const RunRecord&)> holds = [](const RunRecord&) { return false; };
+    std::function<bool(const RunRecord&)> holds_back = [](const RunRecord&) { return false; };
 
     // `merge` finds the folders of a campaign by their names. Other commands count on from a name
     // that is taken, so that an earlier command's folder stays.
@@ -45,12 +45,13 @@ struct Handling {
 
 // Returns the handling for the folder of a search, which may be one of several shards. Both
 // arguments must outlive it, and `folder` may change.
-Handling handling_of_campaign(const Plan& plan, const std::string& folder);
+PipelineOptions pipeline_options_for(const Plan& plan, const std::string& folder);
 
 class Pipeline {
   public:
     // `plan` must outlive the pipeline.
-    Pipeline(const Plan& plan, Handling handling) : summary_(plan), how_(std::move(handling)) {}
+    Pipeline(const Plan& plan, PipelineOptions pipeline_options)
+        : summary_(plan), how_(std::move(pipeline_options)) {}
 
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
@@ -91,7 +92,7 @@ class Pipeline {
     std::string free_folder(const scenarios::FailedRun& failed);
     std::string free_folder(const scenarios::FailedRun& failed, const std::string& stem);
     std::string folder_of_example(const scenarios::FailedRun& failed);
-    bool holds(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
+    bool has_scenario_of(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     Example& example_of(const scenarios::FailedRun& failed);
     bool searches_harm(const scenarios::FailedRun& failed) const;
     bool is_finished(const scenarios::FailedRun& failed) const;
@@ -100,7 +101,7 @@ class Pipeline {
     void shrink(const scenarios::FailedRun& failed);
 
     Summary summary_;
-    Handling how_;
+    PipelineOptions how_;
     ProgressLine line_;
     // The folder of the first failure with each ID and symptom, until an example has taken it.
     std::map<std::pair<std::string, std::string>, std::string> first_folders_;

@@ -39,7 +39,7 @@ class Runner {
 
     int run_all() {
         announce();
-        if (!options_.scenarios.empty()) carry_out(campaign(), options_, summary_);
+        if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_);
         flush_output();
         while (pipeline_.unshrunk() > 0 && !options_.is_interrupted()) pipeline_.shrink_gravest();
         if (const std::string names = files_.unwritten(); !names.empty())
@@ -52,7 +52,7 @@ class Runner {
     }
 
   private:
-    Handling handling() const {
+    PipelineOptions pipeline_options() const {
         const auto folder_for = [this](const scenarios::Finding& finding) {
             const bool has_none =
                 options_.out_folder.empty() || finding.verdict == Verdict::vacuous;
@@ -73,19 +73,19 @@ class Runner {
         if (prints_runs()) digest.next = next_;
         if (options_.twice && digest.verdict == Verdict::passed)
             digest.totals += "; each repeated exactly";
-        if (is_crowded() && !options_.json && digest.failed > 0 &&
+        if (prints_only_summary() && !options_.json && digest.failed > 0 &&
             !digest.failures.front().command.empty())
             digest.next = next_step_to_explain(digest.failures.front().command);
         return digest;
     }
 
     // A line for each of many scenarios would bury the result, so then the summary says it all.
-    bool is_crowded() const {
+    bool prints_only_summary() const {
         constexpr std::size_t few = 10;
         return options_.scenarios.size() > few && !options_.verbose && !options_.explain &&
                !options_.quiet;
     }
-    bool prints_runs() const { return !options_.json && !is_crowded(); }
+    bool prints_runs() const { return !options_.json && !prints_only_summary(); }
     bool prints_details() const {
         return !options_.quiet && (options_.verbose || options_.scenarios.size() == 1);
     }
@@ -110,7 +110,7 @@ class Runner {
                                           to_text(activity.now), activity.steps, name()));
             }};
         // With hashicorp/raft on a busy machine, four scenarios of @all take 5 to 30 seconds.
-        if (is_crowded()) all.patience = std::chrono::minutes(1);
+        if (prints_only_summary()) all.slow_run_after = std::chrono::minutes(1);
         return all;
     }
 
@@ -147,8 +147,8 @@ class Runner {
 
     // On a terminal, the line of progress does this.
     void announce() const {
-        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet && !is_crowded() &&
-            !ProgressLine::is_visible())
+        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet &&
+            !prints_only_summary() && !ProgressLine::is_visible())
             print_err("{}: {}\n", name(), to_text(seeds()));
     }
 
@@ -196,7 +196,7 @@ class Runner {
         pipeline_.add_reports();
         for (const scenarios::FailedRun& each : saved) {
             // A run that is printed names all its findings.
-            if (is_crowded() || (!is_new && !options_.json)) pipeline_.announce(each);
+            if (prints_only_summary() || (!is_new && !options_.json)) pipeline_.announce(each);
             if (const FailureFolder folder(each.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(failure_files::report));
         }
@@ -317,7 +317,7 @@ class Runner {
 
     const RunCommandOptions& options_;
     const Plan plan_ = plan_of(options_, options_.scenarios);
-    Pipeline pipeline_{plan_, handling()};
+    Pipeline pipeline_{plan_, pipeline_options()};
     Summary& summary_ = pipeline_.summary();
     ProgressLine& progress_ = pipeline_.line();
     RunFiles files_{options_};

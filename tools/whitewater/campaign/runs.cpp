@@ -81,7 +81,7 @@ bool has_excused_harm(const RunResult& result) {
 void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused) {
     if (rest.size() == failures.size()) return;
     failures = std::move(rest);
-    if (failures.empty() && !passes_behind) return scenarios::end_by(excused, result);
+    if (failures.empty() && !passes_otherwise) return scenarios::end_by(excused, result);
     result.findings.clear();
     for (const scenarios::FailedRun& each : failures) result.findings.push_back(each.finding);
     rank(result.findings);
@@ -92,9 +92,10 @@ void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std:
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     RunRecord record;
     record.run = run;
-    record.result = answer.has_gone_on ? answer.behind : answer.result;
-    record.passes_behind = answer.has_gone_on && answer.behind.verdict == Verdict::passed &&
-                           !has_excused_harm(answer.behind);
+    record.result = answer.has_continued ? answer.continued_run : answer.result;
+    record.passes_otherwise = answer.has_continued &&
+                              answer.continued_run.verdict == Verdict::passed &&
+                              !has_excused_harm(answer.continued_run);
     record.result.seed = run.seed;
     record.result.verdict = answer.result.verdict;
     record.result.findings = answer.result.findings;
@@ -179,14 +180,14 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
         record.faults.emplace_back(scenarios::word_for(fault.first));
     Reader reader(answer.trace);  // empty if the run wasn't measured, or the worker died
     const auto worked = read_value<std::set<std::string>>(reader);
-    record.is_watched = options_.guest == nullptr && is_measured(run.seed);
-    if (record.is_watched) record.result.figures.worked = worked;
+    record.has_feature_sample = options_.guest == nullptr && is_measured(run.seed);
+    if (record.has_feature_sample) record.result.figures.worked = worked;
     for (scenarios::Exemption& each : read_value<std::vector<scenarios::Exemption>>(reader))
         result.exemptions.push_back(std::move(each));
     // A guest's known hazards don't hide its waste.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
-    if ((result.verdict == Verdict::passed || record.passes_behind) &&
+    if ((result.verdict == Verdict::passed || record.passes_otherwise) &&
         (result.known.empty() || has_only_hazards))
         record.counts = read_value<scenarios::Counts>(reader);
     return record;

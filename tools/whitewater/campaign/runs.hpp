@@ -22,11 +22,11 @@ struct RunRecord {
     Words faults;  // the kinds that took effect
     scenarios::Counts counts;
     bool is_conclusive =
-        false;                // with this run, a budget was so far exceeded that the search ended
-    bool is_watched = false;  // for the features that worked, although the Raft is ours
+        false;  // with this run, a budget was so far exceeded that the search ended
+    bool has_feature_sample = false;  // for the features that worked, although the Raft is ours
     std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
     std::vector<scenarios::FailedRun> failures;
-    bool passes_behind = false;  // if its failures are known, nothing else is wrong, or left out
+    bool passes_otherwise = false;  // if its failures are known, nothing else is wrong, or left out
     bool is_of_search = false;
 
     // Replaces the failures by those of them that aren't excused. If there are none, and the run

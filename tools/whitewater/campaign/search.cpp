@@ -46,15 +46,15 @@ std::optional<int> Search::run(const Task& task) {
                  [this](const Activity&) { show_progress(); },
                  [this](RunId position) { return plan_.at(position.seed); }};
     all.reach = runs_.reach;
-    if (shrinking_ == Shrinking::afterwards) all.patience = std::chrono::minutes(1);
-    carry_out(all, options_, pipeline_.summary());
+    if (shrinking_ == Shrinking::afterwards) all.slow_run_after = std::chrono::minutes(1);
+    run_campaign(all, options_, pipeline_.summary());
     shrink_while([this] { return has_time_to_shrink(); });
     pipeline_.line().clear();
     return std::nullopt;
 }
 
 bool Search::searches_first() const {
-    return plan_.lasting && options_.crew != nullptr && !plan_.ends_at_failure;
+    return plan_.lasting && options_.persistent_workers != nullptr && !plan_.ends_at_failure;
 }
 
 bool Search::has_time_to_shrink() const {

@@ -237,7 +237,8 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     for (scenarios::Scenario& each : scenarios)
         keep_defaults(each, verdict_beside(each.source.file).defaults, &options.guest->raft());
     options.left_out = options.guest->keep_runnable(scenarios);
-    if (options.guest->is_program()) options.crew = std::make_shared<Crew>();
+    if (options.guest->is_program())
+        options.persistent_workers = std::make_shared<PersistentWorkers>();
     return std::nullopt;
 }
 

@@ -14,7 +14,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tools/whitewater/adapters/guest/guest.hpp"
-#include "tools/whitewater/campaign/workers/crew.hpp"
+#include "tools/whitewater/campaign/workers/persistent_workers.hpp"
 #include "tools/whitewater/report/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/words.hpp"
@@ -35,9 +35,10 @@ struct VerdictOptions : scenarios::SavedOptions {
 using scenarios::raft_option_in;
 
 struct SimulationOptions : VerdictOptions, DigestOptions {
-    std::shared_ptr<Guest> guest;                // the Raft to test; null: ours
-    std::shared_ptr<Guest> base;                 // the version to compare it with; may be null
-    std::shared_ptr<Crew> crew;                  // keeps its program alive; null if it is none
+    std::shared_ptr<Guest> guest;  // the Raft to test; null: ours
+    std::shared_ptr<Guest> base;   // the version to compare it with; may be null
+    std::shared_ptr<PersistentWorkers>
+        persistent_workers;                      // keeps its program alive; null if it is none
     Guest::Terms terms;                          // on which choose_raft() opens it
     unsigned jobs = 1;                           // the number of runs at the same time
     std::function<bool()> is_interrupted;        // called a few times per second

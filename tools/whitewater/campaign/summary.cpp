@@ -28,7 +28,7 @@ void Summary::add(const RunRecord& record) {
     for (const scenarios::FailedRun& each : record.failures) add_failure(each);
     for (const std::string& fault : record.faults) ++faults_[fault];
     is_search_ |= record.is_of_search;
-    if (record.is_watched) ++watched_;
+    if (record.has_feature_sample) ++watched_;
     add_costs(record);
 }
 
@@ -39,7 +39,7 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
     if (problem.runs++ == 0 || run.seed < problem.seed) {
         problem = {failed.finding, run.scenario, {failed.command},
                    problem.runs,   run.seed,     problem.ids};
-        if (!failed.folder.empty()) problem.leads.push_back(failed.folder);
+        if (!failed.folder.empty()) problem.command_and_folder.push_back(failed.folder);
     }
     problem.ids.merge(ids_of(failed));
     if (failed.is_kept) return;
@@ -53,7 +53,7 @@ void Summary::add_costs(const RunRecord& record) {
     if (record.is_conclusive) has_ended_early_ = true;
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
         const scenarios::Count& count = record.counts[i];
-        OfBudget& budget = budgets_[i];
+        BudgetTotals& budget = budgets_[i];
         const bool wins_tie =
             count.cost.needless == budget.worst.cost.needless && record.run < budget.worst_run;
         if (!budget.add(count) && !wins_tie) continue;
@@ -86,7 +86,7 @@ scenarios::Judge Summary::judge() const {
 
 scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
     const scenarios::Budget& budget = all_budgets()[row];
-    const OfBudget& sum = budgets_[row];
+    const BudgetTotals& sum = budgets_[row];
     const std::string place =
         sum.worst.server == nobody
             ? ""
@@ -108,12 +108,12 @@ RunResult Summary::judge_budgets(IsExceeded is_exceeded) const {
 }
 
 bool Summary::is_far_over_a_budget() const {
-    return !judge_budgets(&OfBudget::is_far_over).findings.empty();
+    return !judge_budgets(&BudgetTotals::is_far_over).findings.empty();
 }
 
 // Until all runs are there, nobody knows what they lack.
 RunResult Summary::judge_together() const {
-    RunResult all = judge_budgets(&OfBudget::is_over);
+    RunResult all = judge_budgets(&BudgetTotals::is_over);
     if (gap_) return all;
     if (has_ended_early_ && all.findings.empty())
         all.findings.push_back(make_finding(Verdict::undecided, "campaign.unfinished",

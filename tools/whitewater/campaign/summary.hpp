@@ -20,7 +20,7 @@ struct CampaignPage;
 struct Problem {
     scenarios::Finding finding;
     std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
-    Words leads{};                // the command that repeats it, and its folder if it has one
+    Words command_and_folder{};   // the command that repeats it, and its folder if it has one
     std::uint64_t runs = 0;       // 0: only all runs together show it
     std::uint64_t seed = 0;       // of the first run
     std::set<std::string> ids{};  // of all findings that belong to it
@@ -77,10 +77,10 @@ class Summary {
     int finish(const std::string& junit_file) const;
 
   private:
-    struct OfBudget : scenarios::BudgetSum {
+    struct BudgetTotals : scenarios::BudgetSum {
         RunId worst_run;
     };
-    using IsExceeded = bool (OfBudget::*)(const scenarios::Budget&) const;
+    using IsExceeded = bool (BudgetTotals::*)(const scenarios::Budget&) const;
 
     void add_failure(const scenarios::FailedRun& failed);
     void add_costs(const RunRecord& record);
@@ -123,7 +123,7 @@ class Summary {
     std::vector<Problem> others_;
     std::optional<Problem> gap_;
     std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
-    std::vector<OfBudget> budgets_{scenarios::all_budgets().size()};
+    std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
     bool is_search_ = false;                       // the runs came with their faults and costs
     bool has_ended_early_ = false;                 // a shard has, because of a budget
     std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect

@@ -89,9 +89,9 @@ ListedFailure Summary::listed(const Problem& problem) const {
         failure.first_run = run_name({problem.seed, *problem.scenario});
     else if (problem.scenario)
         failure.finding.sentence.insert(0, plan_.name_of_scenario(*problem.scenario) + ": ");
-    if (!problem.leads.empty()) failure.command = problem.leads.front();
-    if (problem.leads.size() > 1) {
-        failure.folder = problem.leads.back();
+    if (!problem.command_and_folder.empty()) failure.command = problem.command_and_folder.front();
+    if (problem.command_and_folder.size() > 1) {
+        failure.folder = problem.command_and_folder.back();
         failure.harm = FailureFolder(failure.folder).harm_note();
     }
     return failure;
@@ -209,7 +209,7 @@ Digest Summary::digest_after_runs() const {
     const auto is_printed = [](const ListedFailure& each) { return each.fails() && each.runs > 0; };
     // After a single run, the list would only repeat what stands right above it.
     if (total_.runs == 1) std::erase_if(rest.failures, is_printed);
-    for (ListedFailure& each : rest.failures) each.is_told = is_printed(each);
+    for (ListedFailure& each : rest.failures) each.was_printed = is_printed(each);
     return rest;
 }
 

@@ -150,7 +150,7 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem
             test.message = printable(problem.finding.sentence);
             test.type = scenarios::name_of(problem.finding.verdict);
         }
-        test.details += line_of(problem) + indented(problem.leads);
+        test.details += line_of(problem) + indented(problem.command_and_folder);
     }
     test.details += notes_on(index);
     if (test.outcome == failed) return test;
@@ -179,7 +179,7 @@ std::string Summary::junit() const {
         const scenarios::Finding& finding = problem.finding;
         cases.push_back({finding.id, failed, printable(finding.sentence),
                          scenarios::name_of(finding.verdict),
-                         line_of(problem) + indented(problem.leads)});
+                         line_of(problem) + indented(problem.command_and_folder)});
         if (!problem.scenario) continue;
         cases.back().name.insert(0, printable(plan_.name_of_scenario(*problem.scenario)) + ": ");
         cases.back().details += notes_on(*problem.scenario);

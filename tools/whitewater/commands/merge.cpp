@@ -37,7 +37,7 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     std::error_code unknown;
     if (!std::filesystem::is_directory(path, unknown))
         return skip(unknown ? unknown.message() : "it is not a folder");
-    if (is_litter(path)) return skip("the system made it");
+    if (is_system_junk(path)) return skip("the system made it");
     const Result<Words> entries = entries_of(path);
     if (!entries) return skip(entries.errors().front().message);
     if (depth == deepest_shard) return;
@@ -74,7 +74,7 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
     std::string shard;
-    Handling how = handling_of_campaign(first.value(), shard);
+    PipelineOptions how = pipeline_options_for(first.value(), shard);
     if (const std::string file = text_of(parsed, "html"); file.empty())
         how.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
     else

@@ -110,7 +110,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
         return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     if (options.scenarios.empty()) return report_nothing_applicable(options);
-    options.crew.reset();  // a replay confirms a failure, which takes a fresh program
+    options.persistent_workers.reset();  // a replay confirms a failure, which takes a fresh program
     if (debugs) return debug_failure(options, event);
     catch_interrupts();
     if (has_base)

@@ -36,7 +36,7 @@ po::options_description test_options() {
 
 // Makes the project's folder the working directory. The paths of the command line keep their
 // meaning.
-void enter(scenarios::Project& project, Parsed& parsed) {
+void enter_project(scenarios::Project& project, Parsed& parsed) {
     const auto fix = [](std::string& path) {
         if (!path.empty() && !path.starts_with('@') && path != "-") path = fs::absolute(path);
     };
@@ -118,7 +118,7 @@ int test_command(const Words& words) {
     Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
     const bool is_elsewhere = project.value().file != scenarios::project_file;
-    if (is_elsewhere) enter(project.value(), parsed);
+    if (is_elsewhere) enter_project(project.value(), parsed);
 
     TestPlan plan;
     plan.project = std::move(project.value());

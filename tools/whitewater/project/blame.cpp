@@ -41,7 +41,7 @@ std::pair<RunId, std::string> key_of(const FailedRun& failed) {
 
 }  // namespace
 
-bool Blame::holds(const RunRecord& record) {
+bool Blame::holds_back(const RunRecord& record) {
     const scenarios::RunResult& result = record.result;
     ++runs_;
     for (const scenarios::Exemption& each : result.exemptions)
@@ -51,7 +51,7 @@ bool Blame::holds(const RunRecord& record) {
         return true;
     }
     // A run from a log has no fingerprint. One with a known cause has that of its repetition.
-    const bool is_plain = result.verdict == Verdict::passed && !record.passes_behind;
+    const bool is_plain = result.verdict == Verdict::passed && !record.passes_otherwise;
     if (is_plain && result.fingerprint != 0 && passed_.size() < most_runs_to_repeat)
         passed_.push_back({record.run, result.fingerprint, result.figures.records});
     return false;
@@ -97,11 +97,11 @@ std::vector<std::pair<Suspect, Blame::Case*>> Blame::frequent_consequences() {
     return consequences;
 }
 
-Alteration Blame::alteration_of_failed() const {
+AlteredRuns Blame::alteration_of_failed() const {
     std::map<RunId, bool> is_altered;
     for (const auto& [key, each] : cases_)
         is_altered[each.suspect.run] |= !each.suspect.is_in_same_run || each.suspect.is_moved;
-    Alteration sum{is_altered.size()};
+    AlteredRuns sum{is_altered.size()};
     for (const auto& each : is_altered) sum.altered += each.second ? 1 : 0;
     return sum;
 }
@@ -163,7 +163,7 @@ std::string Blame::evidence_against(const std::string& symptom) const {
 }
 
 std::string Blame::alteration() const {
-    const Alteration of_failed = alteration_of_failed();
+    const AlteredRuns of_failed = alteration_of_failed();
     // Failed runs are altered more often, so they would distort a sample.
     if (of_passed_.repeated < passed_.size() && of_failed.altered > 0)
         return fmt::format("the change altered {} of {}, and {} of a sample of {} others",

@@ -20,7 +20,7 @@ struct AttributedFailures {
 class Blame {
   public:
     // Returns true if it keeps the record for now.
-    bool holds(const RunRecord& record);
+    bool holds_back(const RunRecord& record);
 
     // Returns the records that it has kept, with only their new failures.
     std::vector<RunRecord> decide(VersionComparison& comparison, std::uint64_t budget);
@@ -41,13 +41,13 @@ class Blame {
     };
 
     std::vector<std::pair<Suspect, Case*>> frequent_consequences();
-    Alteration alteration_of_failed() const;
+    AlteredRuns alteration_of_failed() const;
     void take_out_excused(RunRecord& record) const;
 
     std::vector<RunRecord> held_;
     std::vector<PassedRun> passed_;
     std::map<std::pair<RunId, std::string>, Case> cases_;  // by run and symptom
-    Alteration of_passed_;
+    AlteredRuns of_passed_;
     std::uint64_t runs_ = 0;
     bool has_kept_causes_ = false;  // the base doesn't repeat those runs
 };

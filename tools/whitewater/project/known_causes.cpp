@@ -28,13 +28,14 @@ void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& exa
         gone.reason = kept.entry->reason.text;
         gone.link = kept.entry->link.text;
     }
-    ListedFailure& entry = accounts_.try_emplace(&kept, Account{gone}).first->second.entry;
+    ListedFailure& entry = covered_.try_emplace(&kept, CoveredRuns{gone}).first->second.entry;
     if (trial.cause || !trial.has_passed) entry.status = Status::known;
     if (!trial.cause) return;
-    const auto wider = std::find_if(living_.begin(), living_.end(), [&](const Living& each) {
-        return each.cause.needs.size() < trial.cause->needs.size();
-    });
-    living_.insert(wider, {&kept, *trial.cause});
+    const auto wider =
+        std::find_if(still_failing_.begin(), still_failing_.end(), [&](const StillFailing& each) {
+            return each.cause.needs.size() < trial.cause->needs.size();
+        });
+    still_failing_.insert(wider, {&kept, *trial.cause});
     if (!entry.command.empty()) return;
     entry.command = "whitewater replay --explain " + shell_word(example.folder);
     entry.needs = scenarios::telling_words(trial.cause->needs);
@@ -43,11 +44,11 @@ void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& exa
 
 const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
     // In its own scenario, a regression test must fail even if a known cause fits, too.
-    for (const Living& each : living_)
+    for (const StillFailing& each : still_failing_)
         if (each.kept->folder == plan_.name_of_scenario(failed.run.scenario) &&
             has_cause(failed.signs, each.cause))
             return each.kept;
-    for (Living& each : living_) {
+    for (StillFailing& each : still_failing_) {
         if (!has_cause(failed.signs, each.cause)) continue;
         if (!failed.is_drawn) return each.kept;
         if (has_risen(each.cause.rate, {each.drawn_runs + 1, drawn_}, rise_of_known)) continue;
@@ -65,10 +66,10 @@ void KnownCauses::apply_to(RunRecord& record) {
     for (FailedRun& failed : record.failures) {
         const KeptFailure* owner = owner_of(failed);
         if (owner != nullptr) {
-            Account& account = accounts_.at(owner);
-            if (owners.insert(owner).second) ++account.entry.runs;
-            account.ids.merge(ids_of(failed));
-            account.scenarios.insert(failed.run.scenario);
+            CoveredRuns& covered = covered_.at(owner);
+            if (owners.insert(owner).second) ++covered.entry.runs;
+            covered.ids.merge(ids_of(failed));
+            covered.scenarios.insert(failed.run.scenario);
             failed.is_kept = true;
         }
         if (owner != nullptr && owner->entry)
@@ -82,17 +83,17 @@ void KnownCauses::apply_to(RunRecord& record) {
 
 std::vector<ListedFailure> KnownCauses::listed() const {
     std::vector<ListedFailure> entries;
-    for (const auto& [kept, account] : accounts_) {
-        ListedFailure entry = account.entry;
-        const bool is_alive = !entry.command.empty();
-        if (!kept->entry && !is_alive) continue;
+    for (const auto& [kept, covered] : covered_) {
+        ListedFailure entry = covered.entry;
+        const bool still_fails = !entry.command.empty();
+        if (!kept->entry && !still_fails) continue;
         if (!kept->entry) {
             entry.status = Status::is_new;
             entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
-        } else if (entry.status == Status::known && !is_alive) {
+        } else if (entry.status == Status::known && !still_fails) {
             entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
         }
-        add_others(account.ids, account.scenarios, plan_, entry);
+        add_others(covered.ids, covered.scenarios, plan_, entry);
         std::erase(entry.other_scenarios, kept->folder);
         entries.push_back(std::move(entry));
     }
@@ -100,8 +101,8 @@ std::vector<ListedFailure> KnownCauses::listed() const {
 }
 
 std::string KnownCauses::difference_of(const scenarios::Signs& signs) const {
-    const Living* nearest = nullptr;
-    for (const Living& each : living_)
+    const StillFailing* nearest = nullptr;
+    for (const StillFailing& each : still_failing_)
         if (each.cause.symptoms.contains(signs.symptom) &&
             (nearest == nullptr ||
              lacking(signs, each.cause).size() < lacking(signs, nearest->cause).size()))

@@ -33,12 +33,12 @@ class KnownCauses {
 
   private:
     // A kept example that still fails as it did.
-    struct Living {
+    struct StillFailing {
         const scenarios::KeptFailure* kept = nullptr;
         scenarios::Cause cause;
         std::uint64_t drawn_runs = 0;  // that it has covered
     };
-    struct Account {
+    struct CoveredRuns {
         ListedFailure entry;
         std::set<std::string> ids{};
         std::set<std::size_t> scenarios{};
@@ -47,8 +47,8 @@ class KnownCauses {
     const scenarios::KeptFailure* owner_of(const scenarios::FailedRun& failed);
 
     const Plan& plan_;
-    std::vector<Living> living_;  // the most specific cause first
-    std::map<const scenarios::KeptFailure*, Account> accounts_;
+    std::vector<StillFailing> still_failing_;  // the most specific cause first
+    std::map<const scenarios::KeptFailure*, CoveredRuns> covered_;
     std::uint64_t drawn_ = 0;
 };
 

@@ -35,9 +35,9 @@ class TestPlanner {
 
     Mistakes read() {
         for (const auto step :
-             {&TestPlanner::read_options, &TestPlanner::read_profile, &TestPlanner::read_memory,
-              &TestPlanner::open_raft, &TestPlanner::check_with_raft, &TestPlanner::read_scenarios,
-              &TestPlanner::read_base})
+             {&TestPlanner::read_options, &TestPlanner::read_profile,
+              &TestPlanner::read_kept_and_baseline, &TestPlanner::open_raft,
+              &TestPlanner::check_with_raft, &TestPlanner::read_scenarios, &TestPlanner::read_base})
             if (errors_.empty()) (this->*step)();
         return errors_;
     }
@@ -129,7 +129,7 @@ class TestPlanner {
         if (!result) errors_ = result.errors();
     }
 
-    void read_memory() {
+    void read_kept_and_baseline() {
         take(read_kept_failures(project_), plan_.kept);
         std::error_code none;
         if (!std::filesystem::exists(baseline_file, none)) return;

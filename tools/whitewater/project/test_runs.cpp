@@ -39,10 +39,11 @@ Runs runs_of_search(const TestPlan& test) {
 SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
     SimulationOptions options = static_cast<const SimulationOptions&>(test.options);
     example.add_options_to(options);
-    // The workers of a crew keep these two from their start.
-    if (options.crew &&
+    // Persistent workers keep the `strict` and `fail_on` with which they started. An example that
+    // was saved with other values needs its own workers.
+    if (options.persistent_workers &&
         (options.strict != test.options.strict || options.fail_on != test.options.fail_on))
-        options.crew = std::make_shared<Crew>();
+        options.persistent_workers = std::make_shared<PersistentWorkers>();
     return options;
 }
 
@@ -55,7 +56,7 @@ double share(std::uint64_t part, std::uint64_t whole) {
 TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
     : test_(plan), folder_(folder), search_(runs_of_search(plan)), plan_(plan_of_test(plan)) {}
 
-Handling TestRuns::handling() {
+PipelineOptions TestRuns::pipeline_options() {
     const auto command_for = [this](const FailedRun& failed) {
         const RunId run = failed.run;
         if (run.scenario < first_file_) return command_to_repeat(test_.search, run, failed.behind);
@@ -74,9 +75,9 @@ Handling TestRuns::handling() {
                     if (record.is_of_search) advice_.add(record);
                     known_.apply_to(record);
                 },
-            .holds =
+            .holds_back =
                 [this](const RunRecord& record) {
-                    return test_.options.base != nullptr && blame_.holds(record);
+                    return test_.options.base != nullptr && blame_.holds_back(record);
                 },
             .is_resumed = test_.is_resumed,
             .shrinks = test_.options.shrinks,
@@ -182,16 +183,16 @@ void TestRuns::run_scenarios() {
                             [this](RunId run) {
                                 return RunId{run.seed, first_file_ + run.scenario};
                             },
-                        .patience = std::chrono::minutes(1),
+                        .slow_run_after = std::chrono::minutes(1),
                         .reach = Reach::whole_run};
-    carry_out(part, test_.options, summary);
+    run_campaign(part, test_.options, summary);
 }
 
 void TestRuns::compare_with_base() {
     pipeline_.line().clear();
     print_err("comparing with the base {}\n", test_.base_title);
     // The search's workers would only take memory from those of the two versions.
-    if (test_.options.crew) test_.options.crew->set_task({});
+    if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
     VersionComparison comparison(
         test_.options,
         [this](const RunId& run) {

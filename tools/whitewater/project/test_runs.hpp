@@ -27,7 +27,7 @@ class TestRuns {
     std::vector<ListedFailure> list_excused();
 
   private:
-    Handling handling();
+    PipelineOptions pipeline_options();
     void retry_kept();
     scenarios::Retrial retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
@@ -46,7 +46,7 @@ class TestRuns {
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
     KnownCauses known_{plan_};
     Blame blame_;
-    Pipeline pipeline_{plan_, handling()};
+    Pipeline pipeline_{plan_, pipeline_options()};
     Baseline advice_;
     // The latest run of a kept example with each seed, and the example.
     std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_forms_;

@@ -126,7 +126,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
         const std::size_t room = of_list == Length::brief ? one_line - opening.size() : SIZE_MAX;
         if (!items.empty()) facts.push_back(opening + first_few(items, room));
     };
-    if (!failure.finding.hint.empty() && !failure.is_told)
+    if (!failure.finding.hint.empty() && !failure.was_printed)
         facts.push_back("Hint: " + failure.finding.hint);
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())

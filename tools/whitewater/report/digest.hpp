@@ -33,7 +33,7 @@ struct ListedFailure {
     std::string link{};
     Words notes{};                   // more lines, which are never cut, such as a command
     Words other_scenarios{};         // in which it happened, too
-    bool is_told = false;            // the terminal already shows its sentence
+    bool was_printed = false;        // the terminal already shows its sentence
     std::string first_difference{};  // lines; see first_difference.hpp
     Words resembles{};               // a sentence for each known bug of the library
 

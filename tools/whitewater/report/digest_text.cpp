@@ -16,7 +16,7 @@ constexpr std::size_t label_width = 7;
 constexpr std::size_t text_width = 80 - label_width;
 
 // Gives the words of --known one line together, if there are many. They have no reason to show.
-std::vector<ListedFailure> with_few_words(std::vector<ListedFailure> failures) {
+std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> failures) {
     constexpr std::size_t few = 5;
     const auto is_word = [](const ListedFailure& each) {
         return each.status == ListedFailure::Status::known &&
@@ -40,7 +40,7 @@ class DigestText {
     std::string of(const Digest& digest) {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
         const std::vector<ListedFailure> failures =
-            worst_first(is_brief() ? with_few_words(digest.failures) : digest.failures);
+            worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         for (const ListedFailure& each : failures) {
             if (each.needs_a_look() || !is_brief())
                 add_paragraph(each);
@@ -95,7 +95,7 @@ class DigestText {
     }
 
     // A report has a command of its own. The seed stays, because a CI job may keep only its log.
-    void add_leads(const ListedFailure& failure) {
+    void add_command_and_folder(const ListedFailure& failure) {
         const scenarios::FailureFolder folder(failure.folder);
         const char* const report = scenarios::failure_files::report;
         const bool has_report = !failure.folder.empty() && folder.has(report);
@@ -112,13 +112,14 @@ class DigestText {
         add(failure.link);
         // A problem of the whole campaign ends with what to do, and has no report with the rest.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
-        if (!failure.is_told) add(is_brief() && has_more ? point_of(finding) : finding.sentence);
+        if (!failure.was_printed)
+            add(is_brief() && has_more ? point_of(finding) : finding.sentence);
         if (!failure.first_difference.empty()) add("The first difference from the base:");
         for (const std::string_view line : lines_of(failure.first_difference))
             if (!line.empty())
                 text_ += fmt::format("{:<{}}{}\n", "", label_width + 2, printable(line));
         for (const std::string& fact : facts_about(failure, length_)) add(fact);
-        add_leads(failure);
+        add_command_and_folder(failure);
         for (const std::string& note : failure.notes) add(note);
         text_ += "\n";
     }

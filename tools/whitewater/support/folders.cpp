@@ -52,7 +52,7 @@ fs::path installed_folder(const char* name) {
     return fs::is_directory(beside, none) ? beside : fs::path(WHITEWATER_INSTALLED_DATA) / name;
 }
 
-bool is_litter(const std::string& path) {
+bool is_system_junk(const std::string& path) {
     const std::string name = fs::path(path).filename();
     for (const char* known : {"lost+found", "__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini",
                               "$RECYCLE.BIN", "System Volume Information", ".snapshot", ".zfs"})
@@ -79,7 +79,7 @@ Result<Words> files_below(const std::string& folder, std::string_view extension)
         std::error_code none;
         const bool is_folder = fs::is_directory(path, none);
         if (!is_folder && fs::path(path).extension() != extension) continue;
-        if (is_litter(path))
+        if (is_system_junk(path))
             print_err("skipped {}: the system or an editor made it\n", path);
         else if (!is_folder)
             files.push_back(path);
@@ -109,7 +109,7 @@ Result<Words> files_in_folder(const std::string& folder) {
         const Result<Words> entries = history ? Words{*history} : entries_of(path);
         if (!entries) return entries.errors();
         for (const std::string& entry : entries.value())
-            if (!is_litter(entry) && fs::path(entry).filename() != ".git")
+            if (!is_system_junk(entry) && fs::path(entry).filename() != ".git")
                 waiting.insert(fs::is_symlink(entry, none) ? waiting.end() : waiting.begin(),
                                entry);
     }

@@ -15,7 +15,7 @@ namespace whitewater::tools {
 std::filesystem::path installed_folder(const char* name);
 
 // Returns true for a path that ends in a name such as lost+found, __MACOSX, or ._a.scenario.
-bool is_litter(const std::string& path);
+bool is_system_junk(const std::string& path);
 
 // Returns the sorted paths of everything in a folder, or why it can't be read.
 Result<Words> entries_of(const std::string& folder);

@@ -23,12 +23,12 @@ namespace {
 
 enum class Encoding : std::uint8_t { utf8, utf16_little, utf16_big, utf32, gzip, binary };
 
-constexpr std::size_t telling_bytes = 64;
+constexpr std::size_t sniffed_bytes = 64;
 
 // UTF-16 needs no byte order mark: our formats begin with ASCII, so each second byte is zero.
 Encoding encoding_of(ByteView bytes) {
     using namespace std::string_view_literals;
-    const std::string_view start = as_text(bytes).substr(0, telling_bytes);
+    const std::string_view start = as_text(bytes).substr(0, sniffed_bytes);
     if (start.starts_with("\x1F\x8B")) return Encoding::gzip;
     if (sim::is_binary_trace(bytes)) return Encoding::binary;
     if (start.starts_with("\xFF\xFE\0\0"sv) || start.starts_with("\0\0\xFE\xFF"sv))

@@ -23,10 +23,10 @@ std::optional<std::string> output_in(const std::filesystem::path& folder,
     return output;
 }
 
-std::optional<std::string> git_says(const std::filesystem::path& folder,
-                                    const std::string& arguments) {
+std::optional<std::string> git_output(const std::filesystem::path& folder,
+                                      const std::string& arguments) {
     std::optional<std::string> output =
-        output_in(folder, fmt::format("{} && git 2> /dev/null {}", forget_git, arguments));
+        output_in(folder, fmt::format("{} && git 2> /dev/null {}", unset_git_variables, arguments));
     if (output && output->ends_with('\n')) output->pop_back();
     return output;
 }

@@ -12,10 +12,10 @@ std::optional<std::string> output_in(const std::filesystem::path& folder,
                                      const std::string& command);
 
 // In a hook, these variables would lead git to the wrong folder.
-inline constexpr const char* forget_git = "unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE";
+inline constexpr const char* unset_git_variables = "unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE";
 
 // Does the same for git with these arguments, but drops its complaints and the last line break.
-std::optional<std::string> git_says(const std::filesystem::path& folder,
-                                    const std::string& arguments);
+std::optional<std::string> git_output(const std::filesystem::path& folder,
+                                      const std::string& arguments);
 
 }  // namespace whitewater::tools

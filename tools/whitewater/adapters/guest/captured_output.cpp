@@ -60,9 +60,9 @@ std::string CapturedOutput::take(std::int64_t end) const {
 }
 
 void CapturedOutput::trim() const {
-    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * longest_end;
+    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * bytes_per_end;
     if (middle > 0)
-        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, longest_end, middle);
+        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, bytes_per_end, middle);
 }
 
 }  // namespace whitewater::tools

@@ -8,7 +8,7 @@ namespace whitewater::tools {
 
 class CapturedOutput {
   public:
-    static constexpr std::int64_t longest_end = 4 << 20;
+    static constexpr std::int64_t bytes_per_end = 4 << 20;
 
     // Throws std::system_error if the system refuses.
     CapturedOutput();
@@ -22,9 +22,9 @@ class CapturedOutput {
     static CapturedOutput* of_this_process();
 
     // Returns the text. Of a long one, it has `end` bytes from each end, and says so.
-    std::string text(std::int64_t end = longest_end) const;
+    std::string text(std::int64_t end = bytes_per_end) const;
     // Returns the text, and removes it.
-    std::string take(std::int64_t end = longest_end) const;
+    std::string take(std::int64_t end = bytes_per_end) const;
     // Frees what text() would leave out, so that an endless loop can't fill the memory.
     void trim() const;
 

@@ -75,11 +75,11 @@ void Child::report_end() {
         words += fmt::format("\n{}", strsignal(signal));
     const std::optional<scenarios::CrashReport> printed = scenarios::crash_at_end_of(words);
     std::string reason = printed ? printed->reason : std::string(scenarios::last_words_in(words));
-    if (told_crash_) {
-        const std::string& message = told_crash_->message;
+    if (reported_crash_) {
+        const std::string& message = reported_crash_->message;
         words.insert(0, message.substr(0, message.find('\n')) + "\n");
-        failure.kind = told_crash_->kind;
-        failure.frames = told_crash_->frames;
+        failure.kind = reported_crash_->kind;
+        failure.frames = reported_crash_->frames;
         reason = scenarios::crash_reason(failure.kind, message);
     }
     const std::string how = signal != 0 ? fmt::format("was ended by signal {}", signal)

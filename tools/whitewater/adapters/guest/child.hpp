@@ -13,7 +13,7 @@
 namespace whitewater::tools {
 
 // The fields of ww_crash.
-struct ToldCrash {
+struct ReportedCrash {
     std::string message;
     std::string kind;
     std::vector<std::string> frames{};
@@ -39,7 +39,7 @@ class Child {
         return ByteView(received_).subspan(taken_);
     }
     // Returns the reason for an end of the program within its current answer, if it has told one.
-    std::optional<ToldCrash>& told_crash() { return told_crash_; }
+    std::optional<ReportedCrash>& reported_crash() { return reported_crash_; }
 
   private:
     void receive();
@@ -50,7 +50,7 @@ class Child {
     std::optional<CapturedOutput> own_errors_;  // unless this process captures its own
     const CapturedOutput* errors_ = CapturedOutput::of_this_process();
     std::unique_ptr<Transport> transport_;
-    std::optional<ToldCrash> told_crash_;
+    std::optional<ReportedCrash> reported_crash_;
     Bytes received_;
     std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };

@@ -40,7 +40,7 @@ std::string hash_of_files_in(const std::string& command, const std::filesystem::
 constexpr std::string_view saves_first_mark = ", with --saves-first";
 
 // The order of its actions is a property of the adapter, and no promise of the Raft, so it stays.
-ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
+ww_raft with_terms(const ww_raft& raft, Guest::Terms terms) {
     ww_raft changed = raft::guest::complete(raft);
     if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
     if (!terms.is_beyond_needs) return changed;
@@ -101,7 +101,7 @@ void Guest::Terms::add(const Words& flags) {
 }
 
 Guest::Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source, Terms terms)
-    : raft_(on_terms(raft, terms)),
+    : raft_(with_terms(raft, terms)),
       hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
       source_(std::move(source)),
       option_(raft_words(source_)) {

@@ -31,8 +31,8 @@ std::size_t latest_slot = 1;
 std::uint64_t servers_started = 0;
 std::string counters_folder;  // empty: nobody wants the coverage
 
-bool starts_apart(const Program& program) {
-    return (program.described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
+bool needs_own_process(const Program& program) {
+    return (program.description().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
 }
 
 // Writes a list of ww_member or of ww_change.
@@ -100,7 +100,7 @@ template <std::size_t slot>
 void* start(ww_harness* harness, const ww_start* from) {
     const std::shared_ptr<Program>& running = slots[slot].program;
     auto server = std::make_unique<PipeServer>();
-    server->program = starts_apart(*running) ? running->sibling(from->seed) : running;
+    server->program = needs_own_process(*running) ? running->for_one_server(from->seed) : running;
     server->program->ensure_started();
     server->number = ++servers_started;
     server->harness = harness;
@@ -127,7 +127,7 @@ void step(void* to, const ww_event* event) {
         out.bytes(event->data);
     // An event has its last fields only for programs that ask, so the others pay nothing.
     const auto asks_for = [&server](std::uint64_t features) {
-        return (server.program->described().raft().supports & features) != 0;
+        return (server.program->description().raft().supports & features) != 0;
     };
     if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
         out.number(event->apply_delay_us);
@@ -167,7 +167,7 @@ void save_counters(Program& program) {
 // There is no answer, so the frame leaves with the next question.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
-    if (starts_apart(*server->program)) {  // its process ends with it
+    if (needs_own_process(*server->program)) {  // its process ends with it
         if (!counters_folder.empty() && server->program->is_running())
             save_counters(*server->program);
         return;
@@ -183,7 +183,7 @@ void crash(void* of) {
 void save_coverage(const std::string& folder) {
     counters_folder = folder;
     Program& program = *slots[latest_slot].program;
-    if (!starts_apart(program) && activity().program != Activity::Program::ended)
+    if (!needs_own_process(program) && activity().program != Activity::Program::ended)
         save_counters(program);
 }
 
@@ -197,13 +197,13 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
         return about("--raft-command", failure.sentence);
     }
     running->stop();
-    raft = running->described().raft();
+    raft = running->description().raft();
     raft.start = slot == 0 ? start<0> : start<1>;
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
     if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
-    if (running->described().has_first_entry())
+    if (running->description().has_first_entry())
         raft.bootstrap_entry = slot == 0 ? first_entry<0> : first_entry<1>;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         return about("--raft-command", fmt::format("'{}': {}", command, problem));

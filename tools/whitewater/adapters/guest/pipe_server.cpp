@@ -69,7 +69,7 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
 }
 
 void fail(Program& program, FrameReader& frame, ww_harness& harness) {
-    ToldCrash told{frame.text(), frame.text()};
+    ReportedCrash told{frame.text(), frame.text()};
     frame.list(told.frames, [&] { return frame.text(); });
     if (told.kind.empty() && told.frames.empty())
         return harness.fail(&harness, told.message.c_str());

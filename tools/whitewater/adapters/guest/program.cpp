@@ -58,7 +58,7 @@ std::string problem_with_frame(ByteView bytes) {
 }  // namespace
 
 // A program may draw random numbers before it reads a frame, so its environment has the seed.
-std::shared_ptr<Program> Program::sibling(std::uint64_t seed) const {
+std::shared_ptr<Program> Program::for_one_server(std::uint64_t seed) const {
     std::shared_ptr<Program> made(new Program());
     made->command_ = fmt::format("export WHITEWATER_START_SEED={}; {}{}", seed,
                                  executable_ != nullptr ? "exec " : "", command_);
@@ -94,9 +94,9 @@ void Program::hello() {
             fmt::format("speaks version {} of the pipe protocol, but this Whitewater knows only "
                         "version {}",
                         spoken, pipe_version));
-    if (described_) return;
+    if (description_) return;
     // A later version may have more fields, and is refused for its number.
-    if (described_.emplace(frame).raft().header_version <= WW_HEADER_VERSION) expect_end(frame);
+    if (description_.emplace(frame).raft().header_version <= WW_HEADER_VERSION) expect_end(frame);
 }
 
 void Program::send() {
@@ -138,14 +138,14 @@ FrameReader Program::next() {
     fail(problem_with_frame(child_->peek(4)));
 }
 
-void Program::note_crash(const ToldCrash& crash) {
-    if (!child_->told_crash()) child_->told_crash() = crash;
+void Program::note_crash(const ReportedCrash& crash) {
+    if (!child_->reported_crash()) child_->reported_crash() = crash;
 }
 
 // After a second `D`, each answer would pass for that of the next event, and the checks would blame
 // the Raft. A late line of the log does no harm, so it may stay for the next answer.
 void Program::end_answer() {
-    child_->told_crash().reset();
+    child_->reported_crash().reset();
     for (ByteView rest = child_->peek(0); rest.size() > 4 && may_start_frame(rest);) {
         if (rest[4] != 'N')
             fail(fmt::format("wrote a frame '{:c}' after 'D'; end each answer with exactly one 'D'",

@@ -26,7 +26,7 @@ class Program {
 
     // Returns the same program for one start of one server. It has pipes, because only one program
     // can share our memory.
-    std::shared_ptr<Program> sibling(std::uint64_t seed) const;
+    std::shared_ptr<Program> for_one_server(std::uint64_t seed) const;
 
     // Starts the program and says hello, unless this process already has.
     void ensure_started();
@@ -34,7 +34,7 @@ class Program {
     void stop();
     bool is_running() const { return child_.has_value(); }
     // Returns what the program said about itself at its first start.
-    const Hello& described() const { return *described_; }
+    const Hello& description() const { return *description_; }
 
     // The frames for the program. They leave with the next ask() or send().
     FrameWriter& out() { return out_; }
@@ -46,7 +46,7 @@ class Program {
     FrameReader next();
 
     // Keeps the first crash of an answer. It is the reason if the program ends before the answer.
-    void note_crash(const ToldCrash& crash);
+    void note_crash(const ReportedCrash& crash);
     // Checks that nothing follows the frame `D`, which was just read.
     void end_answer();
 
@@ -65,7 +65,7 @@ class Program {
     std::optional<Child> child_;
     pid_t started_by_ = 0;
     FrameWriter out_;
-    std::optional<Hello> described_;
+    std::optional<Hello> description_;
 };
 
 }  // namespace whitewater::tools

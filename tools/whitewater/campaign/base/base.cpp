@@ -84,13 +84,13 @@ class BaseOpener {
     // The user may name the top of another checkout, although the project lies below that.
     BaseFiles files_of_folder() const {
         const fs::path top = fs::absolute(name_);
-        const fs::path below = git_says(folder_, "rev-parse --show-prefix").value_or("");
+        const fs::path below = git_output(folder_, "rev-parse --show-prefix").value_or("");
         return {top, fs::is_directory(top / below) ? below : fs::path()};
     }
 
     std::string why_unknown() const {
         const std::optional<std::string> shallow =
-            git_says(folder_, "rev-parse --is-shallow-repository");
+            git_output(folder_, "rev-parse --is-shallow-repository");
         const char* remedy = "check the name, or get it with 'git fetch'";
         if (name_.ends_with("...")) remedy = "it must exist, and share a commit with HEAD";
         if (!shallow) remedy = "git is missing, or can't read a repository here";
@@ -103,7 +103,7 @@ class BaseOpener {
     }
 
     void warn_of_later_commits(const std::string& commit) const {
-        if (git_says(folder_, fmt::format("merge-base --is-ancestor {} HEAD", commit))) return;
+        if (git_output(folder_, fmt::format("merge-base --is-ancestor {} HEAD", commit))) return;
         print_err(
             "note: {0} may have commits that HEAD lacks, and a bug that they fix counts as new"
             "\n  to compare with the last commit that both have, write --base {0}...\n",

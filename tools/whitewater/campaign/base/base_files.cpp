@@ -36,7 +36,7 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
     const std::string git = fmt::format(
         "{} && GIT_INDEX_FILE={} git -c core.splitIndex=false -c core.sparseCheckout=false "
         "-c core.fsmonitor=false -c core.hooksPath=/dev/null",
-        forget_git, shell_word(index));
+        unset_git_variables, shell_word(index));
     fs::create_directories(target);
     if (!output_in(repository,
                    fmt::format("{0} read-tree {1} && {0} checkout-index -a --prefix={2}", git,
@@ -45,7 +45,7 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
                                            commit, repository.string()));
     fs::remove(index);
     // A submodule is "160000 commit HASH", a tab, and its path.
-    for (const std::string& entry : items_of(git_says(repository, "ls-tree -r -z " + commit))) {
+    for (const std::string& entry : items_of(git_output(repository, "ls-tree -r -z " + commit))) {
         const std::size_t tab = entry.find('\t');
         const std::size_t hash = entry.rfind(' ', tab) + 1;
         const fs::path path = entry.substr(tab + 1);
@@ -83,7 +83,7 @@ void remove_build_folders(CopyPlan& plan) {
 CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
     const Words listed =
-        items_of(git_says(folder, "ls-files -z --cached --others --exclude-standard"));
+        items_of(git_output(folder, "ls-files -z --cached --others --exclude-standard"));
     if (listed.empty()) add_all_files(folder, "", plan);
     for (const std::string& name : listed) {
         const fs::file_status status = fs::symlink_status(folder / name);
@@ -113,7 +113,7 @@ void add_lacking_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan
 
 // `mvn install` and its like would replace the change's library in the user's own repository.
 std::string preamble_of_build(const fs::path& top) {
-    std::string variables = fmt::format("{}; export", forget_git);
+    std::string variables = fmt::format("{}; export", unset_git_variables);
     for (const char* name : {"MAVEN_OPTS", "GRADLE_OPTS", "SBT_OPTS"})
         variables += fmt::format(R"( {0}="${0} "{1})", name,
                                  shell_word("-Dmaven.repo.local=" + (top / ".m2").string()));
@@ -126,9 +126,9 @@ std::optional<std::string> commit_named(const std::string& revision, const fs::p
     constexpr std::string_view shared = "...";
     const bool is_shared = revision.ends_with(shared);
     const std::string name = revision.substr(0, revision.size() - (is_shared ? shared.size() : 0));
-    const auto commit = git_says(
+    const auto commit = git_output(
         folder, "rev-parse --verify --quiet --end-of-options " + shell_word(name + "^{commit}"));
-    return commit && is_shared ? git_says(folder, "merge-base HEAD " + *commit) : commit;
+    return commit && is_shared ? git_output(folder, "merge-base HEAD " + *commit) : commit;
 }
 
 Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& folder) {
@@ -136,13 +136,13 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
     BuildCache cache;
     if (!cache.find(name)) cache.lock(name);
     if (!cache.find(name)) {
-        const fs::path repository = git_says(folder, "rev-parse --show-toplevel").value_or("");
+        const fs::path repository = git_output(folder, "rev-parse --show-toplevel").value_or("");
         const fs::path target = cache.begin_entry() / "files";  // so that no entry is empty
         if (const auto error = export_commit(repository, commit, target)) return *error;
         cache.end_entry(name);
     }
     return BaseFiles{*cache.find(name) / "files",
-                     git_says(folder, "rev-parse --show-prefix").value_or(""), commit};
+                     git_output(folder, "rev-parse --show-prefix").value_or(""), commit};
 }
 
 // Many builds remember their folder, so this one runs only after the entry has got its name.

@@ -28,7 +28,7 @@ std::uint64_t limit_after(std::uint64_t events) {
 }  // namespace
 
 // A suspect that gets other seeds.
-struct VersionComparison::Contender {
+struct VersionComparison::OpenSuspect {
     Suspect* suspect = nullptr;
     std::uint64_t most_events = 0;  // of a run
     std::uint64_t cost = 0;         // of a pair, as expected
@@ -43,14 +43,14 @@ struct VersionComparison::Contender {
     }
 };
 
-std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
+std::vector<VersionComparison::OpenSuspect> VersionComparison::repeat_with_base(
     const std::vector<Suspect*>& suspects, Scoreboard& board) {
     std::vector<Trial> trials;
     trials.reserve(suspects.size());
     for (const Suspect* each : suspects)
         trials.push_back({each->run, each->known, limit_after(each->events)});
     const std::vector<RunResult> results = base_.run(trials, [this] { report_(0); });
-    std::vector<Contender> contenders;
+    std::vector<OpenSuspect> undecided;
     for (std::size_t i = 0; i < results.size(); ++i) {
         Suspect& suspect = *suspects[i];
         board.add_original(suspect, results[i]);
@@ -65,27 +65,27 @@ std::vector<VersionComparison::Contender> VersionComparison::repeat_with_base(
         const std::uint64_t most_events =
             limit_after(is_cut_early ? of_base : std::max(suspect.events, of_base));
         const std::uint64_t cost = std::min(suspect.events, most_events) + of_base;
-        contenders.push_back({&suspect, most_events, cost + 2 * overhead_of_a_run});
+        undecided.push_back({&suspect, most_events, cost + 2 * overhead_of_a_run});
     }
-    return contenders;
+    return undecided;
 }
 
-std::vector<std::pair<VersionComparison::Contender*, Trial>> VersionComparison::next_round(
-    std::vector<Contender>& contenders, const Scoreboard& board, std::uint64_t budget) {
-    std::multimap<double, Contender*> queue;
-    const auto budget_for = [&](const Contender& each) {
+std::vector<std::pair<VersionComparison::OpenSuspect*, Trial>> VersionComparison::next_round(
+    std::vector<OpenSuspect>& undecided, const Scoreboard& board, std::uint64_t budget) {
+    std::multimap<double, OpenSuspect*> queue;
+    const auto budget_for = [&](const OpenSuspect& each) {
         return budget * (board.is_leading(*each.suspect) ? budgets_for_leaders : 1);
     };
-    const auto enqueue = [&](Contender& each) {
+    const auto enqueue = [&](OpenSuspect& each) {
         if (board.is_open(*each.suspect) && each.pairs < budget_for(each) / budget_per_pair)
             queue.emplace(
                 static_cast<double>(each.spent + each.cost) / board.weight_of(*each.suspect),
                 &each);
     };
-    for (Contender& each : contenders) enqueue(each);
-    std::vector<std::pair<Contender*, Trial>> round;
+    for (OpenSuspect& each : undecided) enqueue(each);
+    std::vector<std::pair<OpenSuspect*, Trial>> round;
     while (!queue.empty() && round.size() < pairs_of_a_round) {
-        Contender& next = *queue.extract(queue.begin()).mapped();
+        OpenSuspect& next = *queue.extract(queue.begin()).mapped();
         if (spent_ >= budget_for(next)) continue;
         ++next.pairs;
         next.spent += next.cost;
@@ -98,16 +98,16 @@ std::vector<std::pair<VersionComparison::Contender*, Trial>> VersionComparison::
 
 void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget) {
     Scoreboard board(suspects);
-    std::vector<Contender> contenders = repeat_with_base(suspects, board);
+    std::vector<OpenSuspect> undecided = repeat_with_base(suspects, board);
     const auto report = [&] {
         report_(std::min(1.0, static_cast<double>(spent_) / static_cast<double>(budget)));
     };
     while (!options_.is_interrupted()) {
-        const auto round = next_round(contenders, board, budget);
+        const auto round = next_round(undecided, board, budget);
         if (round.empty()) break;
         std::vector<Trial> trials;
         std::vector<Trial> pairs;
-        for (const auto& [contender, trial] : round) {
+        for (const auto& [open, trial] : round) {
             trials.push_back(trial);
             if (trial.seeding != Seeding::close) pairs.push_back(trial);
         }
@@ -116,16 +116,16 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
         if (options_.is_interrupted()) break;
         auto change = of_change.begin();
         for (std::size_t i = 0; i < trials.size(); ++i) {
-            Contender& contender = *round[i].first;
+            OpenSuspect& open = *round[i].first;
             std::uint64_t cost = of_base[i].figures.records + overhead_of_a_run;
             if (trials[i].seeding == Seeding::close) {
-                board.add_close(*contender.suspect, of_base[i]);
+                board.add_close(*open.suspect, of_base[i]);
             } else {
                 cost += change->figures.records + overhead_of_a_run;
-                board.add(*contender.suspect, trials[i].seeding, *change++, of_base[i]);
+                board.add(*open.suspect, trials[i].seeding, *change++, of_base[i]);
             }
-            contender.spent = contender.spent + cost - contender.cost;
-            spent_ = spent_ + cost - contender.cost;
+            open.spent = open.spent + cost - open.cost;
+            spent_ = spent_ + cost - open.cost;
         }
     }
     board.close();
@@ -133,14 +133,14 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
 
 // Most altered runs tell the same, so a sample of them is enough. Equal ones get what the
 // comparisons have left of half the budget.
-Alteration VersionComparison::count_altered(std::vector<PassedRun> runs) {
+AlteredRuns VersionComparison::count_altered(std::vector<PassedRun> runs) {
     constexpr std::size_t at_once = 32;
     const std::uint64_t budget = events_to_compare(*options_.guest);
     const auto place = [](const PassedRun& each) {
         return std::pair(combine(each.run.seed, each.run.scenario), each.run);
     };
     std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
-    Alteration sum;
+    AlteredRuns sum;
     std::uint64_t altered_events = 0;
     while (sum.repeated < runs.size() && altered_events < budget / 16 &&
            (sum.repeated == 0 || spent_ < budget / 2) && !options_.is_interrupted()) {

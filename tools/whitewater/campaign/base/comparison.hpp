@@ -23,7 +23,7 @@ struct PassedRun {
     std::uint64_t events = 0;
 };
 
-struct Alteration {
+struct AlteredRuns {
     std::uint64_t repeated = 0;  // runs
     std::uint64_t altered = 0;
 };
@@ -47,16 +47,16 @@ class VersionComparison {
     void attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget);
 
     // Repeats the runs with the base. If the change has altered many, it repeats only a sample.
-    Alteration count_altered(std::vector<PassedRun> runs);
+    AlteredRuns count_altered(std::vector<PassedRun> runs);
 
   private:
-    struct Contender;
+    struct OpenSuspect;
 
-    std::vector<Contender> repeat_with_base(const std::vector<Suspect*>& suspects,
-                                            Scoreboard& board);
-    std::vector<std::pair<Contender*, Trial>> next_round(std::vector<Contender>& contenders,
-                                                         const Scoreboard& board,
-                                                         std::uint64_t budget);
+    std::vector<OpenSuspect> repeat_with_base(const std::vector<Suspect*>& suspects,
+                                              Scoreboard& board);
+    std::vector<std::pair<OpenSuspect*, Trial>> next_round(std::vector<OpenSuspect>& undecided,
+                                                           const Scoreboard& board,
+                                                           std::uint64_t budget);
 
     const SimulationOptions& options_;
     OriginalOf original_of_;

@@ -110,13 +110,14 @@ class TwinRun {
         sim::Record event;
         const auto turn = [&] {
             // An audited scenario first runs without a trace. Any other call follows an event.
-            if (trace.records.empty()) return Twins::Turn::only_change;
+            if (trace.records.empty()) return TwinAdapter::Turn::only_change;
             event = trace.records.back();
             counter_.set(++calls);
-            if (calls == fatal_call_) return Twins::Turn::only_base;
-            return calls < free_from ? Twins::Turn::both : Twins::Turn::both_in_their_own_time;
+            if (calls == fatal_call_) return TwinAdapter::Turn::only_base;
+            return calls < free_from ? TwinAdapter::Turn::both
+                                     : TwinAdapter::Turn::both_in_their_own_time;
         };
-        Twins twins(options_.guest->raft(), options_.base->raft(), turn);
+        TwinAdapter twins(options_.guest->raft(), options_.base->raft(), turn);
         scenarios::RunOptions how = run_options(options_);
         how.seed = scenario_.setup.seed;
         how.trace = &trace;

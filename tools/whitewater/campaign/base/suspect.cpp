@@ -53,7 +53,7 @@ bool is_rare(const Pairs& pairs) {
     return pairs.count >= 4 && 8 * pairs.with_change < pairs.count;
 }
 
-std::string kin_of(const std::string& id) {
+std::string group_id_of(const std::string& id) {
     return is_stall(id) ? "recovery" : id;
 }
 
@@ -65,13 +65,13 @@ bool is_stall(const std::string& id) {
 
 const Finding* match_in(const RunResult& run, const std::string& id) {
     for (const Finding& each : run.findings)
-        if (kin_of(each.id) == kin_of(id)) return &each;
+        if (group_id_of(each.id) == group_id_of(id)) return &each;
     return nullptr;
 }
 
 Scoreboard::Scoreboard(const std::vector<Suspect*>& suspects) {
     for (Suspect* each : suspects) {
-        kins_[kin_of(each->id)].suspects.push_back(each);
+        groups_[group_id_of(each->id)].suspects.push_back(each);
         ids_of_change_.insert(each->id);
     }
 }
@@ -99,7 +99,7 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
         ++compared_;
         return;
     }
-    kins_.at(kin_of(suspect.id)).is_in_base = true;
+    groups_.at(group_id_of(suspect.id)).is_in_base = true;
     suspect.attribution = Attribution::old;
     suspect.is_in_same_run = true;
     suspect.is_moved = suspect.event != 0 && same->event != suspect.event;
@@ -108,16 +108,16 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
 // Related seeds can only convict the change of an ID that the base never has, and close ones can
 // only acquit it.
 Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) const {
-    const Kin& kin = kins_.at(kin_of(suspect.id));
+    const Group& group = groups_.at(group_id_of(suspect.id));
     if (!is_rare(suspect.pairs) || round % 8 == 0) return Seeding::fresh;
-    if (kin.pairs.with_change >= 2 && kin.pairs.with_base == 0)
-        return kin.is_in_base ? Seeding::fresh : Seeding::related;
-    return !kin.is_in_base && round % 8 == 4 ? Seeding::related : Seeding::close;
+    if (group.pairs.with_change >= 2 && group.pairs.with_base == 0)
+        return group.is_in_base ? Seeding::fresh : Seeding::related;
+    return !group.is_in_base && round % 8 == 4 ? Seeding::related : Seeding::close;
 }
 
 void Scoreboard::add_close(Suspect& suspect, const RunResult& base) {
     if (!is_open(suspect) || match_in_base(base, suspect.id, 0) == nullptr) return;
-    kins_.at(kin_of(suspect.id)).is_in_base = true;
+    groups_.at(group_id_of(suspect.id)).is_in_base = true;
     suspect.attribution = Attribution::old;
     suspect.is_in_close_run = true;
 }
@@ -125,7 +125,7 @@ void Scoreboard::add_close(Suspect& suspect, const RunResult& base) {
 void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
                      const RunResult& base) {
     if (!is_open(suspect)) return;
-    Kin& kin = kins_.at(kin_of(suspect.id));
+    Group& group = groups_.at(group_id_of(suspect.id));
     const Finding* found = match_in(change, suspect.id);
     // A change that only sends more messages can reach the limit before a healthy run would end.
     if (found != nullptr && found->id == too_many_events && suspect.id != too_many_events &&
@@ -133,25 +133,26 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
         found = nullptr;
     for (const Finding& each : change.findings) ids_of_change_.insert(each.id);
     const bool is_in_base = match_in_base(base, suspect.id, found ? found->event : 0) != nullptr;
-    kin.is_in_base |= is_in_base;
+    group.is_in_base |= is_in_base;
     // Related seeds keep some of the luck by which the change has failed. So they can't convict it
     // of a failure that the base has, too.
-    const bool is_fair = suspect.obstacle.empty() && (seeding == Seeding::fresh || !kin.is_in_base);
+    const bool is_fair =
+        suspect.obstacle.empty() && (seeding == Seeding::fresh || !group.is_in_base);
     const bool is_cut_short = found != nullptr && !is_in_base && has_ended_before(base, *found);
     const bool is_in_change = found != nullptr && (is_in_base || is_fair) && !is_cut_short;
     if (is_cut_short) ++suspect.cut_short;
-    for (Pairs* each : {&suspect.pairs, &kin.pairs})
+    for (Pairs* each : {&suspect.pairs, &group.pairs})
         *each = {each->count + 1, each->with_change + (is_in_change ? 1 : 0),
                  each->with_base + (is_in_base ? 1 : 0)};
 
     if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
     // Each point halves the chance of a false verdict, so twice as many suspects take one more.
     const auto enough = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
-    const bool is_new_by_kin = kin.pairs.score() >= enough;
-    if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_kin)) return;
-    if (is_new_by_kin) suspect.pairs = kin.pairs;
+    const bool is_new_by_group = group.pairs.score() >= enough;
+    if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_group)) return;
+    if (is_new_by_group) suspect.pairs = group.pairs;
     suspect.attribution = Attribution::is_new;
-    kin.is_new = true;
+    group.is_new = true;
 }
 
 bool Scoreboard::is_open(const Suspect& suspect) const {
@@ -159,12 +160,12 @@ bool Scoreboard::is_open(const Suspect& suspect) const {
         (suspect.cut_short >= enough_cut_short && suspect.pairs.with_change == 0) ||
         (suspect.is_consequence && suspect.pairs.count >= 8 && is_rare(suspect.pairs));
     return suspect.attribution == Attribution::unattributed && !is_hopeless &&
-           !kins_.at(kin_of(suspect.id)).is_new;
+           !groups_.at(group_id_of(suspect.id)).is_new;
 }
 
 double Scoreboard::weight_of(const Suspect& suspect) const {
-    const std::vector<Suspect*>& kin = kins_.at(kin_of(suspect.id)).suspects;
-    const auto open = std::count_if(kin.begin(), kin.end(), [](const Suspect* each) {
+    const std::vector<Suspect*>& group = groups_.at(group_id_of(suspect.id)).suspects;
+    const auto open = std::count_if(group.begin(), group.end(), [](const Suspect* each) {
         return each->attribution == Attribution::unattributed;
     });
     const std::int64_t points = std::clamp<std::int64_t>(suspect.pairs.score(), 0, 8);
@@ -172,20 +173,20 @@ double Scoreboard::weight_of(const Suspect& suspect) const {
 }
 
 bool Scoreboard::is_leading(const Suspect& suspect) const {
-    const Pairs& of_kin = kins_.at(kin_of(suspect.id)).pairs;
+    const Pairs& of_group = groups_.at(group_id_of(suspect.id)).pairs;
     return (suspect.pairs.with_base == 0 && suspect.pairs.with_change >= 2) ||
-           (of_kin.with_base == 0 && of_kin.with_change >= 4);
+           (of_group.with_base == 0 && of_group.with_change >= 4);
 }
 
 void Scoreboard::close() {
-    for (auto& [name, kin] : kins_)
-        for (Suspect* each : kin.suspects) {
+    for (auto& [name, group] : groups_)
+        for (Suspect* each : group.suspects) {
             if (each->attribution != Attribution::unattributed) continue;
             if (each->pairs.score() < 0) each->attribution = Attribution::old;
             // If the base has the failure, too, this run may have had the old bug.
-            if (!kin.is_new || kin.is_in_base || !each->obstacle.empty()) continue;
+            if (!group.is_new || group.is_in_base || !each->obstacle.empty()) continue;
             each->attribution = Attribution::is_new;
-            each->pairs = kin.pairs;
+            each->pairs = group.pairs;
         }
 }
 

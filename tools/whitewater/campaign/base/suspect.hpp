@@ -98,7 +98,7 @@ class Scoreboard {
 
   private:
     // The suspects whose IDs match.
-    struct Kin {
+    struct Group {
         std::vector<Suspect*> suspects;
         Pairs pairs;  // of all of them, so that a bug is found even if no scenario repeats it often
         bool is_in_base = false;
@@ -108,7 +108,7 @@ class Scoreboard {
     const scenarios::Finding* match_in_base(const scenarios::RunResult& base, const std::string& id,
                                             sim::Seq event);
 
-    std::map<std::string, Kin> kins_;
+    std::map<std::string, Group> groups_;
     std::size_t compared_ = 0;  // the suspects that need other seeds
     std::set<std::string> ids_of_change_;
     std::set<std::pair<std::string, std::string>> same_crashes_;  // of the change and of the base

@@ -46,7 +46,7 @@ std::string obstacle_for(const Guest& guest, const Scenario& scenario) {
 Trials::Trials(std::shared_ptr<Guest> version, OriginalOf original_of,
                const SimulationOptions& options)
     : version_(std::move(version)), original_of_(std::move(original_of)), options_(options) {
-    crew_.set_task(task());
+    persistent_.set_task(task());
 }
 
 Trials::Prepared Trials::prepare(const Trial& trial) const {
@@ -93,7 +93,7 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials,
                                   write_value(trials[position], to);
                                   return input;
                               }};
-    Pool pool = version_->is_program() ? Pool(work, crew_, how) : Pool(work, task(), how);
+    Pool pool = version_->is_program() ? Pool(work, persistent_, how) : Pool(work, task(), how);
     std::vector<RunResult> results;
     while (const std::optional<Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;

@@ -53,7 +53,7 @@ class Trials {
     std::shared_ptr<Guest> version_;
     OriginalOf original_of_;
     const SimulationOptions& options_;
-    Crew crew_;  // only for a program
+    PersistentWorkers persistent_;  // only for a program
 };
 
 }  // namespace whitewater::tools

@@ -16,7 +16,7 @@ using scenarios::CallPart;
 namespace {
 
 // The functions of an adapter don't know what they belong to.
-Twins* current_twins = nullptr;
+TwinAdapter* current_twins = nullptr;
 const scenarios::TappedAdapter* current_change = nullptr;
 
 template <class... Arguments>
@@ -57,7 +57,7 @@ std::exception_ptr failure_of(const std::function<void()>& call, CallAnswer& ans
 
 }  // namespace
 
-struct Twins::Server {
+struct TwinAdapter::Server {
     void* change = nullptr;
     void* base = nullptr;
     ww_harness harness = harness_without_effects();  // of the base
@@ -66,8 +66,8 @@ struct Twins::Server {
     std::array<std::string, 2> statuses{};           // the latest of the change and of the base
 };
 
-Twins::Twins(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
-             std::function<Turn()> turn)
+TwinAdapter::TwinAdapter(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
+                         std::function<Turn()> turn)
     : turn_(std::move(turn)),
       change_(side_of(change, call_.change)),
       base_(side_of(base, call_.base)),
@@ -76,7 +76,7 @@ Twins::Twins(const scenarios::GuestRaft& change, const scenarios::GuestRaft& bas
     current_change = &change_.tapped;
 }
 
-Twins::Side Twins::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer) {
+TwinAdapter::Side TwinAdapter::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer) {
     const auto note = [this, &answer](const CallPart& part) {
         if (part.kind == CallPart::Kind::call) {
             if (call_.input.empty()) call_.input = part.text;  // only the change knows the message
@@ -92,7 +92,7 @@ Twins::Side Twins::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer)
     return {raft.adapter(), scenarios::tap_adapter(raft.adapter().functions(), note)};
 }
 
-ww_raft Twins::functions() const {
+ww_raft TwinAdapter::functions() const {
     ww_raft both = change_.tapped.functions;
     both.start = [](ww_harness* harness, const ww_start* from) {
         return current_twins->start(harness, *from);
@@ -114,7 +114,7 @@ ww_raft Twins::functions() const {
     return both;
 }
 
-void* Twins::start(ww_harness* harness, const ww_start& from) {
+void* TwinAdapter::start(ww_harness* harness, const ww_start& from) {
     auto server = std::make_unique<Server>();
     if (from.folder != nullptr && *from.folder != '\0') {
         server->folder = std::string(from.folder) + "-base";
@@ -128,7 +128,7 @@ void* Twins::start(ww_harness* harness, const ww_start& from) {
 }
 
 // The base may have other options, or the same in another order.
-void Twins::start_base(Server& server, ww_start from) {
+void TwinAdapter::start_base(Server& server, ww_start from) {
     Words chosen;
     const std::vector<raft::guest::Option> declared = change_.adapter.options();
     for (std::size_t i = 0; i < declared.size(); ++i)
@@ -143,13 +143,13 @@ void Twins::start_base(Server& server, ww_start from) {
     server.base = base_.tapped.start(&server.harness, &from);
 }
 
-void Twins::step(Server& server, const ww_event& event) {
+void TwinAdapter::step(Server& server, const ww_event& event) {
     const auto step_change = [&] { change_.tapped.functions.step(server.change, &event); };
     if (server.base == nullptr) return step_change();
     call(server, step_change, [&] { step_base(server, event); });
 }
 
-void Twins::step_base(Server& server, ww_event event) {
+void TwinAdapter::step_base(Server& server, ww_event event) {
     // Enough for a library that counts ticks of 10 ms to reach any election timeout.
     constexpr int most_ticks = 1'000;
     call_.is_tick = event.kind == WW_TICK;
@@ -165,8 +165,8 @@ void Twins::step_base(Server& server, ww_event event) {
     }
 }
 
-void Twins::call(Server& server, const std::function<void()>& change,
-                 const std::function<void()>& base) {
+void TwinAdapter::call(Server& server, const std::function<void()>& change,
+                       const std::function<void()>& base) {
     const Turn turn = present_turn_ = turn_();
     if (turn == Turn::only_change) return change();
     call_ = {};

@@ -29,7 +29,7 @@ struct TwinCall {
     CallAnswer base{};
 };
 
-class Twins {
+class TwinAdapter {
   public:
     // Says which versions get a call.
     enum class Turn : std::uint8_t {
@@ -43,9 +43,9 @@ class Twins {
 
     // `turn` is asked before each call. Only one object may exist at a time. The Rafts must outlive
     // it.
-    Twins(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
-          std::function<Turn()> turn);
-    Twins(const Twins&) = delete;
+    TwinAdapter(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
+                std::function<Turn()> turn);
+    TwinAdapter(const TwinAdapter&) = delete;
 
     // Its servers act as those of the change do. They fail at the first difference.
     kv::ConsensusFactory factory() { return raft_.factory(); }

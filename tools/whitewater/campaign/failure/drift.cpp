@@ -33,7 +33,7 @@ struct Drift {
     Matches messages;
 };
 
-std::string fate_of_message(const Record& event) {
+std::string delivery_text(const Record& event) {
     const bool arrives = event.kind == Kind::deliver;
     const bool is_of_client = is_client(event.node) || is_client(event.peer);
     return fmt::format(
@@ -54,7 +54,7 @@ void for_each_decision(const sim::Trace& trace, Visit visit) {
             visit(event, &Drift::operations,
                   fmt::format("{} {}", name_of(event.node), trace.text_of(event.seq)));
         else if (event.kind == Kind::deliver || event.kind == Kind::drop)
-            visit(event, &Drift::messages, fate_of_message(event));
+            visit(event, &Drift::messages, delivery_text(event));
     }
 }
 

@@ -26,8 +26,8 @@ std::optional<Project> project_of(const scenarios::RaftSource& raft) {
 }
 
 // The failure gets the events of `patience` tests.
-Suspect compared(const SavedVerdict& saved, const Scenario& original,
-                 const SimulationOptions& options, std::uint64_t patience) {
+Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
+                        const SimulationOptions& options, std::uint64_t budgets) {
     const scenarios::RunResult result = result_alone(original, options);
     Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
                     .events = result.figures.records};
@@ -35,7 +35,7 @@ Suspect compared(const SavedVerdict& saved, const Scenario& original,
     if (found != nullptr) suspect.event = found->event;
     // Without it, the failure was probably mended, and many seeds would show nothing.
     const std::uint64_t events = events_to_compare(*options.guest);
-    const std::uint64_t budget = found == nullptr ? events / 16 : patience * events;
+    const std::uint64_t budget = found == nullptr ? events / 16 : budgets * events;
     ProgressLine line;
     VersionComparison(
         options,
@@ -77,7 +77,7 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
     if (!finder) return fmt::format("{}: {}\n", cannot_tell, finder.errors().front().message);
     SimulationOptions both = options;
     both.base = std::exchange(both.guest, finder.value());
-    const Suspect suspect = compared(failure.saved, original, both, 1);
+    const Suspect suspect = compare_failure(failure.saved, original, both, 1);
     const std::array<std::string, 3> verdicts{cannot_tell, "only the folder's Raft has the failure",
                                               "this Raft has the failure, too"};
     return fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
@@ -87,7 +87,7 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
                                               const Scenario& original, SimulationOptions options) {
     // This goes on where a test has stopped, which may have had only this suspect.
-    constexpr std::uint64_t patience = 4;
+    constexpr std::uint64_t budgets = 4;
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();
     const Project project = project_of(source).value_or(project_with(source));
@@ -97,7 +97,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     if (!opened) return opened.errors();
     options.base = opened.value().guest;
     print_err("comparing with the base {}\n", opened.value().title);
-    const Suspect suspect = compared(failure.saved, original, options, patience);
+    const Suspect suspect = compare_failure(failure.saved, original, options, budgets);
     constexpr std::array verdicts{"can't tell whether the base has the failure",
                                   "the failure is new", "the failure is old"};
     print_wrapped(printable_lines(

@@ -70,7 +70,7 @@ raft::Gravity gravity_in(const Json& json, std::string_view id) {
 }
 
 // The bits of "checked" stand for the rows of the table of checks, which never move.
-void write_substance(const scenarios::RunResult& result, Json& json) {
+void write_run_coverage(const scenarios::RunResult& result, Json& json) {
     const scenarios::RunFigures& figures = result.figures;
     json["operations"] = figures.operations;
     if (figures.checked) json["checked"] = figures.checked->to_ullong();
@@ -82,7 +82,7 @@ void write_substance(const scenarios::RunResult& result, Json& json) {
 }
 
 // Older records have none of these fields.
-void read_substance(const Json& json, scenarios::RunResult& result) {
+void read_run_coverage(const Json& json, scenarios::RunResult& result) {
     scenarios::RunFigures& figures = result.figures;
     if (json.contains("operations")) figures.operations = count_in(json["operations"]);
     if (json.contains("checked")) figures.checked = count_in(json["checked"]);
@@ -218,12 +218,12 @@ std::string to_json(const RunRecord& record) {
     if (result.verdict != scenarios::Verdict::passed) write_finding(result.findings.front(), json);
     if (record.has_failed())
         for (const auto& each : record.failures) json["failures"].push_back(json_of_failure(each));
-    if (record.passes_behind) json["passes_behind"] = true;
+    if (record.passes_otherwise) json["passes_behind"] = true;
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
-    write_substance(result, json);
-    if (record.is_watched) json["watched"] = true;
+    write_run_coverage(result, json);
+    if (record.has_feature_sample) json["watched"] = true;
     if (!record.faults.empty()) json["faults"] = record.faults;
     if (!result.warnings.empty()) json["warnings"] = result.warnings;
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
@@ -246,14 +246,14 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             record.failures.push_back(failure_in_record(each));
         if (record.has_failed() && record.failures.empty())
             record.failures = {failure_in_record(json)};
-        record.passes_behind = json.value("passes_behind", false);
+        record.passes_otherwise = json.value("passes_behind", false);
         result.exemptions = exemptions_in(json, "exemptions");
         if (result.exemptions.empty() && json.value("known", false))  // nor any exemptions
             result.exemptions = {{"known", "a finding", "it is known"}};
         result.figures.ended = Time{} + duration_in(json.at("simulated_us"));
         result.figures.answered = count_in(json.at("answered"));
-        read_substance(json, result);
-        record.is_watched = json.value("watched", false);
+        read_run_coverage(json, result);
+        record.has_feature_sample = json.value("watched", false);
         record.faults = json.value("faults", Words());
         result.warnings = json.value("warnings", Words());
         if (json.contains("costs")) record.counts = counts_in(json["costs"]);

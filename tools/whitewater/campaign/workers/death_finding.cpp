@@ -69,7 +69,8 @@ Finding assertion_of(const Death& death, const std::string& when) {
 }
 
 // Returns why a process that ended by itself says it did so. `printed` is a report in its output.
-std::optional<CrashReport> last_words(const Death& death, std::optional<CrashReport> printed) {
+std::optional<CrashReport> reason_in_output(const Death& death,
+                                            std::optional<CrashReport> printed) {
     const bool has_exited = death.cause == Death::Cause::exit;
     if (!has_exited && (death.code == SIGSEGV || death.code == SIGBUS || death.code == SIGFPE))
         return std::nullopt;
@@ -82,8 +83,8 @@ std::optional<CrashReport> last_words(const Death& death, std::optional<CrashRep
 // Adds the last words and the top frame to the finding's sentence and ID.
 Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_quote = 300;
-    const auto said = last_words(death, scenarios::crash_at_end_of(death.output));
-    const auto old = last_words(death, scenarios::crash_in(death.output));
+    const auto said = reason_in_output(death, scenarios::crash_at_end_of(death.output));
+    const auto old = reason_in_output(death, scenarios::crash_in(death.output));
     // Not word_for(): the ID for a function called "tick" must differ from the old one for all
     // ticks.
     const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};

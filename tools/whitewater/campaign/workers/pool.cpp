@@ -41,16 +41,16 @@ Outcome outcome_alone(const Task& task, const Assignment& assignment) {
 Pool::Pool(std::vector<SeedRange> work, Task task, PoolOptions options)
     : work_(work.begin(), work.end()), task_(std::move(task)), options_(std::move(options)) {}
 
-Pool::Pool(std::vector<SeedRange> work, Crew& crew, PoolOptions options)
-    : work_(work.begin(), work.end()), crew_(&crew), options_(std::move(options)) {}
+Pool::Pool(std::vector<SeedRange> work, PersistentWorkers& workers, PoolOptions options)
+    : work_(work.begin(), work.end()), persistent_(&workers), options_(std::move(options)) {}
 
 Pool::~Pool() {
     for (Batch& batch : batches_) release_worker(batch);
-    if (crew_ != nullptr && crew_->borrower_ == this) crew_->borrower_ = nullptr;
+    if (persistent_ != nullptr && persistent_->borrower_ == this) persistent_->borrower_ = nullptr;
 }
 
 std::optional<Outcome> Pool::next() {
-    if (crew_ != nullptr && crew_->borrower_ != this) borrow_crew();
+    if (persistent_ != nullptr && persistent_->borrower_ != this) borrow_workers();
     while (true) {
         stop_if_interrupted();
         while (!batches_.empty() && batches_.front().outcomes.empty() &&
@@ -118,7 +118,7 @@ SeedRange Pool::take_batch() {
 }
 
 void Pool::start_worker(Batch& batch) {
-    batch.worker = crew_ != nullptr ? crew_->lend() : std::make_unique<Worker>(task_);
+    batch.worker = persistent_ != nullptr ? persistent_->lend() : std::make_unique<Worker>(task_);
     batch.is_alone = batch.worker->is_new();
     Order order{batch.rest};
     for (std::uint64_t seed = batch.rest.first; options_.input_of && seed <= batch.rest.last;
@@ -130,11 +130,11 @@ void Pool::start_worker(Batch& batch) {
 
 void Pool::release_worker(Batch& batch) {
     std::unique_ptr<Worker> worker = std::move(batch.worker);
-    if (worker != nullptr && crew_ != nullptr) crew_->take_back(std::move(worker));
+    if (worker != nullptr && persistent_ != nullptr) persistent_->take_back(std::move(worker));
 }
 
-void Pool::borrow_crew() {
-    if (Pool* other = std::exchange(crew_->borrower_, this)) {
+void Pool::borrow_workers() {
+    if (Pool* other = std::exchange(persistent_->borrower_, this)) {
         for (Batch& batch : other->batches_) {
             if (!batch.is_complete) other->collect(batch);
             other->release_worker(batch);

@@ -9,8 +9,8 @@
 // continues with the next seed. So every seed has exactly one outcome. A worker that slept may
 // have waited for a busy machine, so its seed gets a second one.
 //
-// The workers of a crew run one batch after another instead. Then only a task without such state
-// is sure to give the same answers.
+// Persistent workers run one batch after another instead. Then only a task without such state is
+// sure to give the same answers.
 #pragma once
 
 #include <deque>
@@ -19,7 +19,7 @@
 #include <optional>
 #include <vector>
 
-#include "tools/whitewater/campaign/workers/crew.hpp"
+#include "tools/whitewater/campaign/workers/persistent_workers.hpp"
 
 namespace whitewater::tools {
 
@@ -71,9 +71,9 @@ class Pool {
   public:
     // The outcomes come in the order of `work`. REQUIRES: no two neighbors have the same scenario.
     Pool(std::vector<SeedRange> work, Task task, PoolOptions options);
-    // Uses the crew's task and workers. If another pool has them, next() takes them away, and that
+    // Uses these workers and their task. If another pool has them, next() takes them away, and that
     // pool later repeats the seeds that were running.
-    Pool(std::vector<SeedRange> work, Crew& crew, PoolOptions options);
+    Pool(std::vector<SeedRange> work, PersistentWorkers& workers, PoolOptions options);
     ~Pool();
     Pool(const Pool&) = delete;
     Pool& operator=(const Pool&) = delete;
@@ -87,7 +87,7 @@ class Pool {
     // Seeds that one process runs, unless it dies.
     struct Batch {
         SeedRange rest;                  // without an outcome; meaningless once is_complete
-        std::unique_ptr<Worker> worker;  // null while another pool has the crew
+        std::unique_ptr<Worker> worker;  // null while another pool has the workers
         std::deque<Outcome> outcomes;    // which next() hasn't returned yet
         bool is_alone = true;            // the worker has not answered yet
         bool is_complete = false;
@@ -101,7 +101,7 @@ class Pool {
     SeedRange take_batch();
     void start_worker(Batch& batch);
     void release_worker(Batch& batch);
-    void borrow_crew();
+    void borrow_workers();
     std::size_t jobs() const;
     void wait();
     void report_if_slow(Batch& batch) const;
@@ -112,7 +112,7 @@ class Pool {
 
     std::deque<SeedRange> work_;  // not started yet
     Task task_;
-    Crew* crew_ = nullptr;  // takes the place of task_
+    PersistentWorkers* persistent_ = nullptr;  // takes the place of task_
     std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
     PoolOptions options_;
     std::uint64_t batch_size_ = 0;  // of the first range in work_; 0: not computed yet

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/runner/judge/judge.hpp"
-#include "tools/whitewater/campaign/workers/crew_task.hpp"
+#include "tools/whitewater/campaign/workers/persistent_task.hpp"
 
 namespace whitewater::tools {
 
@@ -15,8 +15,9 @@ namespace {
 
 // Most runs take less time than a new process.
 constexpr std::uint64_t batch = 16;
-// A crew needs no new process, and all runs after the first that succeeds are wasted.
-constexpr std::uint64_t batch_of_crew = 2;
+// Persistent workers get smaller batches, because a batch costs them no new process. Once the
+// shrinker accepts a scenario, the rest of its batch is wasted.
+constexpr std::uint64_t persistent_batch = 2;
 
 }  // namespace
 
@@ -33,13 +34,13 @@ Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const Scenar
     PoolOptions how{
         .jobs = options_.jobs, .batch = batch, .report = [this](const Activity&) { report_(); }};
     if (!task.is_recorded) how.is_interrupted = [this] { return is_interrupted(); };
-    if (Crew* crew = options_.crew.get()) {
-        if (!crew->has_task()) crew->set_task(crew_task(run_options(options_), {}));
-        how.batch = batch_of_crew;
+    if (PersistentWorkers* workers = options_.persistent_workers.get()) {
+        if (!workers->has_task()) workers->set_task(persistent_task(run_options(options_), {}));
+        how.batch = persistent_batch;
         how.input_of = [&scenarios, task](std::uint64_t i) {
             return input_for(scenarios[i], task);
         };
-        return {work, *crew, how};
+        return {work, *workers, how};
     }
     const Task run_scenario = [&scenarios,
                                run_seed = task_of(scenarios, task)](const Assignment& of) {

@@ -31,7 +31,7 @@ struct WorkLimits {
     std::optional<std::chrono::seconds> time{};
 };
 
-// Uses the crew of the options, if they have one.
+// An executor whose runs happen in a pool. It uses the options' persistent workers, if any.
 class PoolExecutor : public scenarios::Executor {
   public:
     // `report` is called from time to time while scenarios run.

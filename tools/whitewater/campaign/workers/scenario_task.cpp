@@ -111,9 +111,9 @@ ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
     };
     first.failures = failures_in({first.result, first.ingredients}, repeat, reach);
     if (last && was_interrupted(last->result)) return *last;
-    first.has_gone_on = last && reach == scenarios::Reach::whole_run;
-    if (!first.has_gone_on) return first;
-    first.behind = std::move(last->result);
+    first.has_continued = last && reach == scenarios::Reach::whole_run;
+    if (!first.has_continued) return first;
+    first.continued_run = std::move(last->result);
     first.trace = std::move(last->trace);
     return first;
 }
@@ -124,8 +124,8 @@ Bytes to_bytes(const ScenarioAnswer& answer) {
     write_value(answer.result, writer);
     write_value(answer.ingredients, writer);
     write_value(answer.failures, writer);
-    write_value(answer.has_gone_on, writer);
-    if (answer.has_gone_on) write_value(answer.behind, writer);
+    write_value(answer.has_continued, writer);
+    if (answer.has_continued) write_value(answer.continued_run, writer);
     writer.raw(answer.trace);
     return bytes;
 }
@@ -152,8 +152,8 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         answer.result = read_value<RunResult>(reader);
         answer.ingredients = read_value<scenarios::Ingredients>(reader);
         answer.failures = read_value<std::vector<scenarios::FailedRun>>(reader);
-        answer.has_gone_on = read_value<bool>(reader);
-        if (answer.has_gone_on) answer.behind = read_value<RunResult>(reader);
+        answer.has_continued = read_value<bool>(reader);
+        if (answer.has_continued) answer.continued_run = read_value<RunResult>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         const ByteView trace = reader.raw(reader.remaining());

@@ -28,8 +28,8 @@ struct ScenarioAnswer {
     std::vector<scenarios::FailedRun> failures{};
     // With Reach::whole_run: how the run went on behind its failures, if it could. `trace` is then
     // that of this run, too.
-    bool has_gone_on = false;
-    scenarios::RunResult behind{};
+    bool has_continued = false;
+    scenarios::RunResult continued_run{};
 };
 
 // Runs one seed in this process, without regard to `task.reach`.

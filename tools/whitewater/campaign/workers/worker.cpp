@@ -66,13 +66,13 @@ Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
 // People debug a shared object by printing from it, and the main process passes that on. The log
 // of a program is only stored with a failure.
 std::int64_t output_to_keep(const Activity& activity) {
-    return activity.program == Activity::Program::none ? CapturedOutput::longest_end : 64 << 10;
+    return activity.program == Activity::Program::none ? CapturedOutput::bytes_per_end : 64 << 10;
 }
 
 }  // namespace
 
 // The memory that both processes see.
-struct Worker::Page {
+struct Worker::SharedState {
     Activity activity;
     Stack stack{};
     std::atomic<bool> should_stop = false;
@@ -85,11 +85,11 @@ Worker::Worker(const Task& task) {
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
         fail("cannot create a socket for a worker");
-    void* memory =
-        ::mmap(nullptr, sizeof(Page), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    void* memory = ::mmap(nullptr, sizeof(SharedState), PROT_READ | PROT_WRITE,
+                          MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     const pid_t parent = ::getpid();
     if (memory != MAP_FAILED) {
-        page_ = new (memory) Page;
+        shared_ = new (memory) SharedState;
         prepare_stack_walks();
         flush_output();  // or the worker would have the same text in its buffer
         process_ = ::fork();
@@ -105,7 +105,7 @@ Worker::Worker(const Task& task) {
     ::close(ends[1]);
     if (process_ < 0) {
         ::close(ends[0]);
-        if (memory != MAP_FAILED) ::munmap(memory, sizeof(Page));
+        if (memory != MAP_FAILED) ::munmap(memory, sizeof(SharedState));
         errno = problem;
         fail("cannot start a worker");
     }
@@ -120,7 +120,7 @@ Worker::~Worker() {
         }
     }
     ::close(socket_);
-    ::munmap(page_, sizeof(Page));
+    ::munmap(shared_, sizeof(SharedState));
 }
 
 void Worker::work(const Task& task) {
@@ -134,27 +134,27 @@ void Worker::work(const Task& task) {
     ::__fpurge(stdout);
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // so a crash loses no line
     output_.capture();
-    note_stack_at_crash(page_->stack);
+    note_stack_at_crash(shared_->stack);
     keep_memory_between_runs();
-    share_activity(page_->activity);
+    share_activity(shared_->activity);
     while (true) {
         const std::uint64_t size = load_le64(read_exactly(socket_, 8).data());
-        carry_out(read_exactly(socket_, size), task);
+        run_order(read_exactly(socket_, size), task);
     }
 }
 
-void Worker::carry_out(ByteView order, const Task& task) {
+void Worker::run_order(ByteView order, const Task& task) {
     Reader from(order);
-    const std::uint64_t number = page_->begun_order = from.u64();
+    const std::uint64_t number = shared_->begun_order = from.u64();
     const SeedRange seeds{from.u64(), from.u64(), from.u64()};
-    const auto is_wanted = [&] { return page_->wanted_order == number; };
+    const auto is_wanted = [&] { return shared_->wanted_order == number; };
     Assignment assignment{seeds.scenario, seeds.first,
-                          [&] { return page_->should_stop || !is_wanted(); }};
+                          [&] { return shared_->should_stop || !is_wanted(); }};
     for (; is_wanted(); ++assignment.seed) {
         if (!from.at_end()) assignment.input = from.blob();
         const Bytes answer = answer_or_abort(task, assignment);
         std::fflush(nullptr);
-        const std::string output = output_.take(output_to_keep(page_->activity));
+        const std::string output = output_.take(output_to_keep(shared_->activity));
         std::array<std::uint8_t, head_bytes> head{};
         store_le<std::uint64_t>(number, head.data());
         store_le<std::uint64_t>(answer.size(), head.data() + 8);
@@ -163,8 +163,8 @@ void Worker::carry_out(ByteView order, const Task& task) {
         write_all(socket_, answer);
         write_all(socket_, as_bytes(output));
         // A program in our memory leaves its heap behind, so a worker ends with its program.
-        if (page_->activity.program == Activity::Program::ended) {
-            page_->begun_order = 0;
+        if (shared_->activity.program == Activity::Program::ended) {
+            shared_->begun_order = 0;
             ::_exit(0);
         }
         if (assignment.seed == seeds.last) return;
@@ -174,7 +174,7 @@ void Worker::carry_out(ByteView order, const Task& task) {
 void Worker::assign(const Order& order) {
     Bytes fields;
     Writer to(fields);
-    to.u64(page_->wanted_order);
+    to.u64(shared_->wanted_order);
     to.u64(order.seeds.scenario);
     to.u64(order.seeds.first);
     to.u64(order.seeds.last);
@@ -193,13 +193,13 @@ void Worker::send_orders() {
 }
 
 void Worker::recall() {
-    ++page_->wanted_order;
-    page_->should_stop = false;
+    ++shared_->wanted_order;
+    shared_->should_stop = false;
     position_ = {};
 }
 
 bool Worker::is_new() const {
-    return page_->wanted_order == 1;
+    return shared_->wanted_order == 1;
 }
 
 pollfd Worker::news() const {
@@ -222,7 +222,7 @@ std::vector<Worker::Answer> Worker::receive() {
         const ByteView rest = ByteView(received_).subspan(at + head_bytes);
         if (rest.size() < length + printed) break;
         const ByteView bytes = rest.first(length);
-        if (order == page_->wanted_order)
+        if (order == shared_->wanted_order)
             answers.push_back({{bytes.begin(), bytes.end()},
                                std::string(as_text(rest.subspan(length, printed)))});
         at += head_bytes + length + printed;
@@ -235,21 +235,21 @@ std::optional<Death> Worker::death() {
     int status = 0;
     if (death_.has_value() || ::waitpid(process_, &status, WNOHANG) != process_) return death_;
     death_.emplace();
-    death_->activity = page_->activity;
+    death_->activity = shared_->activity;
     death_->cause = WIFSIGNALED(status) ? Death::Cause::signal : Death::Cause::exit;
     death_->code = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
     if (killed_for_.has_value() && WIFSIGNALED(status)) death_->cause = *killed_for_;
-    death_->output = output_.text(output_to_keep(page_->activity));
-    death_->top_frames = top_frames(page_->stack);
+    death_->output = output_.text(output_to_keep(shared_->activity));
+    death_->top_frames = top_frames(shared_->stack);
     return death_;
 }
 
 bool Worker::has_died_of_order() const {
-    return page_->begun_order == page_->wanted_order;
+    return shared_->begun_order == shared_->wanted_order;
 }
 
 void Worker::request_stop() {
-    page_->should_stop = true;
+    shared_->should_stop = true;
 }
 
 void Worker::kill(Death::Cause cause) {
@@ -261,7 +261,7 @@ void Worker::kill(Death::Cause cause) {
 }
 
 const Activity& Worker::activity() const {
-    return page_->activity;
+    return shared_->activity;
 }
 
 std::chrono::nanoseconds Worker::cpu_time() const {
@@ -284,7 +284,7 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     output_.trim();
 
     // The worker changes these while we read them.
-    const volatile Activity& activity = page_->activity;
+    const volatile Activity& activity = shared_->activity;
     const Position position{activity.seed, activity.steps};
     if (std::exchange(position_, position) != position || !activity.is_simulating ||
         activity.program == Activity::Program::starting) {

@@ -110,17 +110,17 @@ class Worker {
     const Activity& activity() const;
 
   private:
-    struct Page;
+    struct SharedState;
     using Clock = std::chrono::steady_clock;
     using Position = std::pair<std::uint64_t, std::uint64_t>;  // seed and completed events
 
     [[noreturn]] void work(const Task& task);
-    void carry_out(ByteView order, const Task& task);
+    void run_order(ByteView order, const Task& task);
     void send_orders();
     std::chrono::nanoseconds cpu_time() const;
 
     CapturedOutput output_;
-    Page* page_ = nullptr;  // shared with the process
+    SharedState* shared_ = nullptr;  // shared with the process
     pid_t process_ = -1;
     int socket_ = -1;  // each process has one end
     Bytes unsent_;     // of the orders

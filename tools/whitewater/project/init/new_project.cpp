@@ -33,7 +33,7 @@ Result<std::string> changed_copy(const fs::path& source, const TextPairs& change
 // Returns the last commit that the checkout shares with the main branch of its origin, as a value
 // for --base. Returns an empty string if there is no origin.
 std::string base_in_origin() {
-    const auto branch = git_says(".", "symbolic-ref --quiet --short refs/remotes/origin/HEAD");
+    const auto branch = git_output(".", "symbolic-ref --quiet --short refs/remotes/origin/HEAD");
     return branch && branch->find_first_of("\"\\") == std::string::npos ? *branch + "..." : "";
 }
 

@@ -13,57 +13,57 @@ namespace whitewater::tools {
 namespace {
 
 // The part of a line that gets the style.
-enum class Reach : std::uint8_t { words, second_colon, parenthesis, line, heading };
+enum class Extent : std::uint8_t { words, second_colon, parenthesis, line, heading };
 
-struct Opening {
+struct LineStart {
     std::size_t indent = 0;
     std::string_view words;
     Style style{};
-    Reach reach = Reach::words;
+    Extent extent = Extent::words;
 };
 
-constexpr std::array openings = {
-    Opening{0, "FAILED ", Style::bad},
-    Opening{0, "FAIL ", Style::bad, Reach::parenthesis},
-    Opening{0, "NEW ", Style::bad, Reach::parenthesis},
-    Opening{0, "known ", Style::warning},
-    Opening{0, "gone ", Style::good},
-    Opening{0, "NOT LINEARIZABLE ", Style::bad},
-    Opening{0, "passed", Style::good},
-    Opening{0, "linearizable ", Style::good},
-    Opening{0, "skipped ", Style::warning},
-    Opening{0, "vacuous ", Style::warning},
-    Opening{0, "undecided ", Style::warning},
-    Opening{0, "interrupted", Style::warning},
-    Opening{0, "advice ", Style::warning},
-    Opening{0, "whitewater:", Style::bad},
-    Opening{0, "reproduce with", Style::strong, Reach::heading},
-    Opening{0, "how it happened", Style::strong, Reach::heading},
-    Opening{0, "what happened to ", Style::strong, Reach::heading},
-    Opening{0, "next, ", Style::strong, Reach::heading},
-    Opening{0, "checked ", Style::faint, Reach::line},
-    Opening{0, "ran ", Style::faint, Reach::line},
-    Opening{0, "exempt ", Style::faint, Reach::line},
-    Opening{0, "# ", Style::faint, Reach::line},
-    Opening{2, "safety: ", Style::bad, Reach::second_colon},
-    Opening{2, "not linearizable: ", Style::bad, Reach::second_colon},
-    Opening{2, "liveness: ", Style::bad, Reach::second_colon},
-    Opening{2, "expectation: ", Style::bad, Reach::second_colon},
-    Opening{2, "nondeterministic: ", Style::bad, Reach::second_colon},
-    Opening{2, "internal error: ", Style::bad, Reach::second_colon},
-    Opening{2, "vacuous: ", Style::warning, Reach::second_colon},
-    Opening{2, "undecided: ", Style::warning, Reach::second_colon},
-    Opening{2, "also: ", Style::warning, Reach::second_colon},
-    Opening{2, "known: ", Style::warning, Reach::second_colon},
-    Opening{2, "advice: ", Style::warning, Reach::second_colon},
-    Opening{2, "warning", Style::warning},
-    Opening{2, "gravity:", Style::faint},
-    Opening{2, "id:", Style::faint},
-    Opening{2, "signature: ", Style::faint, Reach::line},
-    Opening{2, "checked", Style::faint, Reach::line},
-    Opening{2, "exempt: ", Style::faint, Reach::line},
-    Opening{2, "whitewater ", Style::command, Reach::line},
-    Opening{7, "whitewater ", Style::command, Reach::line},
+constexpr std::array line_starts = {
+    LineStart{0, "FAILED ", Style::bad},
+    LineStart{0, "FAIL ", Style::bad, Extent::parenthesis},
+    LineStart{0, "NEW ", Style::bad, Extent::parenthesis},
+    LineStart{0, "known ", Style::warning},
+    LineStart{0, "gone ", Style::good},
+    LineStart{0, "NOT LINEARIZABLE ", Style::bad},
+    LineStart{0, "passed", Style::good},
+    LineStart{0, "linearizable ", Style::good},
+    LineStart{0, "skipped ", Style::warning},
+    LineStart{0, "vacuous ", Style::warning},
+    LineStart{0, "undecided ", Style::warning},
+    LineStart{0, "interrupted", Style::warning},
+    LineStart{0, "advice ", Style::warning},
+    LineStart{0, "whitewater:", Style::bad},
+    LineStart{0, "reproduce with", Style::strong, Extent::heading},
+    LineStart{0, "how it happened", Style::strong, Extent::heading},
+    LineStart{0, "what happened to ", Style::strong, Extent::heading},
+    LineStart{0, "next, ", Style::strong, Extent::heading},
+    LineStart{0, "checked ", Style::faint, Extent::line},
+    LineStart{0, "ran ", Style::faint, Extent::line},
+    LineStart{0, "exempt ", Style::faint, Extent::line},
+    LineStart{0, "# ", Style::faint, Extent::line},
+    LineStart{2, "safety: ", Style::bad, Extent::second_colon},
+    LineStart{2, "not linearizable: ", Style::bad, Extent::second_colon},
+    LineStart{2, "liveness: ", Style::bad, Extent::second_colon},
+    LineStart{2, "expectation: ", Style::bad, Extent::second_colon},
+    LineStart{2, "nondeterministic: ", Style::bad, Extent::second_colon},
+    LineStart{2, "internal error: ", Style::bad, Extent::second_colon},
+    LineStart{2, "vacuous: ", Style::warning, Extent::second_colon},
+    LineStart{2, "undecided: ", Style::warning, Extent::second_colon},
+    LineStart{2, "also: ", Style::warning, Extent::second_colon},
+    LineStart{2, "known: ", Style::warning, Extent::second_colon},
+    LineStart{2, "advice: ", Style::warning, Extent::second_colon},
+    LineStart{2, "warning", Style::warning},
+    LineStart{2, "gravity:", Style::faint},
+    LineStart{2, "id:", Style::faint},
+    LineStart{2, "signature: ", Style::faint, Extent::line},
+    LineStart{2, "checked", Style::faint, Extent::line},
+    LineStart{2, "exempt: ", Style::faint, Extent::line},
+    LineStart{2, "whitewater ", Style::command, Extent::line},
+    LineStart{7, "whitewater ", Style::command, Extent::line},
 };
 
 std::string_view variable(const char* name) {
@@ -78,14 +78,14 @@ std::string with_part(std::string_view line, std::size_t begin, std::size_t end,
                        painted(line.substr(begin, end - begin), style), line.substr(end));
 }
 
-std::string with_opening(std::string_view line, const Opening& opening) {
-    const std::size_t behind = opening.indent + opening.words.find_last_not_of(' ') + 1;
-    const std::size_t end = opening.reach == Reach::words          ? behind
-                            : opening.reach == Reach::second_colon ? line.find(':', behind)
-                            : opening.reach == Reach::parenthesis  ? line.find(" (")
+std::string painted_start(std::string_view line, const LineStart& start) {
+    const std::size_t behind = start.indent + start.words.find_last_not_of(' ') + 1;
+    const std::size_t end = start.extent == Extent::words          ? behind
+                            : start.extent == Extent::second_colon ? line.find(':', behind)
+                            : start.extent == Extent::parenthesis  ? line.find(" (")
                                                                    : line.size();
-    return (opening.reach == Reach::heading ? "\n" : "") +
-           with_part(line, opening.indent, end, opening.style);
+    return (start.extent == Extent::heading ? "\n" : "") +
+           with_part(line, start.indent, end, start.style);
 }
 
 // Returns true for the line above a step of an explanation: "12  at 0.5s, event 7".
@@ -113,9 +113,9 @@ std::string painted(std::string_view text, Style style) {
 std::string highlighted(std::string_view line) {
     const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
     const std::string_view words = line.substr(indent);
-    for (const Opening& opening : openings)
-        if (opening.indent == indent && words.starts_with(opening.words))
-            return with_opening(line, opening);
+    for (const LineStart& start : line_starts)
+        if (start.indent == indent && words.starts_with(start.words))
+            return painted_start(line, start);
     if (is_numbered(words))
         return with_part(line, indent, std::string_view::npos,
                          words.find("<-") == std::string_view::npos ? Style::faint : Style::bad);

@@ -19,7 +19,7 @@ namespace whitewater::tools {
 namespace {
 
 // Becomes the command, in a group of its own so that everything it starts can be ended.
-[[noreturn]] void become(const std::string& command, int input, int output, int errors) {
+[[noreturn]] void exec_command(const std::string& command, int input, int output, int errors) {
     setpgid(0, 0);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     dup2(input, STDIN_FILENO);
@@ -47,7 +47,7 @@ class Pipes final : public Transport {
         CHECK(has_pipes, "cannot start '{}': {}", command, std::strerror(errno));
         std::signal(SIGPIPE, SIG_IGN);
         process_ = fork();
-        if (process_ == 0) become(command, input[0], output[1], errors);
+        if (process_ == 0) exec_command(command, input[0], output[1], errors);
         close(input[0]);
         close(output[1]);
         to_ = input[1];

@@ -16,7 +16,7 @@ constexpr int turns_to_move = 8;  // the kernel looks for an idle core whenever 
 
 SharedCore::SharedCore() {
     ::sched_getaffinity(0, sizeof allowed_, &allowed_);
-    stay_here();
+    pin_to_current_core();
 }
 
 SharedCore::~SharedCore() {
@@ -30,7 +30,7 @@ void SharedCore::note_turn() {
         free_turns_ = turns_to_move;
     } else if (--free_turns_ == 0) {
         const cpu_set_t before = chosen_;
-        stay_here();
+        pin_to_current_core();
         if (CPU_EQUAL(&before, &chosen_)) return;
         for (const pid_t program : descendants_of(::getpid()).processes)
             for (const pid_t thread : threads_of(program))
@@ -38,7 +38,7 @@ void SharedCore::note_turn() {
     }
 }
 
-void SharedCore::stay_here() {
+void SharedCore::pin_to_current_core() {
     next_choice_ = std::chrono::steady_clock::now() + time_on_a_core;
     const int core = ::sched_getcpu();
     if (core < 0) return;

@@ -23,7 +23,7 @@ class SharedCore {
     void note_turn();
 
   private:
-    void stay_here();
+    void pin_to_current_core();
     void allow_all() const;
 
     cpu_set_t allowed_{};

@@ -144,7 +144,7 @@ class Comparer {
 
     // Returns true if a message was sent at the same time in both runs, but arrived or was lost
     // differently. Only the network decides that, unless the receiver was down.
-    bool is_fate(const Pair& pair) const {
+    bool is_network_difference(const Pair& pair) const {
         const auto is_by_network = [](const Record& record) {
             const bool is_of_receiver =
                 record.kind == Kind::drop &&
@@ -159,7 +159,7 @@ class Comparer {
         Difference difference{kind_of(pair), pair.a, pair.b, explanation(pair)};
         if (is_script(pair)) {
             difference.root = explanation_of_script(pair, difference.root);
-        } else if (difference.root == unreached || is_fate(pair)) {
+        } else if (difference.root == unreached || is_network_difference(pair)) {
             difference.root = static_cast<std::uint32_t>(result_.roots.size());
             result_.roots.push_back(result_.differences.size());
         }

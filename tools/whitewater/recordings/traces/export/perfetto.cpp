@@ -48,7 +48,7 @@ class PerfettoStates {
                 record.kind == Kind::file_synced ? "durable" : "failed");
         if (record.kind == Kind::crash)
             for (auto at = syncs_.lower_bound({record.node, 0, 0});
-                 at != syncs_.end() && at->second.spot.node == record.node;)
+                 at != syncs_.end() && at->second.point.node == record.node;)
                 end(syncs_.extract(at++), now, "cut short by a crash");
         const Key operation{nobody, 0, record.op.value};
         if (formatter_.kind_of(record) == "invoke") begin(operations_, operation, record, text);
@@ -91,7 +91,7 @@ class PerfettoStates {
   private:
     // A sync or operation that has not ended.
     struct Open {
-        Spot spot;
+        TrackPoint point;
         std::string name;
         sim::Seq event = 0;
     };
@@ -138,15 +138,15 @@ class PerfettoStates {
     void end(const OpenSlices::node_type& slice, Time now, const std::string& ending) {
         if (slice.empty()) return;
         const Open& open = slice.mapped();
-        const NodeId id = open.spot.node;
-        taken_lanes_[id][open.spot.lane] = false;
+        const NodeId id = open.point.node;
+        taken_lanes_[id][open.point.lane] = false;
         if (!(is_node(id) ? is_shown(id, "sync_begun", "sync_done") ||
                                 is_shown(id, "file_call", "file_synced")
                           : is_shown(id, "invoke", "result")))
             return;
         const std::string args = fmt::format(R"({{"event":{},"ending":{}}})", open.event,
                                              json_string(printable(ending)));
-        write(open.spot, now, {open.name, is_node(id) ? "disk" : "operation", args});
+        write(open.point, now, {open.name, is_node(id) ? "disk" : "operation", args});
     }
 
     void update_role(NodeId id, Time now) {
@@ -165,10 +165,10 @@ class PerfettoStates {
             write({id, Track::role, server.since}, now, {server.state, "role"});
     }
 
-    void write(Spot spot, Time until, const PerfettoLabel& label) {
-        spot.time = std::max(spot.time, filter_.from);
+    void write(TrackPoint point, Time until, const PerfettoLabel& label) {
+        point.time = std::max(point.time, filter_.from);
         until = std::min(until, filter_.to);
-        if (until >= spot.time) events_.slice(spot, until - spot.time, label);
+        if (until >= point.time) events_.slice(point, until - point.time, label);
     }
 
     const EventFormatter& formatter_;
@@ -229,13 +229,13 @@ void write_event(const Record& record, const EventFormatter& formatter,
         return events.instant({record.node, own, record.time},
                               kind == "violation" ? all_tracks : track, label);
     }
-    const Spot spot{record.node, Track::messages, record.time};
-    events.slice(spot, microseconds(1), label);
+    const TrackPoint point{record.node, Track::messages, record.time};
+    events.slice(point, microseconds(1), label);
     for (auto at = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
          at != arrows.end() && at->first == record.seq; ++at)
-        events.arrow_begin(spot, at->second);
+        events.arrow_begin(point, at->second);
     if (std::binary_search(arrows.begin(), arrows.end(), Arrow{record.msg, record.seq}))
-        events.arrow_end(spot, record.seq);
+        events.arrow_end(point, record.seq);
 }
 
 void write_names(NodeId id, std::size_t lanes, PerfettoEvents& events) {

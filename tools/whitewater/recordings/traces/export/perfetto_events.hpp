@@ -14,7 +14,7 @@ namespace whitewater::tools {
 enum class Track : std::uint32_t { none, role, messages, happenings, disk, lanes };
 
 // The track and time of an event.
-struct Spot {
+struct TrackPoint {
     NodeId node;
     Track track{};
     Time time{};
@@ -33,50 +33,52 @@ class PerfettoEvents {
     explicit PerfettoEvents(TextBuffer& buffer) : buffer_(buffer) {}
 
     // Names the track or, if it is Track::none, its process.
-    void name(const Spot& spot, std::string_view text) {
-        const bool is_process = spot.track == Track::none;
+    void name(const TrackPoint& point, std::string_view text) {
+        const bool is_process = point.track == Track::none;
         const std::string what = is_process ? "process" : "thread";
         std::string args = R"({"name":)";
         sim::append_string(args, text);
-        write('M', spot, {what + "_name", "", args + "}"});
-        args = fmt::format(R"({{"sort_index":{}}})", is_process ? spot.node.value : track_of(spot));
-        write('M', spot, {what + "_sort_index", "", args});
+        write('M', point, {what + "_name", "", args + "}"});
+        args =
+            fmt::format(R"({{"sort_index":{}}})", is_process ? point.node.value : track_of(point));
+        write('M', point, {what + "_sort_index", "", args});
     }
 
-    void slice(const Spot& spot, Duration length, const PerfettoLabel& label) {
-        write('X', spot, label, fmt::format(R"(,"dur":{})", length.us));
+    void slice(const TrackPoint& point, Duration length, const PerfettoLabel& label) {
+        write('X', point, label, fmt::format(R"(,"dur":{})", length.us));
     }
     // An instant marks its own track, or draws a line across all tracks.
     enum class Scope : char { track = 't', all_tracks = 'g' };
-    void instant(const Spot& spot, Scope scope, const PerfettoLabel& label) {
-        write('i', spot, label, fmt::format(R"(,"s":"{}")", static_cast<char>(scope)));
+    void instant(const TrackPoint& point, Scope scope, const PerfettoLabel& label) {
+        write('i', point, label, fmt::format(R"(,"s":"{}")", static_cast<char>(scope)));
     }
-    void counter(const Spot& spot, std::string_view field, std::uint64_t value) {
-        write('C', spot, {std::string(field), "", fmt::format(R"({{"value":{}}})", value)});
+    void counter(const TrackPoint& point, std::string_view field, std::uint64_t value) {
+        write('C', point, {std::string(field), "", fmt::format(R"({{"value":{}}})", value)});
     }
     // These begin and end the arrow `id`. Each call attaches to the last slice written at `spot`.
-    void arrow_begin(const Spot& spot, std::uint64_t id) {
-        write('s', spot, {"message", "message"}, fmt::format(R"(,"id":{})", id));
+    void arrow_begin(const TrackPoint& point, std::uint64_t id) {
+        write('s', point, {"message", "message"}, fmt::format(R"(,"id":{})", id));
     }
-    void arrow_end(const Spot& spot, std::uint64_t id) {
-        write('f', spot, {"message", "message"}, fmt::format(R"(,"id":{},"bp":"e")", id));
+    void arrow_end(const TrackPoint& point, std::uint64_t id) {
+        write('f', point, {"message", "message"}, fmt::format(R"(,"id":{},"bp":"e")", id));
     }
 
   private:
-    static std::uint32_t track_of(const Spot& spot) {
-        return static_cast<std::uint32_t>(spot.track) + spot.lane;
+    static std::uint32_t track_of(const TrackPoint& point) {
+        return static_cast<std::uint32_t>(point.track) + point.lane;
     }
 
     // `more` has further members of the object, each after a comma.
-    void write(char phase, const Spot& spot, const PerfettoLabel& label,
+    void write(char phase, const TrackPoint& point, const PerfettoLabel& label,
                std::string_view more = "") {
         // The format identifies processes and threads by numbers that are unique in the file.
         constexpr std::uint32_t tracks_per_process = 4096;
-        const std::uint32_t process = spot.node == nobody ? max_addresses : spot.node.value;
+        const std::uint32_t process = point.node == nobody ? max_addresses : point.node.value;
         std::string& line = buffer_.text();
         line += std::exchange(has_any_, true) ? ",\n" : "\n";
         fmt::format_to(std::back_inserter(line), R"({{"ph":"{}","pid":{},"tid":{},"ts":{},"name":)",
-                       phase, process, process * tracks_per_process + track_of(spot), spot.time.us);
+                       phase, process, process * tracks_per_process + track_of(point),
+                       point.time.us);
         sim::append_string(line, label.name);
         if (!label.category.empty()) line += R"(,"cat":")" + label.category + '"';
         if (!label.args.empty()) line.append(R"(,"args":)") += label.args;

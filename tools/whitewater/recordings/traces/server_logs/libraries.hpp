@@ -25,10 +25,10 @@ class LibraryLines {
 
   private:
     struct Server {
-        std::int64_t time = 0;  // of its latest event
-        raft::Term candidacy;   // 0 unless it is a candidate
-        raft::Term led;         // the latest
-        int falls = 0;          // how often its term went back
+        std::int64_t time = 0;   // of its latest event
+        raft::Term candidacy;    // 0 unless it is a candidate
+        raft::Term led;          // the latest
+        int term_decreases = 0;  // how often its term went back
     };
 
     void take_etcd(ServerEvent event, std::string_view message);

@@ -162,7 +162,7 @@ void LibraryLines::take_etcd(ServerEvent event, LogText message) {
     if (const LogText id = word_after(message, "newRaft "); !id.empty()) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
-        servers_[{event.server, event.group}].falls = 0;
+        servers_[{event.server, event.group}].term_decreases = 0;
         return file_.add_gap(std::string(id));
     }
     const LogText role = etcd_role(message);
@@ -280,7 +280,7 @@ void LibraryLines::add(ServerEvent event) {
     // likely those of two groups than of one server that forgets its term twice.
     if (last != nullptr && event.term < last->term) {
         event.follows_gap |= server.time < before;
-        if (!event.follows_gap && ++server.falls > 1) excuse_new_run();
+        if (!event.follows_gap && ++server.term_decreases > 1) excuse_new_run();
     }
     if (event.kind == LogKind::leader) server.led = event.term;
     file_.add(event);

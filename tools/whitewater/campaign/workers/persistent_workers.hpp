@@ -1,7 +1,7 @@
 // Workers that outlive their pool, so that the programs which they have started stay alive.
 //
 // A JVM needs half a second to start, and many runs before it is fast. So all pools of a campaign
-// share one crew: the search, and in between each round of the shrinker.
+// share these workers: that of the search, and in between that of each round of the shrinker.
 #pragma once
 
 #include <memory>
@@ -14,10 +14,10 @@ namespace whitewater::tools {
 
 class Pool;
 
-class Crew {
+class PersistentWorkers {
   public:
     // Ends the workers, because each knows only the task with which it has started.
-    // REQUIRES: the crew has no pool.
+    // REQUIRES: no pool is using the workers.
     void set_task(Task task) {
         idle_.clear();
         task_ = std::move(task);

@@ -1,5 +1,5 @@
 // Writes a run as the input of a task, and reads it in the worker.
-#include "tools/whitewater/campaign/workers/crew_task.hpp"
+#include "tools/whitewater/campaign/workers/persistent_task.hpp"
 
 #include <utility>
 
@@ -19,7 +19,7 @@ Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task) {
     return input;
 }
 
-Task crew_task(const scenarios::RunOptions& options, Task search) {
+Task persistent_task(const scenarios::RunOptions& options, Task search) {
     return [options, search = std::move(search)](const Assignment& assignment) {
         if (assignment.input.empty()) return search(assignment);
         Reader from(assignment.input);

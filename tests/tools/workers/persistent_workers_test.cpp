@@ -1,4 +1,4 @@
-// Tests that pools share the workers of a crew, and that no outcome goes to the wrong seed.
+// Tests that pools share persistent workers, and that no outcome goes to the wrong seed.
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -7,7 +7,7 @@
 
 #include "tools/whitewater/campaign/workers/pool.hpp"
 
-namespace whitewater::tools::crew_test {
+namespace whitewater::tools::persistent_workers_test {
 namespace {
 
 // Answers with its process and the size of its input. Seed 101 never ends by itself, and dies when
@@ -25,9 +25,9 @@ Bytes tell_process(const Assignment& assignment) {
     return answer;
 }
 
-class CrewTest : public ::testing::Test {
+class PersistentWorkersTest : public ::testing::Test {
   protected:
-    CrewTest() { crew.set_task(tell_process); }
+    PersistentWorkersTest() { workers.set_task(tell_process); }
 
     void expect_next(Pool& pool, std::uint64_t seed, std::uint64_t input_size = 0) {
         const Outcome outcome = pool.next().value_or(Outcome());
@@ -37,16 +37,16 @@ class CrewTest : public ::testing::Test {
         EXPECT_EQ(from.u64(), input_size);
     }
 
-    Crew crew;
+    PersistentWorkers workers;
     std::set<std::uint64_t> processes;
 };
 
-TEST_F(CrewTest, ServesASearchAndThePoolsThatInterruptItWithOneProcess) {
+TEST_F(PersistentWorkersTest, ServesASearchAndThePoolsThatInterruptItWithOneProcess) {
     constexpr std::size_t large = 1'000'000;
-    Pool search({{0, 1, 30}}, crew, {.batch = 4});
+    Pool search({{0, 1, 30}}, workers, {.batch = 4});
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         expect_next(search, seed);
-        Pool round({{0, 50, 60}}, crew,
+        Pool round({{0, 50, 60}}, workers,
                    {.input_of = [](std::uint64_t of) { return Bytes(large + of); }});
         expect_next(round, 50, large + 50);
     }
@@ -54,18 +54,18 @@ TEST_F(CrewTest, ServesASearchAndThePoolsThatInterruptItWithOneProcess) {
     EXPECT_EQ(processes.size(), 1U);
 }
 
-TEST_F(CrewTest, BlamesNoSeedForADeathInARecalledOrder) {
+TEST_F(PersistentWorkersTest, BlamesNoSeedForADeathInARecalledOrder) {
     for (int round = 0; round < 20; ++round) {
-        Pool pool({{0, 100, 101}}, crew, {.batch = 2});
+        Pool pool({{0, 100, 101}}, workers, {.batch = 2});
         expect_next(pool, 100);
     }
 }
 
-TEST_F(CrewTest, ReplacesAWorkerWhoseProgramHasEnded) {
-    Pool pool({{0, 199, 202}}, crew, {.batch = 4});
+TEST_F(PersistentWorkersTest, ReplacesAWorkerWhoseProgramHasEnded) {
+    Pool pool({{0, 199, 202}}, workers, {.batch = 4});
     for (std::uint64_t seed = 199; seed <= 202; ++seed) expect_next(pool, seed);
     EXPECT_EQ(processes.size(), 2U);
 }
 
 }  // namespace
-}  // namespace whitewater::tools::crew_test
+}  // namespace whitewater::tools::persistent_workers_test

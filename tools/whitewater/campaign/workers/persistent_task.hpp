@@ -1,4 +1,4 @@
-// Lets the workers of a crew run scenarios that were made after they had started.
+// Lets persistent workers run scenarios that were made after those workers had started.
 #pragma once
 
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -11,6 +11,6 @@ namespace whitewater::tools {
 Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task);
 
 // Returns a task that answers such inputs like task_of(), and passes other seeds to `search`.
-Task crew_task(const scenarios::RunOptions& options, Task search);
+Task persistent_task(const scenarios::RunOptions& options, Task search);
 
 }  // namespace whitewater::tools
