@@ -139,10 +139,10 @@ class Runner {
     void show_progress(std::string detail) {
         const double part = static_cast<double>(tally().runs) /
                             (static_cast<double>(seeds().last - seeds().first) + 1);
-        progress_.show({watch_.elapsed(),
-                        (static_cast<double>(current_) + part) /
-                            static_cast<double>(options_.scenarios.size()),
-                        summary_.total().runs, summary_.total().failed, std::move(detail)});
+        progress_.show(
+            {watch_.elapsed(),
+             fraction_of(static_cast<double>(current_) + part, options_.scenarios.size()),
+             summary_.total().runs, summary_.total().failed, std::move(detail)});
     }
 
     // On a terminal, the line of progress does this.

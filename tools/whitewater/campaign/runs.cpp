@@ -145,10 +145,8 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     task.options.recording = &features;
     task.options.consensus = meter.watching(task.options.consensus);
     ScenarioAnswer answer = simulate(scenario, task, assignment);
-    Writer writer(answer.trace);  // these values take the place of a trace
-    write_value(features.worked(), writer);
-    write_value(meter.exemptions(), writer);
-    write_value(meter.counts(), writer);
+    // A search records no trace, so these values travel in its place; record_of() reads them.
+    answer.trace = serialized(features.worked(), meter.exemptions(), meter.counts());
     return answer;
 }
 

@@ -94,14 +94,11 @@ void Search::show_progress() {
     }
     if (!is_on_terminal_ && passed < last_log_line_ + log_interval) return;
     last_log_line_ = passed;
-    const auto ratio = [](auto a, auto b) {
-        return static_cast<double>(a) / static_cast<double>(b);
-    };
     const Duration elapsed = at_start_.elapsed + passed;
-    const double of_time = plan_.lasting ? ratio(elapsed.us, plan_.lasting->us) : 0;
-    const double done = std::min(std::max(of_time, ratio(progress_.runs, plan_.size())), 1.0);
-    const std::string speed =
-        fmt::format("{:.0f} runs/s", 1e6 * ratio(progress_.runs - at_start_.runs, passed.us + 1));
+    const double of_time = plan_.lasting ? fraction_of(elapsed.us, plan_.lasting->us) : 0;
+    const double done = std::min(std::max(of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
+    const std::string speed = fmt::format(
+        "{:.0f} runs/s", 1e6 * fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
     const Summary& summary = pipeline_.summary();
     if (is_on_terminal_)
         pipeline_.line().show({elapsed, done, progress_.runs, summary.total().failed, speed});

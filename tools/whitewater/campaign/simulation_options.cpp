@@ -193,13 +193,13 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
 }
 
 bool names_raft(const Parsed& parsed) {
-    return parsed.options.count("raft") != 0 || parsed.options.count("raft-command") != 0;
+    return parsed.has("raft") || parsed.has("raft-command");
 }
 
 BuildRequest build_request_of(const Parsed& parsed) {
     return {.version = text_of(parsed, "raft-version"),
             .checkout = text_of(parsed, "raft-source"),
-            .has_coverage = parsed.options.count("coverage") != 0};
+            .has_coverage = parsed.has("coverage")};
 }
 
 std::optional<Diagnostic> option_without_library(const Parsed& parsed) {

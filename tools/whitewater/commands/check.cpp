@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <chrono>
 #include <optional>
-#include <sstream>
 #include <variant>
 
 #include "scenarios/language/quantity.hpp"
@@ -88,10 +87,9 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
         " client op key group value result expected swapped start end outcome error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
     linearizability::Renamings renamings;
-    if (parsed.options.count("field") == 0) return renamings;
+    if (!parsed.has("field")) return renamings;
     for (const std::string& list : parsed.options["field"].as<Words>()) {
-        std::istringstream pairs(list);
-        for (std::string pair; std::getline(pairs, pair, ',');) {
+        for (const std::string& pair : pieces_of(list, ',')) {
             const std::string ours = linearizability::in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
                                   linearizability::is_known_operation(ours) ||
@@ -153,10 +151,10 @@ int check_command(const Words& words) {
     std::vector<Diagnostic> errors;
     const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
     if (!errors.empty()) return report_errors(errors);
-    const ExplainMode explain = parsed.options.count("explain") != 0 ? ExplainMode::with_explanation
-                                                                     : ExplainMode::findings_only;
+    const ExplainMode explain =
+        parsed.has("explain") ? ExplainMode::with_explanation : ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
-    const bool is_together = parsed.options.count("together") != 0;
+    const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
     if (!renamings) return report_errors(renamings.errors());
     Inputs all = read_inputs(parsed.files, options.format,

@@ -23,7 +23,7 @@ std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
     for (const std::string option : {"known", "link", "name"})
         if (parsed.options.count(option) != 0 && text_of(parsed, option.c_str()).empty())
             return about("--" + option, "its value is empty");
-    if (parsed.options.count("link") != 0 && parsed.options.count("known") == 0)
+    if (parsed.has("link") && !parsed.has("known"))
         return about("--link", "belongs to a known failure; add --known REASON");
     const std::string name = text_of(parsed, "name");
     const auto is_plain = [](unsigned char c) {

@@ -52,7 +52,7 @@ int list_command(const Words& words) {
     options.add_options()(
         "rafts", "list the libraries that --raft can name, their versions, and their adapters");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    if (parsed.options.count("rafts") != 0) return list_rafts(parsed);
+    if (parsed.has("rafts")) return list_rafts(parsed);
     if (parsed.files.empty()) parsed.files = {"@all"};
 
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);

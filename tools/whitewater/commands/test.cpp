@@ -42,7 +42,7 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
     };
     for (std::string& file : parsed.files) fix(file);
     for (const char* option : {"out", "resume", "junit", "markdown", "raft", "raft-source"})
-        if (parsed.options.count(option) != 0) fix(parsed.options.at(option).as<std::string>());
+        if (parsed.has(option)) fix(parsed.options.at(option).as<std::string>());
     if (std::error_code none; fs::exists(text_of(parsed, "base"), none))
         fix(parsed.options.at("base").as<std::string>());
     fs::current_path(project.path_of("."));
@@ -71,7 +71,7 @@ bool has_foreign_files(const fs::path& folder) {
 
 std::string folder_of_results(const Parsed& parsed) {
     for (const char* option : {"resume", "out"})
-        if (parsed.options.count(option) != 0) return text_of(parsed, option);
+        if (parsed.has(option)) return text_of(parsed, option);
     const fs::path folder = CampaignFolder::create_numbered();
     const fs::path ignore = folder.parent_path() / ".gitignore";
     std::error_code none;
@@ -111,9 +111,8 @@ int test_command(const Words& words) {
         .needs_file = false};
     Parsed parsed;
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;
-    const bool resumes = parsed.options.count("resume") != 0;
-    if (resumes && parsed.options.count("out") != 0 &&
-        text_of(parsed, "out") != text_of(parsed, "resume"))
+    const bool resumes = parsed.has("resume");
+    if (resumes && parsed.has("out") && text_of(parsed, "out") != text_of(parsed, "resume"))
         return report_errors({about("--out", "a test stays in the folder that --resume names")});
     Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());

@@ -112,7 +112,7 @@ int view_command(const Words& words) {
     const Words named = parsed.files;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);
-    const bool is_named = parsed.options.count("output") != 0;
+    const bool is_named = parsed.has("output");
     if (is_named && parsed.files.size() > 1)
         return report_errors(
             {about("--output",

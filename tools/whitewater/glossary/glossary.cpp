@@ -16,21 +16,13 @@
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
 namespace {
 
 using Glossary = std::vector<GlossaryEntry>;
-
-Words pieces_of(std::string_view text, char separator) {
-    Words pieces;
-    while (!text.empty()) {
-        pieces.emplace_back(text.substr(0, text.find(separator)));
-        text.remove_prefix(std::min(pieces.back().size() + 1, text.size()));
-    }
-    return pieces;
-}
 
 // The name of a function, such as send(), keeps its small letter.
 std::string as_sentence(std::string_view clause) {

@@ -47,10 +47,6 @@ SimulationOptions options_of_example(const TestPlan& test, const KeptExample& ex
     return options;
 }
 
-double share(std::uint64_t part, std::uint64_t whole) {
-    return static_cast<double>(part) / static_cast<double>(whole);
-}
-
 }  // namespace
 
 TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
@@ -130,7 +126,7 @@ void TestRuns::retry_kept() {
 scenarios::Retrial TestRuns::retry(std::size_t index, const KeptExample& example) {
     const KeptFailure& kept = test_.kept[index];
     const SimulationOptions options = options_of_example(test_, example);
-    const auto report = [&] { show_progress(share(index, test_.kept.size()), kept.folder); };
+    const auto report = [&] { show_progress(fraction_of(index, test_.kept.size()), kept.folder); };
     report();
     const auto executor = [&](const std::set<std::string>& known) {
         return std::make_unique<PoolExecutor>(knowing(options, known), report);
@@ -159,7 +155,7 @@ void TestRuns::run_scenarios() {
     const auto next_after = [&](const RunId& run, ScenarioAnswer answer) {
         const Scenario& scenario = scenario_of(run);
         if (was_interrupted(answer.result)) return Next::nothing;
-        show_progress(share(run.scenario - first_file_, all.size()), scenario.source.file);
+        show_progress(fraction_of(run.scenario - first_file_, all.size()), scenario.source.file);
         excuse_expected(scenario, answer.result);
         for (FailedRun& each : answer.failures)
             each.signs = within(scenario, each.finding, each.signs);

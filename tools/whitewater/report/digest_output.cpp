@@ -52,8 +52,8 @@ void add_digest_options(po::options_description& options, const char* json) {
 }
 
 DigestOptions digest_options_in(const Parsed& parsed) {
-    return {.verbose = parsed.options.count("verbose") != 0,
-            .json = parsed.options.count("json") != 0,
+    return {.verbose = parsed.has("verbose"),
+            .json = parsed.has("json"),
             .markdown_file = text_of(parsed, "markdown"),
             .junit_file = text_of(parsed, "junit")};
 }

@@ -23,6 +23,10 @@ class Stopwatch {
     std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
+double fraction_of(auto part, auto whole) {
+    return static_cast<double>(part) / static_cast<double>(whole);
+}
+
 struct Progress {
     Duration elapsed;
     double done = 0;  // from 0 to 1

@@ -83,6 +83,15 @@ std::string_view take_line(std::string_view& text) {
     return line;
 }
 
+Words pieces_of(std::string_view text, char separator) {
+    Words pieces;
+    while (!text.empty()) {
+        pieces.emplace_back(text.substr(0, text.find(separator)));
+        text.remove_prefix(std::min(pieces.back().size() + 1, text.size()));
+    }
+    return pieces;
+}
+
 std::string counted(std::uint64_t count, const char* what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }

@@ -13,6 +13,9 @@ namespace whitewater::tools {
 // Removes the first line and its line break from the text, and returns the line.
 std::string_view take_line(std::string_view& text);
 
+// Splits the text at each separator. A separator at its end adds no empty piece.
+Words pieces_of(std::string_view text, char separator);
+
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
 

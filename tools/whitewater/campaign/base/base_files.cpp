@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <map>
-#include <sstream>
 
 #include "sim/base/hash.hpp"
 #include "sim/base/lines.hpp"
@@ -14,6 +13,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/shell.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -21,11 +21,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
-Words items_of(const std::optional<std::string>& list) {
-    Words items;
-    std::istringstream text(list.value_or(""));
-    for (std::string item; std::getline(text, item, '\0');) items.push_back(item);
-    return items;
+// Returns the items that git lists for these arguments, which include -z; none if it fails.
+Words git_list(const fs::path& folder, const std::string& arguments) {
+    return pieces_of(git_output(folder, arguments).value_or(""), '\0');
 }
 
 // `git archive` would leave out what is marked export-ignore, and `git worktree` writes to .git. An
@@ -45,7 +43,7 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
                                            commit, repository.string()));
     fs::remove(index);
     // A submodule is "160000 commit HASH", a tab, and its path.
-    for (const std::string& entry : items_of(git_output(repository, "ls-tree -r -z " + commit))) {
+    for (const std::string& entry : git_list(repository, "ls-tree -r -z " + commit)) {
         const std::size_t tab = entry.find('\t');
         const std::size_t hash = entry.rfind(' ', tab) + 1;
         const fs::path path = entry.substr(tab + 1);
@@ -82,8 +80,7 @@ void remove_build_folders(CopyPlan& plan) {
 // Leaves out what git ignores. The results of earlier builds may point back into the folder.
 CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
-    const Words listed =
-        items_of(git_output(folder, "ls-files -z --cached --others --exclude-standard"));
+    const Words listed = git_list(folder, "ls-files -z --cached --others --exclude-standard");
     if (listed.empty()) add_all_files(folder, "", plan);
     for (const std::string& name : listed) {
         const fs::file_status status = fs::symlink_status(folder / name);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/base/hash.hpp"
+#include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
 
@@ -99,9 +100,7 @@ std::vector<std::pair<VersionComparison::OpenSuspect*, Trial>> VersionComparison
 void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget) {
     Scoreboard board(suspects);
     std::vector<OpenSuspect> undecided = repeat_with_base(suspects, board);
-    const auto report = [&] {
-        report_(std::min(1.0, static_cast<double>(spent_) / static_cast<double>(budget)));
-    };
+    const auto report = [&] { report_(std::min(1.0, fraction_of(spent_, budget))); };
     while (!options_.is_interrupted()) {
         const auto round = next_round(undecided, board, budget);
         if (round.empty()) break;
@@ -147,9 +146,7 @@ AlteredRuns VersionComparison::count_altered(std::vector<PassedRun> runs) {
         std::vector<Trial> trials;
         for (std::size_t i = sum.repeated; i < runs.size() && trials.size() < at_once; ++i)
             trials.push_back({runs[i].run, {}, runs[i].events + 1});
-        const auto report = [&] {
-            report_(static_cast<double>(sum.repeated) / static_cast<double>(runs.size()));
-        };
+        const auto report = [&] { report_(fraction_of(sum.repeated, runs.size())); };
         for (const RunResult& result : base_.run(trials, report)) {
             const PassedRun& original = runs[sum.repeated++];
             spent_ += result.figures.records;

@@ -123,12 +123,8 @@ class TwinRun {
         how.trace = &trace;
         how.consensus = twins.factory();
         scenarios::run(scenario_, how);
-        Bytes bytes;
-        if (!twins.difference()) return bytes;
-        Writer to(bytes);
-        write_value(in_words(*twins.difference(), event), to);
-        write_value(twins.difference()->is_tick, to);
-        return bytes;
+        if (!twins.difference()) return {};
+        return serialized(in_words(*twins.difference(), event), twins.difference()->is_tick);
     }
 
     const scenarios::Scenario& scenario_;

@@ -86,13 +86,7 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials,
     const PoolOptions how{.jobs = options_.jobs,
                           .is_interrupted = options_.is_interrupted,
                           .report = [&report](const Activity&) { report(); },
-                          .input_of =
-                              [&trials](std::uint64_t position) {
-                                  Bytes input;
-                                  Writer to(input);
-                                  write_value(trials[position], to);
-                                  return input;
-                              }};
+                          .input_of = [&trials](std::uint64_t i) { return serialized(trials[i]); }};
     Pool pool = version_->is_program() ? Pool(work, persistent_, how) : Pool(work, task(), how);
     std::vector<RunResult> results;
     while (const std::optional<Outcome> outcome = pool.next()) {

@@ -8,15 +8,8 @@
 namespace whitewater::tools {
 
 Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task) {
-    Bytes input;
-    Writer to(input);
-    write_value(print(scenario), to);
-    write_value(scenario.source.file, to);
-    write_value(task.options.max_events, to);
-    write_value(task.options.until, to);
-    write_value(task.options.known, to);
-    write_value(task.is_recorded, to);
-    return input;
+    return serialized(print(scenario), scenario.source.file, task.options.max_events,
+                      task.options.until, task.options.known, task.is_recorded);
 }
 
 Task persistent_task(const scenarios::RunOptions& options, Task search) {

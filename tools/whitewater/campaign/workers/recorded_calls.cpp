@@ -1,7 +1,7 @@
 // Passes the calls through a file in memory, which outlives the worker.
 #include <unistd.h>
 
-#include <algorithm>
+#include <cstdint>
 
 #include "sim/base/check.hpp"
 #include "tools/whitewater/adapters/guest/captured_output.hpp"
@@ -16,19 +16,15 @@ using scenarios::CallPart;
 namespace {
 
 void append_call_part(int file, const CallPart& part) {
-    Bytes bytes;
-    Writer to(bytes);
-    write_value(part, to);
+    const Bytes bytes = serialized(part);
     const ssize_t written = ::write(file, bytes.data(), bytes.size());
     CHECK(written == static_cast<ssize_t>(bytes.size()), "there is no memory for the calls");
 }
 
-std::vector<CallPart> call_parts_in(int file) {
-    Bytes bytes(static_cast<std::size_t>(std::max<off_t>(::lseek(file, 0, SEEK_END), 0)));
-    bytes.resize(static_cast<std::size_t>(
-        std::max<ssize_t>(::pread(file, bytes.data(), bytes.size(), 0), 0)));
+std::vector<CallPart> call_parts_in(const CapturedOutput& file) {
+    const std::string bytes = file.text(INT64_MAX / 2);
     std::vector<CallPart> parts;
-    for (Reader from(bytes); from.ok() && !from.at_end();) {
+    for (Reader from(as_bytes(bytes)); from.ok() && !from.at_end();) {
         auto part = read_value<CallPart>(from);
         if (from.ok()) parts.push_back(std::move(part));
     }
@@ -51,7 +47,7 @@ Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions
     };
     const Assignment assignment{0, run.scenario.setup.seed, nullptr};
     Bytes binary = trace_of(outcome_alone(task, assignment), alone, options);
-    run.calls = call_parts_in(calls.file());
+    run.calls = call_parts_in(calls);
     if (!binary.empty()) run.trace = trace_in(binary);
     return binary;
 }

@@ -65,6 +65,15 @@ void write_value(Value value, Writer& to) {
     }
 }
 
+// Returns the bytes that write_value() writes for each of the values, in order.
+template <class... Value>
+Bytes serialized(const Value&... values) {
+    Bytes bytes;
+    Writer to(bytes);
+    (write_value(values, to), ...);
+    return bytes;
+}
+
 // Reads what write_value() wrote. If something is missing, `from` is no longer ok().
 template <class Value>
 Value read_value(Reader& from) {

@@ -119,12 +119,9 @@ ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
 }
 
 Bytes to_bytes(const ScenarioAnswer& answer) {
-    Bytes bytes;
+    Bytes bytes =
+        serialized(answer.result, answer.ingredients, answer.failures, answer.has_continued);
     Writer writer(bytes);
-    write_value(answer.result, writer);
-    write_value(answer.ingredients, writer);
-    write_value(answer.failures, writer);
-    write_value(answer.has_continued, writer);
     if (answer.has_continued) write_value(answer.continued_run, writer);
     writer.raw(answer.trace);
     return bytes;
