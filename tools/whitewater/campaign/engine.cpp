@@ -20,8 +20,9 @@ bool was_killed_from_outside(const Outcome& outcome) {
     return death && death->cause == Death::Cause::signal && death->code == SIGKILL;
 }
 
-// At a time limit, Slurm and systemd send SIGTERM to each process of the job. If that has ended the
-// program under test, the run must be repeated, and not saved as a failure.
+// Turns a finding "exit" into an interruption. At a time limit, Slurm and systemd send SIGTERM to
+// each process of the job, including the program under test. That is no bug of the Raft, so the run
+// must be repeated later, and not saved as a failure.
 void blame_exit_on_interrupt(scenarios::RunResult& result) {
     const bool has_exited =
         std::any_of(result.findings.begin(), result.findings.end(),
@@ -46,13 +47,15 @@ void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
                     slow.running.count(), to_text(slow.activity.now), slow.activity.steps));
 }
 
-// People debug a shared object by printing from it. A program's log is only kept for failures.
+// Prints what an adapter in a shared object has printed, because people debug it that way. The
+// output of a separate program is only stored with its failures.
 void pass_on_output(const Outcome& outcome, const Guest* guest) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
     if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
 }
 
-// The worker has taken the failures of its run with it, so this finds them again in other workers.
+// Returns the answer for a run that killed its worker. The findings before the crash were lost with
+// the worker, so this repeats the run up to that point in another one.
 ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Outcome& outcome,
                                   const SimulationOptions& options, scenarios::Reach reach) {
     const auto attempt = [&](const scenarios::RunOptions& again) {
@@ -65,8 +68,9 @@ ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Out
     return with_failures(attempt, run_options(options), reach);
 }
 
-// Advice gets no entry and no folder beside the worst failure of a run. That isn't enough for
-// `test`, which must list all that would fail it once the others are known.
+// Removes the failures that are only advice, unless the run's worst finding belongs to them. They
+// would get their own entries and folders. `test` keeps them, because it must list all that would
+// fail once the graver failures are marked as known.
 void drop_lesser_advice(ScenarioAnswer& answer) {
     std::erase_if(answer.failures, [&answer](const scenarios::FailedRun& each) {
         return each.finding.gravity == raft::Gravity::advice &&
@@ -74,8 +78,8 @@ void drop_lesser_advice(ScenarioAnswer& answer) {
     });
 }
 
-// Returns one worker for each 32 runs. A program that gets fewer may take longer to start than to
-// run them.
+// Returns how many workers to start at first: one for each 32 runs. With fewer runs, a worker's
+// program may take longer to start than to run them.
 unsigned workers_worth_starting(const std::vector<SeedRange>& work) {
     constexpr std::uint64_t runs_per_worker = 32;
     constexpr std::uint64_t plenty = 1'000'000;  // so the sum can't overflow

@@ -10,25 +10,29 @@
 
 namespace whitewater::tools {
 
-// How a campaign goes on after a run.
+// How a campaign goes on after a run: with the next seed, with the next scenario, or not at all.
 enum class Next : std::uint8_t { run, scenario, nothing };
 
+// The runs to execute, and the callbacks through which a command gets their results.
 struct Campaign {
     std::vector<SeedRange> work;
-    Task task;                                                     // answers like task_of()
+    Task task;  // runs a seed, and returns a ScenarioAnswer as bytes
     std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
-    std::function<Next(const RunId&, ScenarioAnswer)> take;  // also a run that was interrupted
+    std::function<Next(const RunId&, ScenarioAnswer)> take;  // gets each result, even after Ctrl-C
     std::function<void(const Activity&)> show_progress;
-    // Returns the run for a seed and a scenario of `work`, in case that counts something else.
+    // Translates a seed and a scenario of `work` into the real ones. A search needs this, because
+    // its `work` counts positions in its plan.
     std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
-    std::chrono::seconds slow_run_after{};              // a slow seed is named no sooner than this
-    scenarios::Reach reach = scenarios::Reach::as_run;  // that of `task`
+    std::chrono::seconds slow_run_after{};  // the least time before a run is reported as slow
+    scenarios::Reach reach = scenarios::Reach::as_run;  // the same as `task` uses
 };
 
-// Passes on each run in the order of the work, without its known findings, and with its separate
-// failures. A run whose worker was killed gets another one. The first failure of each kind is
-// repeated alone, to see that it doesn't depend on earlier runs. The summary gets the time that the
-// runs took.
+// Executes the runs in workers, and passes each result to `campaign.take`, in the order of the
+// work. A result has no known findings left, and its failures are separated by cause.
+//
+// A run whose worker was killed from outside is tried once more. The first failure with each ID is
+// repeated in a new process, to see that it doesn't depend on earlier runs. The summary gets the
+// time that the runs took.
 void run_campaign(const Campaign& campaign, const SimulationOptions& options, Summary& summary);
 
 }  // namespace whitewater::tools

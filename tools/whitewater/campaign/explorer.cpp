@@ -1,4 +1,4 @@
-// Adds to a search what only `explore` has: its coverage, and the way to go on.
+// Runs the search of `explore`, adds its coverage, and prints the command that resumes it.
 #include "tools/whitewater/campaign/explorer.hpp"
 
 #include <filesystem>

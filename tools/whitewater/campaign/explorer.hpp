@@ -9,11 +9,11 @@ namespace whitewater::tools {
 
 struct ExploreOptions : SimulationOptions {
     bool shrinks = true;
-    bool has_coverage = false;  // the guest was built for it
+    bool has_coverage = false;  // --coverage: the adapter counts the statements that run
 };
 
-// Goes on where the results in the folder end. Prints the report and returns the exit code.
-// REQUIRES: the folder is locked.
+// Runs the plan, skipping the runs that the folder has already logged. Prints the report and
+// returns the exit code. REQUIRES: the folder is locked.
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options);
 

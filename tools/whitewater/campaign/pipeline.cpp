@@ -1,4 +1,4 @@
-// Gives failures their folders, fills those, and ends a command.
+// Chooses a folder for each failure, saves and shrinks it there, and prints the result.
 #include "tools/whitewater/campaign/pipeline.hpp"
 
 #include "scenarios/search/shrink/shrunk_text.hpp"
@@ -15,7 +15,7 @@ using scenarios::RunResult;
 
 namespace {
 
-// Ctrl-C must not lose what was found.
+// Returns options whose runs ignore Ctrl-C, so that a failure that was found is still saved.
 SimulationOptions despite_interrupts(SimulationOptions options) {
     options.is_interrupted = [] { return false; };
     return options;
@@ -59,7 +59,8 @@ void Pipeline::admit(RunRecord record) {
     summary_.add(record);
 }
 
-// The folder of an ID belongs to the shard's first run with it.
+// Returns the folder for a failure of a search. The first run with an ID gets failures/ID, and
+// later ones get their seed as a suffix.
 std::string Pipeline::fixed_folder(const FailedRun& failed) {
     std::string path = how_.folder_for(failed.finding);
     if (taken_folders_.insert(path).second) return path;
@@ -84,8 +85,9 @@ std::string Pipeline::free_folder(const FailedRun& failed, const std::string& st
     return {};
 }
 
-// A short run gives a better report than the one that happened to come first. So an example takes
-// the place of that one, which has only kept the failure safe.
+// Returns the folder for a cause's example. The first failure with this ID was saved only so that
+// it couldn't get lost. A shorter run gives a better report, so the example takes over that folder,
+// unless it already has another shrunk run.
 std::string Pipeline::folder_of_example(const FailedRun& failed) {
     const FailureFolder first(
         std::exchange(first_folders_.at({failed.finding.id, failed.signs.symptom}), ""));
@@ -112,7 +114,8 @@ bool Pipeline::searches_harm(const FailedRun& failed) const {
     return how_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
 }
 
-// An earlier process may have been killed while it saved or shrank the failure.
+// Returns true if, before --resume, an earlier process has written the last file of this failure's
+// folder. It may have been killed while it saved or shrank the failure.
 bool Pipeline::is_finished(const FailedRun& failed) const {
     const char* last = failure_files::report;
     if (how_.shrinks && can_shrink(failed.finding.verdict))
@@ -170,7 +173,7 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_alone(scenario, options);
     result.raft = options.raft();
-    if (result.findings.empty()) {  // the Raft doesn't repeat itself
+    if (result.findings.empty()) {  // the Raft isn't deterministic, so keep the original finding
         result.verdict = failed.finding.verdict;
         result.findings = {failed.finding};
     }
@@ -216,7 +219,7 @@ void Pipeline::shrink(const FailedRun& failed) {
     const auto shrunk = writer.shrink(folder, scenario);
     line_.clear();
     if (!shrunk) return;
-    // The report states the finding.
+    // Leave out the scenario's first comment, because the summary states the finding anyway.
     if (options.verbose && how_.has_causes)
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
     if (shrunk->cutoff != scenarios::Cutoff::none)

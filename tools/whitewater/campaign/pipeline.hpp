@@ -1,11 +1,12 @@
-// Takes each judged run of `run`, `explore`, `test`, and `merge` to the end of the command.
+// Counts the judged runs of `run`, `explore`, `test`, and `merge`, saves and shrinks their
+// failures, and prints the summary.
 //
 //     plan -> runs -> judge -> record -> group -> examples -> digest -> printers
 //             `- engine.hpp -'  `------------- this file -------------'
 //
-// A new failure is on disk before anybody hears of it, with the few files that repeat it. Only the
-// examples that people will read get a report. Grouping labels and orders the failures, and changes
-// no verdict.
+// A new failure is saved before it is announced, with only the few files that repeat it. Only the
+// examples that the summary names get a full report. Grouping by cause labels and orders the
+// failures, but changes no verdict.
 #pragma once
 
 #include <functional>
@@ -21,30 +22,33 @@
 
 namespace whitewater::tools {
 
-// The ways in which the commands differ.
+// The callbacks and switches with which each command configures its Pipeline.
 struct PipelineOptions {
+    // Returns the command that repeats a failure.
     std::function<std::string(const scenarios::FailedRun&)> command_for;
     // Returns the folder for a failure. If it is empty, nothing is saved.
     std::function<std::string(const scenarios::Finding&)> folder_for{};
-    // These repeat a run. `merge` can't.
+    // These return what is needed to repeat a run. They are empty for `merge`, which only reads
+    // logs.
     std::function<scenarios::Scenario(const RunId&)> scenario_of{};
     std::function<SimulationOptions(const RunId&)> options_of{};
     // Takes the failures that a project knows out of a run, before it is counted.
     std::function<void(RunRecord&)> apply_known = [](RunRecord&) {};
-    // Returns true to keep such a run back for now. Pipeline::admit() counts it later.
+    // Returns true if the run must not be counted yet, because a comparison with the base has to
+    // decide on its failures. The caller passes it to Pipeline::admit() later.
     std::function<bool(const RunRecord&)> holds_back = [](const RunRecord&) { return false; };
 
-    // `merge` finds the folders of a campaign by their names. Other commands count on from a name
-    // that is taken, so that an earlier command's folder stays.
+    // True if a folder's name follows from its failure alone, so that `merge` can find it.
+    // Otherwise, a name that is taken gets a number, so that an earlier command's folder stays.
     bool has_fixed_names = false;
     bool is_resumed = false;  // folders may be there from an earlier process
-    bool has_causes = true;   // if not, the failures are listed by ID, and get no search for harm
+    bool has_causes = true;   // false: list failures by ID, and don't search for harm
     bool shrinks = true;
     std::optional<PageFile> page{};
 };
 
-// Returns the handling for the folder of a search, which may be one of several shards. Both
-// arguments must outlive it, and `folder` may change.
+// Returns the options for a search, or one of its shards, whose results are in `folder`. Both
+// arguments must outlive the result. `merge` changes `folder` for each shard.
 PipelineOptions pipeline_options_for(const Plan& plan, const std::string& folder);
 
 class Pipeline {
@@ -56,20 +60,24 @@ class Pipeline {
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
 
+    // Adds the commands that repeat the run's failures, takes out the known ones, and calls
+    // admit(), unless the options hold the run back.
     void count(RunRecord record);
+    // Adds the run to the summary. Queues each failure with a new ID or symptom for save_new().
     void admit(RunRecord record);
-    // Saves the failures that are the first of their kind, and returns them. `found` is the result
-    // of the run that was counted last, or null if that came from a log.
+    // Saves the failures that admit() has queued, and returns them. `found` is the result of the
+    // run that was counted last, or null if that run came from a log.
     std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
-    // Does the same, and names them.
+    // Calls save_new(), and prints a line such as "seed 7 fails: ID" for each failure.
     void save_and_announce(const scenarios::RunResult* found);
     // Gives each saved failure its report, its page, and its calls, without waiting for the end.
     void add_reports();
-    // Saves a failure that fails nothing, and returns its folder, whose name begins with `stem`.
+    // Saves a failure that doesn't count for the verdict, such as an unattributed one. Returns its
+    // folder, whose path begins with `stem`.
     std::string save_apart(scenarios::FailedRun failed, const std::string& stem);
     void announce(const scenarios::FailedRun& failed);
 
-    // Returns how many of the first failures with an ID wait to be shrunk.
+    // Returns how many saved failures wait to be shrunk. At most one for each ID does.
     std::size_t unshrunk() const { return unshrunk_.size(); }
     void shrink_gravest();
 
@@ -81,11 +89,12 @@ class Pipeline {
     int finish(const Digest& digest, const DigestOptions& options);
 
   private:
-    // How to repeat the failure of a folder.
+    // The scenario and the options that repeat a saved failure.
     struct Example {
         scenarios::Scenario scenario;
         SimulationOptions options;
-        std::optional<scenarios::RunResult> unreported{};  // until the folder has its report
+        // The result, until its report is written.
+        std::optional<scenarios::RunResult> unreported{};
     };
 
     std::string fixed_folder(const scenarios::FailedRun& failed);
@@ -103,14 +112,15 @@ class Pipeline {
     Summary summary_;
     PipelineOptions how_;
     ProgressLine line_;
-    // The folder of the first failure with each ID and symptom, until an example has taken it.
+    // By ID and symptom: the folder of the first such failure. It becomes empty once find_causes()
+    // has reused it for an example.
     std::map<std::pair<std::string, std::string>, std::string> first_folders_;
     std::set<std::string> taken_folders_;
     std::map<std::string, Example> examples_;  // by the folders that were saved
     std::vector<scenarios::FailedRun> unsaved_;
     std::set<std::string> queued_ids_;
     std::multimap<Urgency, scenarios::FailedRun> unshrunk_;
-    std::set<std::string> shrunk_folders_;  // also if that has failed
+    std::set<std::string> shrunk_folders_;  // including those whose shrinking has failed
     std::string last_named_;                // the ID that was printed last
 };
 

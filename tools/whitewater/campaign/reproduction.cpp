@@ -10,13 +10,15 @@ namespace whitewater::tools {
 
 namespace {
 
-// A comment ends the command, so these words come last.
+// Returns the option that names the Raft, and a shell comment with its title. Because of that
+// comment, it must be the last part of a command.
 std::string words_of_raft(const Plan& plan) {
     return plan.raft.empty() ? ""
                              : fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
 }
 
-// --project builds the Raft again, which the path of its adapter doesn't.
+// Returns --project for a project's Raft. Unlike the path of the adapter, that option rebuilds it
+// first.
 std::string words_of_raft(const SimulationOptions& options) {
     return options.is_raft_of_project ? " --project" : words_of_raft(plan_of(options, {}));
 }

@@ -7,7 +7,7 @@
 
 namespace whitewater::tools {
 
-// Stands in place of a file for a scenario that its seed has drawn.
+// The file name that messages use for a scenario that was generated from its seed.
 inline constexpr const char* name_of_drawn = "a random scenario";
 
 // Returns "whitewater run FILE --seed N", or "whitewater replay --seed N" for `name_of_drawn`. It
@@ -22,13 +22,13 @@ std::string command_to_repeat(const Plan& plan, const RunId& run,
 // Returns the command that repeats the run in a trace, which holds its scenario and its settings.
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace);
 
-// Returns one of these commands without the comment that names the plan's Raft.
+// Returns the command without its trailing shell comment, which names the plan's Raft.
 std::string without_comment(const Plan& plan, std::string command);
 
 // Returns the lines that suggest a command. `purpose` is an imperative.
 std::string next_step(std::string_view purpose, const std::string& command);
 
-// Suggests to repeat a command of ours with --explain.
+// Returns the lines that suggest running this whitewater command again with --explain.
 std::string next_step_to_explain(std::string command);
 
 }  // namespace whitewater::tools

@@ -28,7 +28,7 @@ void write(const std::string& name, std::string_view contents, const std::string
     if (write_file(name, contents)) print_err("wrote {} ({})\n", name, remark);
 }
 
-// Nothing can be beside a trace that goes to a device.
+// Writes the Raft's standard error to TRACE.stderr, unless the trace goes to a device or a pipe.
 void write_standard_error(const std::string& trace_file, const std::string& text) {
     std::error_code none;
     const auto type = std::filesystem::symlink_status(trace_file, none).type();
@@ -132,7 +132,8 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     const std::optional<sim::Trace> trace = trace_to_explain({result.seed, scenario});
     const kv::Explanation explanation = trace ? explanation_of(*trace) : kv::Explanation();
     std::string lines = failure_lines(options_.scenarios[scenario], result, explanation, wording());
-    // The runner, which also runs in the page, doesn't have the table of common names.
+    // Insert the common name, such as "(stale read)". failure_lines() can't, because it is also
+    // compiled into the web page, which lacks the table of those names.
     const scenarios::Finding& first = result.findings.front();
     const std::string heading = fmt::format("\n  {}: {}", name_of(result.verdict), first.name);
     const std::string name = common_name(first);

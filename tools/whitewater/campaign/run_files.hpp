@@ -16,7 +16,8 @@ namespace whitewater::tools {
 // else the first with the bug that its scenario expects. --explain explains the same run.
 class RunFiles {
   public:
-    // How a run competes for the files. A later rank replaces an earlier one.
+    // Why a run is written to the files. A run with a later value replaces one with an earlier
+    // value.
     enum class Rank : std::uint8_t { the_only_one, shows_the_bug, failed };
 
     // `options` must outlive this object.
@@ -68,8 +69,8 @@ std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);
 
-// Leaves out what only --verbose prints of a run: its signature, the stacks of its threads, and
-// the exemptions, which the summary counts.
+// Returns the result without what only --verbose prints: the signatures, the stacks of threads, and
+// the exemptions.
 scenarios::RunResult without_bookkeeping(scenarios::RunResult result);
 
 }  // namespace whitewater::tools

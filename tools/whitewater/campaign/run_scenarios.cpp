@@ -25,7 +25,8 @@ using scenarios::Verdict;
 
 namespace {
 
-// These checks are the same for each scenario, so the summary names them once.
+// Returns the result without its exemptions for skipped checks. They are the same in each run, so
+// the summary lists them once.
 RunResult without_skipped(RunResult result) {
     std::vector<scenarios::Exemption> skipped;
     exempt_skipped(result.skipped, skipped);
@@ -68,7 +69,7 @@ class Runner {
                 .has_causes = false};
     }
 
-    // Adds the next step for the failure that people read first.
+    // Returns the digest with a suggested command for its first failure, and a note on --twice.
     Digest completed(Digest digest) const {
         if (prints_runs()) digest.next = next_;
         if (options_.twice && digest.verdict == Verdict::passed)
@@ -79,7 +80,8 @@ class Runner {
         return digest;
     }
 
-    // A line for each of many scenarios would bury the result, so then the summary says it all.
+    // Returns true for more than ten scenarios, unless an option chooses the output. A line for
+    // each would bury the result.
     bool prints_only_summary() const {
         constexpr std::size_t few = 10;
         return options_.scenarios.size() > few && !options_.verbose && !options_.explain &&
@@ -145,7 +147,7 @@ class Runner {
              summary_.total().runs, summary_.total().failed, std::move(detail)});
     }
 
-    // On a terminal, the line of progress does this.
+    // Prints which scenario and seeds run next. A terminal shows that in the progress line instead.
     void announce() const {
         if (current_ < options_.scenarios.size() && is_many() && !options_.quiet &&
             !prints_only_summary() && !ProgressLine::is_visible())
@@ -195,7 +197,7 @@ class Runner {
         const std::vector<scenarios::FailedRun> saved = pipeline_.save_new(&result);
         pipeline_.add_reports();
         for (const scenarios::FailedRun& each : saved) {
-            // A run that is printed names all its findings.
+            // Announce the failure only if the run isn't printed below with all its findings.
             if (prints_only_summary() || (!is_new && !options_.json)) pipeline_.announce(each);
             if (const FailureFolder folder(each.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(failure_files::report));
@@ -229,8 +231,8 @@ class Runner {
         return next_step("find the shortest scenario that fails", "whitewater shrink " + words);
     }
 
-    // If there are many runs, explains only those that did not pass, as the text output does. Each
-    // line must be a run, so the scenarios that were left out are a field of the first one.
+    // Prints the run as a line of JSON. Of many runs, --explain covers only those that didn't pass.
+    // Each line must be a run, so the scenarios that were left out are a field of the first line.
     void print_json(const RunResult& result) {
         const bool should_explain = options_.explain && result.verdict != Verdict::interrupted &&
                                     (result.verdict != Verdict::passed || !is_many());

@@ -23,21 +23,24 @@ using scenarios::Verdict;
 
 namespace {
 
-// Fails with every Raft.
+// The scenario of --planned-failure, which fails with every Raft.
 constexpr const char* planned_failure = R"(nodes 1
 wait 10ms
 let planned_failure = n1
 expect planned_failure is down
 )";
 
-// Measuring the costs slows a run down, and a sample is enough for the budgets.
+// Returns true for the third of all seeds whose runs count toward the budgets. Counting slows a run
+// down, and a sample is enough.
 bool is_measured(std::uint64_t seed) {
     return mix(seed) % 3 == 0;
 }
 
-// The settings that the file or the command line names stay as they are.
+// Returns the generator of random variants of a scenario. It never varies a setting that the file
+// or --set has chosen.
 Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& options) {
-    // Without a file, only a setting can be wrong.
+    // Without a file, parse a placeholder. Its name is "--set", because only a setting can cause an
+    // error then.
     const ScenarioText source = file.text.empty() ? ScenarioText{"--set", "wait 1s"} : file;
     Result<Scenario> base = scenarios::parse(source.text, source.name);
     if (!base) return base.errors();
@@ -57,8 +60,8 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
         return about(source.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
     drop_mutation(swarm.base);
     fit_to_guest(swarm, raft);
-    // Many libraries count ticks of 10 ms. A slower network has the same effect as shorter
-    // timeouts.
+    // Keep election timeouts at 120 ms or more, because many libraries count ticks of 10 ms.
+    // Nothing is lost: a slower network has the same effect as shorter timeouts.
     swarm.min_election = std::max(swarm.min_election, milliseconds(120));
     return swarm;
 }
@@ -69,7 +72,8 @@ bool is_failed_step(const scenarios::Finding& finding) {
            finding.name != "recovery";
 }
 
-// After harm, a cluster may do anything.
+// Returns true if the run had harm, such as a lost write, that is excused. The rest of such a run
+// proves nothing.
 bool has_excused_harm(const RunResult& result) {
     return std::any_of(result.excused.begin(), result.excused.end(), [](const auto& each) {
         return each.finding.gravity == raft::Gravity::harm;
@@ -88,7 +92,8 @@ void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std:
     result.verdict = failures.empty() ? Verdict::passed : result.findings.front().verdict;
 }
 
-// The figures, the advice, and the exemptions are those of the run that got furthest.
+// If the run was repeated past its failures, the figures, the advice, and the exemptions come from
+// that longer run. The verdict and the findings are always those of the first run.
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     RunRecord record;
     record.run = run;
@@ -113,7 +118,8 @@ Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
     return runs;
 }
 
-// Only the runs that leave a file as it is can judge what its steps expect.
+// Returns true if the swarm adds random faults and settings to this run. A file with steps runs
+// unchanged for every fifth seed, because only such a run can judge what the steps expect.
 bool Runs::is_drawn(const RunId& run) const {
     if (!plan_.is_swarm || plan_.is_planned_failure(run)) return false;
     return swarms_[run.scenario].base.steps.empty() || run.seed % 5 != 1;
@@ -165,10 +171,12 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     RunRecord record = tools::record_of(run, answer);
     record.is_of_search = true;
     RunResult& result = record.result;
-    // A saved finding has no time, so failures of the same rank are ordered by their seeds.
+    // Drop the times of findings, because the log doesn't store them. A resumed or merged search
+    // then ranks its failures as a fresh one does.
     if (!result.findings.empty()) result.findings.front().at = {};
     for (scenarios::FailedRun& each : record.failures) each.finding.at = {};
-    // The author of a step didn't know the faults and timeouts that the swarm adds.
+    // A step such as `await` may fail only because the swarm added faults that its author didn't
+    // expect. That is no failure of the Raft.
     if (is_drawn(run) && !swarms_[run.scenario].base.steps.empty() && record.has_failed()) {
         std::erase_if(record.failures,
                       [](const auto& each) { return is_failed_step(each.finding); });
@@ -182,7 +190,9 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     if (record.has_feature_sample) record.result.figures.worked = worked;
     for (scenarios::Exemption& each : read_value<std::vector<scenarios::Exemption>>(reader))
         result.exemptions.push_back(std::move(each));
-    // A guest's known hazards don't hide its waste.
+    // Count the run toward the budgets only if it passed. Another Raft's known findings don't
+    // prevent that, unless one is harm. Otherwise, a frequent known hazard would hide needless
+    // work.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
     if ((result.verdict == Verdict::passed || record.passes_otherwise) &&

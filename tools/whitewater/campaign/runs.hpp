@@ -13,28 +13,28 @@
 
 namespace whitewater::tools {
 
-// One line of the result log.
+// The result of one run, as a campaign counts it. A search logs it as one line of JSON.
 struct RunRecord {
     RunId run;
     // Only the verdict, the words of the first finding and of advice, warnings, exemptions, and the
     // figures that a Tally adds up are saved.
     scenarios::RunResult result;
-    Words faults;  // the kinds that took effect
+    Words faults;  // the kinds of faults that took effect
     scenarios::Counts counts;
-    bool is_conclusive =
-        false;  // with this run, a budget was so far exceeded that the search ended
-    bool has_feature_sample = false;  // for the features that worked, although the Raft is ours
-    std::optional<Duration> elapsed;  // real time of the campaign, if that is limited
+    bool is_conclusive = false;       // --fail-fast ended the search here, far over a budget
+    bool has_feature_sample = false;  // FeatureMeter has watched this run of our own Raft
+    std::optional<Duration> elapsed;  // real time so far; only set with --for
     std::vector<scenarios::FailedRun> failures;
-    bool passes_otherwise = false;  // if its failures are known, nothing else is wrong, or left out
+    bool passes_otherwise = false;  // the run passes once its failures are ignored
     bool is_of_search = false;
 
-    // Replaces the failures by those of them that aren't excused. If there are none, and the run
-    // hasn't passed behind the others, it neither passes nor fails. `excused` then names them.
+    // Keeps only the failures in `rest`, because the others are excused. If none is left, the run
+    // passes if `passes_otherwise`. If not, it counts as ended by `excused`, and neither passes nor
+    // fails.
     void fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused);
 
-    // In a search, a vacuous run is no failure, as long as other runs of its scenario test
-    // something.
+    // Returns true if the run counts as failed. In a search, a vacuous run doesn't: it is enough
+    // that other seeds of its scenario test something.
     bool has_failed() const {
         using scenarios::Verdict;
         return result.verdict != Verdict::passed && !is_inconclusive(result) &&
@@ -42,12 +42,12 @@ struct RunRecord {
     }
 };
 
-// Returns the record of a run that belongs to no search.
+// Returns the record of a run outside a search, such as one of `whitewater run`.
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 class Runs {
   public:
-    // Returns the mistakes in the plan's scenarios and settings, if there are any. Both arguments
+    // Returns the runs of the plan, or the mistakes in its scenarios and settings. Both arguments
     // must outlive the result.
     static Result<Runs> of(const Plan& plan, const SimulationOptions& options);
 
@@ -72,7 +72,7 @@ class Runs {
     const Plan& plan_;
     const SimulationOptions& options_;
     std::vector<scenarios::Swarm>
-        swarms_;  // for each scenario; without --swarm, only `base` counts
+        swarms_;  // one per scenario; without --swarm, only `base` is used
 };
 
 }  // namespace whitewater::tools

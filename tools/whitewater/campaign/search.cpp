@@ -12,14 +12,15 @@ namespace {
 constexpr Duration log_interval = seconds(30);
 constexpr Duration page_interval = seconds(5);
 
-// A short search writes only the reports that its summary names. In a long one, people read along.
+// After this time, each new failure gets its report at once, because people look at a long search
+// while it runs. A short one writes only the reports that its summary names.
 constexpr Duration wait_for_reports = seconds(60);
 
 // A failure of a program takes many seconds to shrink. hashicorp/raft fails in several lesser ways
 // before it first loses a write, and shrinking those would use up the default minute. So a campaign
 // with a limit of time first searches for this long, and then shrinks the gravest failure first.
 constexpr Duration head_start_of_search = seconds(60);
-constexpr Duration overtime = seconds(20);  // beyond its limit, in which it still begins to shrink
+constexpr Duration overtime = seconds(20);  // how long after --for a shrink may still begin
 
 }  // namespace
 
@@ -62,7 +63,7 @@ bool Search::has_time_to_shrink() const {
     return !searches_first() || at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + overtime;
 }
 
-// Returns false if the search ends here.
+// Counts, logs, and saves the result of a run. Returns false if the search ends here.
 bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
     if (was_interrupted(answer.result)) return false;
     RunRecord record = runs_.record_of(run, answer);

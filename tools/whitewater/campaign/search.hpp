@@ -10,7 +10,8 @@ namespace whitewater::tools {
 
 class Search {
   public:
-    // `test` shrinks nothing during its search, because it shrinks only one example of each cause.
+    // When failures are shrunk. `explore` does it during the search. `test` waits, because it
+    // shrinks only one example of each cause.
     enum class Shrinking : std::uint8_t { meanwhile, afterwards };
 
     // The arguments must outlive the search. The plan's scenarios are the pipeline's first ones.
@@ -18,8 +19,9 @@ class Search {
     Search(const Runs& runs, CampaignFolder& folder, Pipeline& pipeline, Shrinking shrinking)
         : runs_(runs), folder_(folder), pipeline_(pipeline), shrinking_(shrinking) {}
 
-    // Counts the results in the folder, and goes on where they end. `task` answers like that of the
-    // runs. Returns an exit code if the folder can't be read or written.
+    // Counts the results that the folder has already logged, and runs the rest of the plan. `task`
+    // is Runs::task(), or a wrapper of it. Returns an exit code if the folder can't be read or
+    // written.
     std::optional<int> run(const Task& task);
 
     bool is_complete() const { return progress_.is_complete(plan_); }
@@ -40,7 +42,7 @@ class Search {
     ShardProgress progress_;
     ShardProgress at_start_;
     Stopwatch watch_;
-    Duration last_log_line_;  // since the start
+    Duration last_log_line_;  // when progress was last printed, by `watch_`
     Duration last_page_;
     bool is_on_terminal_ = ProgressLine::is_visible();
 };

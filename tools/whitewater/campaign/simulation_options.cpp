@@ -75,7 +75,9 @@ void say_which_raft(const Parsed& parsed, SimulationOptions& options) {
     const Guest* guest = options.guest.get();
     const std::string title = guest == nullptr ? "Whitewater's own Raft" : guest->title();
     options.ending = "; tested " + title;
-    // In a fork, --raft alone may be meant for the checkout. With a version, it clearly isn't.
+    // Warn unless the user clearly chose this Raft. In a fork of etcd, `--raft @etcd` tests the
+    // release, although the user probably means the fork. With --raft-version, the release is
+    // meant.
     if (options.is_raft_of_project || parsed.has("raft-version") ||
         (guest != nullptr && is_raft_of(project.value(), guest->source())))
         return;
@@ -262,7 +264,7 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
     };
     const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
                              used.version.ends_with(named.version);
-    // A failure's folder starts the project's program from elsewhere.
+    // A replay from a failure's folder puts a `cd` in front of the project's command.
     const std::string from_here =
         fmt::format("cd {} && {}", shell_word("./" + project.path_of(".")), named.command);
     return (is_same(named.file, used.file) || is_copy()) &&

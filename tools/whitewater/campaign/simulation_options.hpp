@@ -24,7 +24,7 @@ namespace whitewater::tools {
 // The options that can change a run or its verdict, apart from the Raft. Results are saved with
 // them.
 struct VerdictOptions : scenarios::SavedOptions {
-    Words setup;  // the settings without `inert`
+    Words setup;  // the values of --set, except `inert=FAULT`
     std::set<scenarios::FaultKind> inert;
 
     // Adds values of --set. Returns an error if one of them names an unknown fault.
@@ -37,11 +37,10 @@ using scenarios::raft_option_in;
 struct SimulationOptions : VerdictOptions, DigestOptions {
     std::shared_ptr<Guest> guest;  // the Raft to test; null: ours
     std::shared_ptr<Guest> base;   // the version to compare it with; may be null
-    std::shared_ptr<PersistentWorkers>
-        persistent_workers;                      // keeps its program alive; null if it is none
-    Guest::Terms terms;                          // on which choose_raft() opens it
-    unsigned jobs = 1;                           // the number of runs at the same time
-    std::function<bool()> is_interrupted;        // called a few times per second
+    std::shared_ptr<PersistentWorkers> persistent_workers;  // null unless the guest is a program
+    Guest::Terms terms;                                     // --beyond-needs and --saves-first
+    unsigned jobs = 1;                                      // the number of runs at the same time
+    std::function<bool()> is_interrupted;                   // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
     bool is_raft_of_project = false;             // --project has opened the guest
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the guest can't run
@@ -62,7 +61,8 @@ bool names_raft(const Parsed& parsed);
 
 // Returns how the command line wants a library to be built.
 BuildRequest build_request_of(const Parsed& parsed);
-// Returns an error if it has such an option. Call it if the Raft is no library.
+// Returns an error if the command line has --raft-version, --raft-source, or --coverage. Call it if
+// the Raft is no library that Whitewater builds.
 std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 
 // Opens the Raft to test, unless the options have it, and leaves out the scenarios that it can't
@@ -70,23 +70,26 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
-// These are its two halves. A program starts in `directory`.
+// Opens the Raft that the command line names, unless the options have one. A program starts in
+// `directory`.
 std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
                                         const std::string& directory = ".");
+// Checks the Raft's options, and leaves out the scenarios that it can't run. Returns the exit code
+// if that fails.
 std::optional<int> fit_to_raft(SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios);
 
-// Returns the project of the working directory, or what to do if there is none.
+// Returns the project of the working directory, or an error that suggests `whitewater init`.
 Result<scenarios::Project> project_here();
-// Returns true if this is the Raft that the project names. Its paths start in the working
-// directory.
+// Returns true if `used` is the Raft that the project names. Relative paths in `used` start in the
+// working directory.
 bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used);
 
-// Returns the error for a file that tested another Raft, if the command line names none. Only a
-// failure's folder decides by itself which code is loaded.
+// Returns the error for a file that was recorded with the Raft `raft`, but doesn't say where that
+// is. It asks the user to name it.
 Diagnostic unnamed_raft(const std::string& file, const std::string& raft);
 
-// Returns how to run each seed.
+// Returns the options that the simulator needs for each run.
 scenarios::RunOptions run_options(const SimulationOptions& options);
 
 }  // namespace whitewater::tools

@@ -1,4 +1,4 @@
-// Tells apart two programs of one version whose runs may differ.
+// Tells apart two builds of Whitewater that have the same version number, but may run differently.
 #pragma once
 
 #include <string_view>

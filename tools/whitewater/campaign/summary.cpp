@@ -32,7 +32,8 @@ void Summary::add(const RunRecord& record) {
     add_costs(record);
 }
 
-// The runs of shards come in any order.
+// Adds a failure to the problem with its ID. The lowest seed becomes the example, because `merge`
+// adds the runs of its shards in any order.
 void Summary::add_failure(const scenarios::FailedRun& failed) {
     const RunId run = failed.run;
     Problem& problem = failed_[{run.scenario, failed.finding.id}];
@@ -111,7 +112,8 @@ bool Summary::is_far_over_a_budget() const {
     return !judge_budgets(&BudgetTotals::is_far_over).findings.empty();
 }
 
-// Until all runs are there, nobody knows what they lack.
+// If runs are missing, only the budgets are judged. The missing runs might have exercised what the
+// others never did.
 RunResult Summary::judge_together() const {
     RunResult all = judge_budgets(&BudgetTotals::is_over);
     if (gap_) return all;
@@ -126,7 +128,7 @@ RunResult Summary::judge_together() const {
     return all;
 }
 
-// A scenario has tested something only if one of its runs has.
+// Adds a problem for each scenario that never ran, or whose runs were all vacuous.
 void Summary::judge_scenarios(std::vector<Problem>& problems) const {
     if (plan_.scenarios.empty())
         problems.push_back({make_finding(Verdict::vacuous, "campaign.nothing_applicable",

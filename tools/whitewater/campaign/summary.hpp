@@ -20,8 +20,8 @@ struct CampaignPage;
 struct Problem {
     scenarios::Finding finding;
     std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
-    Words command_and_folder{};   // the command that repeats it, and its folder if it has one
-    std::uint64_t runs = 0;       // 0: only all runs together show it
+    Words command_and_folder{};             // how to repeat it; the folder may be missing
+    std::uint64_t runs = 0;       // that have it; 0 if it is about all runs, as a budget is
     std::uint64_t seed = 0;       // of the first run
     std::set<std::string> ids{};  // of all findings that belong to it
 };
@@ -44,10 +44,11 @@ class Summary {
     void add_time(std::size_t scenario, Duration time) {
         times_[scenario] = times_[scenario] + time;
     }
-    // Notes that runs are missing from this scenario on, so the campaign can't pass.
+    // Notes that the campaign ended early, in this scenario, so it can't pass. `sentence` says how
+    // to go on.
     void add_gap(scenarios::Verdict verdict, const std::string& sentence, std::size_t scenario = 0);
 
-    // From now on, these stand for the failed runs, which are otherwise listed by their IDs.
+    // Lists the failed runs as these causes from now on. By default, they are grouped by their IDs.
     void list_causes(std::vector<ListedFailure> causes) { causes_ = std::move(causes); }
 
     const Plan& plan() const { return plan_; }
@@ -66,11 +67,12 @@ class Summary {
     std::string run_name(const RunId& run) const;
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
-    // Returns the result, which suggests to explain the worst failure that has a folder.
+    // Returns the summary to print. It suggests replaying the worst failure that has a folder.
     Digest digest() const;
-    // Returns what is left to say if the runs have been printed.
+    // Returns a shorter summary, for a command that has already printed each run.
     Digest digest_after_runs() const;
-    // While a search is running, nobody knows what its runs will lack, so the page doesn't say.
+    // Whether the campaign is over. Until then, the page leaves out problems of the campaign as a
+    // whole, such as a scenario that never ran.
     enum class Stage : std::uint8_t { running, ended };
     CampaignPage page(Stage stage) const;
     // Writes JUnit XML, unless the name is empty. Returns the exit code of the worst verdict.
@@ -95,9 +97,10 @@ class Summary {
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
     ListedFailure listed(const Problem& problem) const;
-    // Decides which problems are one failure, for the terminal, Markdown, JSON, and the page.
+    // Merges the problems that have the same ID or cause. The terminal, Markdown, JSON, and the
+    // page all show these groups.
     std::vector<ListedFailure> grouped(const std::vector<Problem>& problems) const;
-    // Returns these groups with their advice, and the known findings, the worst first.
+    // Returns the result of grouped() with its advice, and the known findings, the worst first.
     std::vector<ListedFailure> failures(Stage stage) const;
     void add_remarks(Digest& digest) const;
     void add_notes(Digest& digest) const;
@@ -122,12 +125,12 @@ class Summary {
     std::optional<std::vector<ListedFailure>> causes_;
     std::vector<Problem> others_;
     std::optional<Problem> gap_;
-    std::size_t finished_ = tallies_.size();  // the number of scenarios before the gap
+    std::size_t finished_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
-    bool is_search_ = false;                       // the runs came with their faults and costs
-    bool has_ended_early_ = false;                 // a shard has, because of a budget
+    bool is_search_ = false;        // true for a search, whose runs report faults and costs
+    bool has_ended_early_ = false;  // --fail-fast stopped a shard at a budget
     std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
-    std::uint64_t watched_ = 0;                    // runs of our own Raft whose features are known
+    std::uint64_t watched_ = 0;                    // the runs that FeatureMeter has watched
     std::uint64_t simulated_us_ = 0;
 };
 

@@ -1,4 +1,5 @@
-// Lists the failures of a campaign, and shortens its bookkeeping to a few lines.
+// Builds the summary of a campaign: its failures, and a few lines on checks, exemptions, and
+// advice.
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -16,8 +17,9 @@ namespace {
 
 constexpr std::string_view known_prefix = "known.";
 
-// An early commit is advice where no later leader could lack the entry, and fails where one could.
-// That is one mistake. But the variants of "recovery" or "budget" have nothing in common.
+// Returns true if the IDs are equal, or belong to the same rule of Raft. For example, committing
+// too early is advice if no later leader could lack the entry, and a failure if one could. Both
+// show the same mistake. Two IDs of "recovery" or "budget" are unrelated.
 bool is_same_rule(const std::string& id, const std::string& other) {
     return id == other ||
            (raft::check_in(id) == raft::check_in(other) && raft::check_named(raft::check_in(id)));
@@ -58,7 +60,7 @@ std::string counts_of(const scenarios::Tally& tally, const Digest& digest) {
 // Adds a line for each thing that the adapter could report, with the checks that need it.
 void add_lacking(const scenarios::Tally& tally, Words& notes) {
     constexpr std::size_t room = 90;
-    std::map<std::string, Words> checks;  // by a clause of their remedy
+    std::map<std::string, Words> checks;  // by what the adapter would have to report
     for (const auto& each : tally.exemptions) {
         const scenarios::Exemption& lost = each.second.example;
         for (std::size_t at = 0, end = 0; at < lost.remedy.size(); at = end + 2) {
@@ -126,7 +128,8 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
                 std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
                 failure.advice.push_back(advice.first);
         }
-    // A known failure has the user's own reason.
+    // Look up similar bugs of the library, except for a known failure, which the user has
+    // explained.
     for (ListedFailure& each : list)
         if (!plan_.raft_name.empty() && each.status < ListedFailure::Status::known)
             each.resembles = resemblances(plan_.raft_name, each.finding.id, each.other_ids);
@@ -146,7 +149,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
 void Summary::add_remarks(Digest& digest) const {
     const auto add_exemption = [&digest](const scenarios::Exemption& each, std::uint64_t runs,
                                          const std::string& first_run) {
-        if (each.id.starts_with(known_prefix)) return;  // it is among the failures
+        if (each.id.starts_with(known_prefix)) return;  // listed as a known failure instead
         const std::string remedy = each.remedy.empty() ? "" : "; to check that, " + each.remedy;
         digest.exemptions.push_back(
             {each.id, each.what + ", because " + each.reason + remedy, runs, first_run});
@@ -165,11 +168,11 @@ void Summary::add_remarks(Digest& digest) const {
 
 void Summary::add_notes(Digest& digest) const {
     if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
-    // If nothing can run, the reason is the result.
+    // If no scenario applies to this Raft, say why, because there is no other result.
     if (plan_.scenarios.empty() && !plan_.left_out.empty())
         digest.notes.push_back(fmt::format("not applicable to {}: {}: {}", plan_.raft_title,
                                            plan_.left_out[0].what, plan_.left_out[0].reason));
-    Words warned;  // about scenarios. An adapter's warning may tell of a lost check, so it stays.
+    Words warned;  // those about scenarios, of which several are only counted
     for (const std::string& each : warnings())
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
     if (warned.size() == 1) digest.notes.push_back(warned.front());

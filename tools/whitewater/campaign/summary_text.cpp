@@ -22,7 +22,7 @@ std::string rough_time(std::uint64_t us) {
     return fmt::format("{:.1f} hours", seconds / 3'600);
 }
 
-// Returns an empty string if there are no items.
+// Returns the line "title: a, b", or an empty string if there are no items.
 template <class Items>
 std::string list_line(std::string_view title, const Items& items) {
     if (items.empty()) return {};
@@ -39,7 +39,7 @@ std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
 }
 
-// These return a line about all runs together.
+// These return the line for an exemption or an advice that concerns the campaign as a whole.
 std::string line_for(const scenarios::Exemption& exemption) {
     return printable(fmt::format("exempt in all runs together: {}: {}, because {}", exemption.id,
                                  exemption.what, exemption.reason)) +
@@ -170,7 +170,7 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem
     return test;
 }
 
-// Each problem is a case, and so is each scenario.
+// Returns the JUnit XML, with one test case for each problem and one for each scenario.
 std::string Summary::junit() const {
     using enum JunitCase::Outcome;
     const std::vector<Problem> all = problems();

@@ -105,7 +105,8 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     return renamings;
 }
 
-// Returns an error if --html or --order can't be written, or would have several histories.
+// Returns an error if --html or --order is given with several inputs, or names a file that must not
+// be replaced.
 std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& all) {
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"html", "order"});
     if (!outputs.empty() && all.each.size() + (all.logs.files.empty() ? 0 : 1) > 1)

@@ -53,7 +53,8 @@ std::map<std::string, std::string> demos_by_id() {
     return commands;
 }
 
-// Prefers a bug with the entry's own ID to one that breaks the same check in another way.
+// Returns a command that shows the entry's failure with a planted bug. It prefers a bug with the
+// entry's own ID to one that breaks the same check in another way.
 std::string closest_example(const GlossaryEntry& entry) {
     if (!entry.word.starts_with(entry.check + ".")) return example_of(entry.check);
     static const std::map<std::string, std::string> demos = demos_by_id();

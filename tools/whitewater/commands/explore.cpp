@@ -109,7 +109,8 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
     return {};
 }
 
-// A campaign that has counted its coverage goes on with that, or the counts would be incomplete.
+// Turns on --coverage if the resumed search was started with it. Otherwise, its counts would miss
+// the remaining runs.
 void resume_coverage(Parsed& parsed) {
     if (!parsed.has("resume") || !names_library(text_of(parsed, "raft"))) return;
     std::error_code none;

@@ -34,7 +34,8 @@ std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
     return std::nullopt;
 }
 
-// Each failure changes the project, so it is read again.
+// Keeps each named failure. Each may add to whitewater.toml, so the project is read again for the
+// next.
 std::vector<Diagnostic> keep_each(const Parsed& parsed) {
     for (const std::string& folder : parsed.files) {
         const Result<scenarios::Project> project = project_here();
@@ -63,7 +64,7 @@ int keep_command(const Words& words) {
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
     for (std::string& folder : parsed.files) {
-        // `test` prints the path of the report.
+        // Also accept the path of a failure's report, because that is what `test` prints.
         const std::filesystem::path path = folder;
         if (path.filename() == failure_files::report)
             folder = path.has_parent_path() ? path.parent_path() : ".";

@@ -1,4 +1,5 @@
-// whitewater kit: does for the kits what all languages have in common.
+// whitewater kit: the steps that the kits of all languages share, so that none has to implement
+// them.
 #include <algorithm>
 #include <filesystem>
 
@@ -24,7 +25,7 @@ report of each failure. With --from, it looks for the project from that folder, 
 'field' prints a text of ./library.json, or each text of a list on a line.
 )";
 
-// Prints the reports that the summary names, without the one part that is for a browser.
+// Prints the report of each cause that the search has found, without its Mermaid diagram.
 void print_reports(const std::string& results) {
     const Result<Words> folders = entries_of(results + "/failures");
     for (const std::string& path : folders ? folders.value() : Words()) {
@@ -49,7 +50,8 @@ int search_for_kit(Words words) {
     if (from) std::erase(words, "--from=" + from.mapped());
 
     auto project = scenarios::find_project(from ? from.mapped() : ".");
-    // A test with --shard=1/2 must still work after somebody has run `whitewater init`.
+    // `test` lacks some options of `explore`. A unit test that passes --shard=1/2 must still work
+    // after somebody has run `whitewater init`, so it ignores the project.
     for (const auto& option : options) {
         if (!project || is_option_of_test(option.first)) continue;
         print_err("This search ignores {}, because `whitewater test` has no --{}.\n",
@@ -58,7 +60,8 @@ int search_for_kit(Words words) {
     }
     if (project && from) current_path(std::filesystem::absolute(*project).parent_path());
 
-    // Without files, a project's profile has the seeds.
+    // Default to 100 seeds, unless the project's profile chooses them. It does so only if no
+    // scenario is named.
     const bool has_limit =
         options.contains("seeds") || options.contains("seed") || options.contains("for");
     if (!has_limit && (!project || has_files)) words.insert(words.begin(), "--seeds=1..100");

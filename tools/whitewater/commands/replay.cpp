@@ -110,7 +110,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
         return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
     if (options.scenarios.empty()) return report_nothing_applicable(options);
-    options.persistent_workers.reset();  // a replay confirms a failure, which takes a fresh program
+    options.persistent_workers.reset();  // each run of a replay gets a fresh program
     if (debugs) return debug_failure(options, event);
     catch_interrupts();
     if (has_base)
@@ -130,12 +130,13 @@ int replay_as_parsed(Parsed parsed) {
     const std::optional<Seeds> seed = seeds_given(parsed.options, errors);
     if (errors.empty()) errors = errors_in_files(parsed, seed);
     if (!errors.empty()) return report_errors(errors);
-    // A seed comes from the output of `test`, so it must get the same Raft.
+    // People copy a seed from the output of `test`, so use the project's Raft, as `test` did.
     if (seed) prefer_project(parsed);
     RunCommandOptions options;
     errors = read_options_and_project(parsed, options);
     if (!errors.empty()) return report_errors(errors);
-    // A seed that passes with our own Raft must not reassure somebody who is in the wrong folder.
+    // Say which Raft ran. Outside the project's folder, the seed runs with our own Raft, and a pass
+    // would suggest that the user's bug is fixed.
     if (seed && !names_raft(parsed)) options.ending = "; tested Whitewater's own Raft";
     options.explain = parsed.has("explain");
     options.html_file = text_of(parsed, "html");

@@ -50,7 +50,8 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
     print_err("entering {}\n", fs::current_path().string());
 }
 
-// No output may replace a file that people have written or committed.
+// Returns an error if --junit or --markdown would replace a file of the project, such as a scenario
+// or a kept failure.
 std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan) {
     Words inputs{plan.project.file, baseline_file};
     for (const scenarios::Scenario& each : plan.scenarios) inputs.push_back(each.source.file);
@@ -61,7 +62,8 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
 
-// Returns true if results would mix with what no test has written. A test leaves its lock.
+// Returns true if the folder has a report or failures that `test` didn't write, or is the home of
+// the kept failures. A folder that `test` has used has a file .lock.
 bool has_foreign_files(const fs::path& folder) {
     std::error_code none;
     return !fs::exists(folder / ".lock", none) &&
@@ -122,7 +124,8 @@ int test_command(const Words& words) {
     TestPlan plan;
     plan.project = std::move(project.value());
     if (const auto code = complete(plan, parsed)) return *code;
-    // The printed paths must work where the user is.
+    // After a change of directory, use an absolute path, so that printed paths work in the user's
+    // shell.
     const fs::path results = folder_of_results(parsed);
     CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results,
                           CampaignFolder::Owner::test);

@@ -54,7 +54,8 @@ int view_one(const std::string& file, const std::string& page) {
     return 0;
 }
 
-// A trace may have any name, so only a scenario's name or a seed says that there is one to run.
+// Returns true if the command line names a scenario or a seed, which must be run first. Any other
+// file counts as a trace.
 bool names_run(const Parsed& parsed) {
     return parsed.has("seed") ||
            std::any_of(parsed.files.begin(), parsed.files.end(), [](const std::string& file) {
@@ -63,8 +64,7 @@ bool names_run(const Parsed& parsed) {
            });
 }
 
-// The page is the result, so a run that fails is no failure of this command, unless it leaves no
-// page.
+// Runs a scenario and writes its page. Returns 0 if the page was written, even if the run failed.
 int view_run(Parsed parsed) {
     if (parsed.files.size() > 1)
         return report_errors({about("FILE", "view one scenario at a time")});

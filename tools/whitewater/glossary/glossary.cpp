@@ -24,7 +24,8 @@ namespace {
 
 using Glossary = std::vector<GlossaryEntry>;
 
-// The name of a function, such as send(), keeps its small letter.
+// Returns the clause with a capital letter and a period. A first word such as send() keeps its
+// small letter.
 std::string as_sentence(std::string_view clause) {
     std::string text(clause);
     if (!text.empty() && text.find_first_of("(.") >= text.find(' '))
@@ -87,7 +88,7 @@ GlossaryEntry entry_of_check(raft::Check check) {
     return entry;
 }
 
-// For a finding that is no violation of a property or a rule.
+// Returns "Why it matters" for a finding that violates no property or rule of Raft.
 std::string importance_of(const std::string& id) {
     const raft::JudgeRow* row = raft::row_for(id, {});
     if (row != nullptr && row->ruling == raft::Ruling::blameless)
@@ -125,7 +126,8 @@ Glossary entries_of_findings() {
     return all;
 }
 
-// Adds the part before the dot of each ID. REQUIRES: `all` has only the findings.
+// Adds an entry for each check, which is the part of an ID before the dot. REQUIRES: `all` has only
+// the entries of findings.
 void add_check_entries(Glossary& all) {
     std::map<std::string, Glossary> by_check;
     for (const GlossaryEntry& each : all)
@@ -142,7 +144,8 @@ void add_check_entries(Glossary& all) {
     }
 }
 
-// A common name shares the rest with its first finding.
+// Adds an entry for each common name, such as "lost write". It takes "Why it matters" and "What to
+// do" from the first ID that has this name.
 void add_common_name_entries(Glossary& all) {
     for (const scenarios::CommonName& row : scenarios::common_names()) {
         const Words findings = pieces_of(row.findings, ' ');
@@ -151,7 +154,8 @@ void add_common_name_entries(Glossary& all) {
         entry.kind = "a kind of failure";
         entry.meaning = as_sentence(row.meaning);
         entry.related = findings;
-        // The name "crash" says all that its check "crash" does.
+        // "crash" is both a common name and a check. Keep only the common name's entry, which says
+        // all that the other does.
         std::erase(entry.related, entry.word);
         std::erase_if(all, [&entry](const GlossaryEntry& each) { return each.word == entry.word; });
         all.push_back(entry);
@@ -172,7 +176,8 @@ void add_verdicts_and_exemptions(Glossary& all) {
                            cells[3].empty() ? usual : cells[3]});
 }
 
-// A table is too wide for a terminal, so the last cell of each row goes below the others.
+// Returns the Markdown with each row of a table as two lines, because tables are too wide for a
+// terminal. The second line has the last cell.
 std::string without_tables(std::string_view markdown) {
     std::string text;
     for (const std::string& line : pieces_of(markdown, '\n')) {
@@ -203,7 +208,8 @@ void add_adapter_entries(Glossary& all) {
     }
 }
 
-// A term such as "exemption" lists all of `others` that are of that kind.
+// Returns the entries for the terms in terms.md. A term such as "exemption" gets each entry of that
+// kind in `others` under "See also".
 Glossary entries_of_terms(const Glossary& others) {
     Glossary terms;
     for (const auto& [words, cells] : table_in(page_of_terms(), "|Term|Meaning|")) {
@@ -218,7 +224,8 @@ Glossary entries_of_terms(const Glossary& others) {
     return terms;
 }
 
-// Reports quote scenarios, so this returns the rows of the language's page that define the word.
+// Returns the rows of language.md that define the word. Reports quote scenarios, so people also ask
+// about keywords.
 Glossary entries_of_language(const std::string& word) {
     const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
     Glossary rows;

@@ -7,16 +7,16 @@
 
 namespace whitewater::tools {
 
-// Any of the paragraphs may be empty.
+// One word of the output and its explanation. Any of the paragraphs may be empty.
 struct GlossaryEntry {
     std::string word;  // a final * stands for any ending
     std::string kind;  // "a rule (§3.8)"
     std::string meaning{};
     std::string importance{};
     std::string remedy{};
-    std::vector<std::string> related{};  // other words
-    std::string check{};                 // that a planted bug may show
-    std::string page{};                  // printed in place of the paragraphs
+    std::vector<std::string> related{};  // the words under "See also"
+    std::string check{};  // the check for which to suggest a planted bug as an example
+    std::string page{};   // printed in place of the paragraphs
 };
 
 // Returns all entries. A word may have several, as "interrupted" is a verdict and a check. The

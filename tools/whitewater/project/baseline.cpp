@@ -1,7 +1,8 @@
 // Counts advice by runs, and compares the counts.
 //
-// A budget counts runs, too, and not cases, because the cases of one run depend on each other. Some
-// are exceeded a little in nearly every run, so a second row counts the runs that are far above.
+// For a budget, it counts the runs that exceed it, and not single cases, because the cases of one
+// run aren't independent. Some budgets are exceeded a little in nearly every run. So a second row
+// counts the runs in which most cases were needless.
 #include "tools/whitewater/project/baseline.hpp"
 
 #include "sim/base/hash.hpp"
@@ -14,10 +15,12 @@ namespace {
 constexpr std::string_view budget_prefix = "budget.";
 constexpr std::string_view far_above = " in most cases";
 
-// There are about a hundred rows, so at most one search in a hundred reports one by chance.
+// The rise at which advice counts as worse. With about a hundred kinds of advice, at most one
+// search in a hundred reports one by chance.
 constexpr scenarios::Rise rise_of_advice{.factor = 1.3, .chance = 1e-4};
 
-// It covers the values alone, because git and formatters change white space and the order of keys.
+// Returns a hash of the JSON's values. It ignores white space and the order of keys, because git
+// and formatters change those.
 std::string checksum_of(const Json& json) {
     nlohmann::json sorted = json;
     sorted.erase("checksum");

@@ -1,6 +1,7 @@
 // How often a project's search gets each kind of advice, so that `test` can report what got worse.
 //
-// A sound library exceeds eight budgets in every search. A ninth would drown among them.
+// Even a correct library may exceed eight budgets in every search. Without a baseline, nobody would
+// notice a ninth.
 #pragma once
 
 #include <map>
@@ -23,17 +24,18 @@ class Baseline {
     std::map<std::string, std::string> worse_than(const Baseline& before) const;
 
     std::string to_json() const;
-    // Returns true if the file had other values than Whitewater wrote into it.
+    // Returns true if the file's checksum is wrong, which means that somebody has edited its
+    // values.
     bool is_edited() const { return is_edited_; }
 
   private:
-    // Returns the rate of a row, also of one that no run has had.
+    // Returns how many runs had this advice, and of how many. An unknown one has 0 runs.
     scenarios::Rate rate_of(const std::string& row) const;
 
     std::uint64_t runs_ = 0;
     std::uint64_t measured_ = 0;                        // the runs that count for budgets
-    std::map<std::string, std::uint64_t> rows_;         // the runs with each kind of advice
-    std::map<std::string, std::uint64_t> first_seeds_;  // by row; not saved
+    std::map<std::string, std::uint64_t> rows_;         // by ID of advice: the runs that had it
+    std::map<std::string, std::uint64_t> first_seeds_;  // the first seed with each; not saved
     bool is_edited_ = false;
 };
 

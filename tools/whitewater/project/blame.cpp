@@ -15,10 +15,11 @@ using scenarios::Verdict;
 
 namespace {
 
-// A long search passes millions.
+// The passed runs that are remembered for the base to repeat. A long search has millions.
 constexpr std::size_t most_runs_to_repeat = 10'000;
 
-// A regression test fails at once. So does a run that shows that runs can't be compared.
+// Returns false if the failure counts whatever the base does. That holds for a kept failure that is
+// back, and for verdicts such as `nondeterministic`, which make a comparison meaningless.
 bool needs_comparison(const FailedRun& failed) {
     const Verdict verdict = failed.finding.verdict;
     return !failed.is_kept && verdict != Verdict::usage && verdict != Verdict::internal_error &&
@@ -34,7 +35,7 @@ Suspect suspect_of(const FailedRun& failed) {
             .events = failed.signs.events};
 }
 
-// The failures of a run have different symptoms.
+// Returns the run and the symptom, which together identify a failure.
 std::pair<RunId, std::string> key_of(const FailedRun& failed) {
     return {failed.run, failed.signs.symptom};
 }
@@ -50,7 +51,8 @@ bool Blame::holds_back(const RunRecord& record) {
         held_.push_back(record);
         return true;
     }
-    // A run from a log has no fingerprint. One with a known cause has that of its repetition.
+    // Remember the run only if its fingerprint can be compared. A run from a resumed log has none.
+    // A run with a known failure has that of a repetition that ignored the failure.
     const bool is_plain = result.verdict == Verdict::passed && !record.passes_otherwise;
     if (is_plain && result.fingerprint != 0 && passed_.size() < most_runs_to_repeat)
         passed_.push_back({record.run, result.fingerprint, result.figures.records});
@@ -76,8 +78,9 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
     return std::exchange(held_, {});
 }
 
-// A new bug may begin like an old one, and do worse. So what often follows from a symptom is a
-// suspect, too.
+// Returns further suspects for the findings that followed at least three failures. A new bug may
+// begin with the same finding as an old one, but then go on to lose a write. Comparing only first
+// findings would call it old.
 std::vector<std::pair<Suspect, Blame::Case*>> Blame::frequent_consequences() {
     constexpr std::size_t often = 3;
     std::map<std::string, std::multimap<std::uint64_t, Case*>> cases;  // the shortest runs first
@@ -164,7 +167,8 @@ std::string Blame::evidence_against(const std::string& symptom) const {
 
 std::string Blame::alteration() const {
     const AlteredRuns of_failed = alteration_of_failed();
-    // Failed runs are altered more often, so they would distort a sample.
+    // If only a sample of the passed runs was repeated, count the failed runs apart. They are
+    // altered more often, and would distort the share.
     if (of_passed_.repeated < passed_.size() && of_failed.altered > 0)
         return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
                            of_failed.altered, counted(of_failed.repeated, "failed run"),

@@ -1,4 +1,5 @@
-// Holds the failed runs of a test back, until a comparison with the base has said whose they are.
+// Holds back the failed runs of `whitewater test`, until a comparison with the base has shown which
+// failures are new.
 #pragma once
 
 #include <map>
@@ -13,21 +14,24 @@ namespace whitewater::tools {
 // The failures with the same ID and attribution.
 struct AttributedFailures {
     scenarios::FailedRun example;
-    std::string evidence;  // about the example
+    std::string evidence;  // a sentence on why the example has this attribution
     ListedFailure entry;
 };
 
 class Blame {
   public:
-    // Returns true if it keeps the record for now.
+    // Notes a run. Returns true if it has a failure to compare; decide() then returns the record
+    // later.
     bool holds_back(const RunRecord& record);
 
-    // Returns the records that it has kept, with only their new failures.
+    // Compares the failures within `budget` events. Returns the records that were held back, with
+    // only their new failures.
     std::vector<RunRecord> decide(VersionComparison& comparison, std::uint64_t budget);
 
-    // The rest is valid after that.
+    // The functions below need decide() to have run.
 
-    // Returns those that are old or unattributed. Each example is the one to look at first.
+    // Returns the failures that are old or unattributed, grouped by ID. Each group's example is its
+    // most urgent failure.
     std::vector<AttributedFailures> excused() const;
     // Returns why the failures with this symptom are new; empty if they weren't compared.
     std::string evidence_against(const std::string& symptom) const;
@@ -49,7 +53,7 @@ class Blame {
     std::map<std::pair<RunId, std::string>, Case> cases_;  // by run and symptom
     AlteredRuns of_passed_;
     std::uint64_t runs_ = 0;
-    bool has_kept_causes_ = false;  // the base doesn't repeat those runs
+    bool has_kept_causes_ = false;  // a run had a known failure, so its fingerprint wasn't compared
 };
 
 }  // namespace whitewater::tools

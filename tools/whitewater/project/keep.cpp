@@ -43,7 +43,8 @@ const KeptFailure* holder_of(const KeptExample& example, const std::vector<KeptF
     return nullptr;
 }
 
-// TOML has JSON's escapes, except the pairs of surrogates for an emoji. Only DEL needs one more.
+// Returns the text as a TOML string. JSON's escapes work, as long as characters beyond ASCII stay
+// unescaped. Only DEL needs an escape that JSON doesn't add.
 std::string toml_text(const std::string& text) {
     std::string toml;
     for (const char c : Json(text).dump(-1, ' ', false, Json::error_handler_t::replace))
@@ -69,7 +70,8 @@ Result<std::string> with_entry(const scenarios::Project& project, const std::str
     return about(project.file, "cannot append an entry [[known]]: " + extended.errors()[0].message);
 }
 
-// The folder appears whole, or not at all.
+// Writes the files into a temporary folder and renames it, so the folder appears whole or not at
+// all. Returns false, and says why, if that fails.
 bool write_folder(const fs::path& folder, const PortableFiles& files) {
     const fs::path unfinished = folder.parent_path() / fmt::format(".new-{}", ::getpid());
     std::error_code problem;

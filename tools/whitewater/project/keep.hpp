@@ -10,12 +10,13 @@ namespace whitewater::tools {
 
 struct KeepRequest {
     std::string folder{};  // of the failure
-    std::string name{};    // empty: its common name. If it is taken, the failure joins that one
-    std::string reason{};  // why it is known; empty: it isn't
+    std::string name{};    // empty: its common name; if it is taken, this adds an example
+    std::string reason{};  // for --known; empty if the failure should fail the test
     std::string link{};
 };
 
-// Says what it has done. Returns the mistakes; then nothing has changed.
+// Copies the failure into the project, and prints what it has done. If it returns mistakes, nothing
+// has changed.
 std::vector<Diagnostic> keep_failure(const scenarios::Project& project, const KeepRequest& request);
 
 // Returns a path such as `parent`/stale-read.

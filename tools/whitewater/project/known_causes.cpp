@@ -14,9 +14,9 @@ using Status = ListedFailure::Status;
 
 namespace {
 
-// A second bug may have the symptom and the features of a known one. So a cause covers runs only
-// until they are this much more frequent than when it was kept. Each run asks again, so the chance
-// has to be small.
+// A new bug may look just like a known one, and only make it more frequent. So a known cause stops
+// excusing runs once they are this much more frequent than when it was kept. That is tested at each
+// run, so the chance of a false alarm has to be small.
 constexpr scenarios::Rise rise_of_known{.factor = 2.5, .chance = 1e-5};
 
 }  // namespace
@@ -43,7 +43,8 @@ void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& exa
 }
 
 const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
-    // In its own scenario, a regression test must fail even if a known cause fits, too.
+    // The run of a kept example belongs to that kept failure first. Otherwise, a known failure with
+    // a similar cause could excuse a regression.
     for (const StillFailing& each : still_failing_)
         if (each.kept->folder == plan_.name_of_scenario(failed.run.scenario) &&
             has_cause(failed.signs, each.cause))

@@ -1,4 +1,4 @@
-// Decides which failures of a test belong to a kept one.
+// Decides which failures of a test have the same cause as one that `whitewater keep` has saved.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,8 @@ class KnownCauses {
     // this object.
     explicit KnownCauses(const Plan& plan) : plan_(plan) {}
 
-    // Notes how an example of the failure has fared. One that no longer fails excuses nothing.
+    // Notes the result of running a kept example again. If it no longer fails, its cause excuses no
+    // other run.
     void add(const scenarios::KeptFailure& kept, const scenarios::KeptExample& example,
              const scenarios::Retrial& trial);
 
@@ -28,7 +29,8 @@ class KnownCauses {
 
     // Returns an entry for each kept failure that is known, gone, or back.
     std::vector<ListedFailure> listed() const;
-    // Returns why a new failure isn't the kept one with its symptom; empty if there is none.
+    // Returns a sentence on how a new failure differs from a kept one with the same symptom.
+    // Returns an empty string if none has that symptom.
     std::string difference_of(const scenarios::Signs& signs) const;
 
   private:
@@ -36,8 +38,10 @@ class KnownCauses {
     struct StillFailing {
         const scenarios::KeptFailure* kept = nullptr;
         scenarios::Cause cause;
-        std::uint64_t drawn_runs = 0;  // that it has covered
+        std::uint64_t drawn_runs = 0;  // the random runs that were attributed to it
     };
+    // The summary's entry for a kept failure, and the IDs and scenarios of the runs attributed to
+    // it.
     struct CoveredRuns {
         ListedFailure entry;
         std::set<std::string> ids{};

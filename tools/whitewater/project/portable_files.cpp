@@ -35,7 +35,8 @@ Json only(const Json& json, std::initializer_list<const char*> fields) {
     return part;
 }
 
-// With this, `whitewater replay` finds the Raft in any clone.
+// Returns the field "raft_source" with paths relative to the project, so that `whitewater replay`
+// finds the Raft in any clone.
 Json source_in_project(const scenarios::Project& project, const std::string& folder) {
     Json json;
     json[project.raft ? "file" : "command"] = project.raft.text + project.command.text;

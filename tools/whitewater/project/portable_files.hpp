@@ -10,7 +10,8 @@ namespace whitewater::tools {
 
 using PortableFiles = std::map<std::string, std::string>;  // their texts, by name
 
-// Returns those of the folder `from`, for the project's folder `to`. They name the project's Raft.
+// Returns the files to copy from the failure's folder `from` to the project's folder `to`. Their
+// verdict.json names the project's Raft by relative paths.
 Result<PortableFiles> portable_files(const std::string& from, const scenarios::Project& project,
                                      const std::string& to);
 

@@ -19,7 +19,7 @@ void supply(Parsed& parsed, const char* option, const std::string& value) {
     if (!value.empty()) parsed.options.try_emplace(option, value, false);
 }
 
-// Returns the error at the line of the file that has caused it.
+// Moves an error about the Raft to the line of whitewater.toml that names that Raft.
 Diagnostic in_file(const Project& project, const Diagnostic& error) {
     const ProjectValue* origin = project.raft ? &project.raft : &project.command;
     if (error.place.file == "--raft-source") origin = &project.source;

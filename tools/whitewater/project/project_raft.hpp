@@ -20,13 +20,14 @@ std::vector<Diagnostic> open_raft_of(const scenarios::Project& project, Parsed p
 
 void add_project_option(boost::program_options::options_description& options);
 
-// For the commands that use the project unless they are told not to.
+// Adds --no-project, for the commands that use the project by default.
 void add_no_project_option(boost::program_options::options_description& options);
 // Adds --project if there is a project, and the command line lacks --no-project.
 void prefer_project(Parsed& parsed);
 
-// Works like read_simulation_options(). With --project, it also does the two things above. If the
-// command line names no file, all scenarios are random ones, so the project's `set` applies, too.
+// Works like read_simulation_options(). With --project, it also reads the options of
+// whitewater.toml, and builds and opens its Raft. If the command line names no scenario, the
+// project's `set` applies, too, because that is meant for random scenarios.
 std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options);
 
 }  // namespace whitewater::tools

@@ -23,7 +23,8 @@ using Mistakes = std::vector<Diagnostic>;
 
 constexpr Seeds default_seeds{1, 1'000};
 
-// The seeds are short enough to type, and two nights hardly overlap.
+// Returns seeds from a random start. It has at most ten digits, so people can type it, and two
+// nightly searches hardly ever overlap.
 Seeds fresh_seeds() {
     constexpr std::uint64_t lowest = 1'000'000;
     return {lowest + std::random_device()(), UINT64_MAX};
@@ -49,7 +50,8 @@ class TestPlanner {
         return {text_of(parsed_, option), {std::string("--") + option}};
     }
 
-    // Returns the result's value. Notes its mistake at the place of `origin`.
+    // Returns the result's value. If it has an error instead, notes that at the place of `origin`,
+    // and returns nullopt.
     template <class T>
     std::optional<T> checked(Result<T> result, const ProjectValue& origin) {
         if (result) return std::move(result.value());
@@ -67,7 +69,8 @@ class TestPlanner {
                 errors_.push_back(about("--" + option, "needs the search, so name no scenarios"));
     }
 
-    // A mistake in the nightly profile must not wait for the night, so all profiles are read.
+    // Applies the chosen profile. It checks all profiles first, so that a typo in the nightly one
+    // shows now, and not at night.
     void read_profile() {
         const std::string chosen = parsed_.has("profile") ? text_of(parsed_, "profile") : "default";
         std::map<std::string, Project::Profile> profiles = project_.profiles;
@@ -85,7 +88,8 @@ class TestPlanner {
         if (!errors_.empty()) return;
 
         Project::Profile profile = profiles[chosen];
-        // The file's base goes with the file's Raft.
+        // Use the base of whitewater.toml only if its Raft is tested, and not one from the command
+        // line.
         if (leaves_raft_to_file(parsed_)) base_ = profile.base;
         base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;

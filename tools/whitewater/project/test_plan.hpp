@@ -18,10 +18,10 @@ struct TestPlan {
 
     ExploreOptions options;
     std::vector<scenarios::Scenario> scenarios;
-    std::optional<Seeds> scenario_seeds;  // nullopt: those of each file
+    std::optional<Seeds> scenario_seeds;  // nullopt: each scenario's own seeds
 
     bool searches = true;
-    SimulationOptions search_options;  // these also have the file's `set`
+    SimulationOptions search_options;  // `options`, and the `set` of whitewater.toml
     Plan search;
     bool has_fresh_seeds = false;
     bool is_resumed = false;

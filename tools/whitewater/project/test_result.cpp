@@ -30,7 +30,8 @@ std::string title_of_test(const TestPlan& plan) {
                                 : fmt::format("{}, {}", title, to_text(seeds));
 }
 
-// Shrinks an example of each new cause. After Ctrl-C, they stay as they were saved.
+// Returns the entries for the new causes, and then those for the kept failures. It first shrinks an
+// example of each new cause, except after Ctrl-C.
 std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
     Pipeline& pipeline = runs.pipeline();
     const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
@@ -66,8 +67,9 @@ Words notes_on_base(const TestPlan& plan, const Blame& blame,
     return notes;
 }
 
-// Gives the entries with an `id` their reasons. Drops the words that a kept example has brought
-// along, which only excuse findings in its own runs.
+// Adds the reason and the link from whitewater.toml to each failure that is known by its ID.
+// Removes the IDs that only a kept example's saved --known has, because they apply to its runs
+// alone.
 void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entries) {
     const auto is_word = [](const ListedFailure& each) {
         return each.status == Status::known && each.folder.empty();
@@ -95,13 +97,13 @@ void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
 void conclude_test(const TestPlan& plan, Digest& digest) {
     std::map<Status, int> counts;
     digest.next.clear();
-    // The last line says so.
+    // An interruption is no failure to list. The verdict line mentions it.
     std::erase_if(digest.failures, [](const ListedFailure& each) {
         return each.finding.verdict == scenarios::Verdict::interrupted;
     });
     for (ListedFailure& each : digest.failures) {
         if (each.status == Status::found) each.status = Status::is_new;
-        // That one stands for failures that are counted already.
+        // "campaign.unattributed" only sums up failures that are already counted.
         if (each.finding.id != "campaign.unattributed") ++counts[each.status];
         if (!digest.next.empty() || each.folder.empty()) continue;
         if (each.status == Status::is_new && each.finding.verdict != scenarios::Verdict::usage)
@@ -130,7 +132,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
 }  // namespace
 
 int run_test(const TestPlan& plan, CampaignFolder& folder) {
-    // A job that is killed must have said its seeds.
+    // Print random seeds first, so that even the log of a killed CI job has them.
     if (plan.has_fresh_seeds && plan.searches)
         print_err("drew fresh seeds from {}\n", plan.search.seeds->first);
     TestRuns runs(plan, folder);
@@ -162,8 +164,8 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     conclude_test(plan, digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
     const int code = runs.pipeline().finish(digest, plan.options);
-    // Nothing shows if the sources of a command have changed, so a job that always passes --resume
-    // must not get this verdict again.
+    // Delete the log of a finished test. We can't tell whether the code behind --raft-command has
+    // changed, so a CI job that always passes --resume would get this verdict forever.
     if (!plan.options.is_interrupted()) folder.forget_results();
     return code;
 }

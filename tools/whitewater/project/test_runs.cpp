@@ -29,7 +29,8 @@ Plan plan_of_test(const TestPlan& test) {
     return plan;
 }
 
-// A known failure must not hide what would have happened after it.
+// Returns the runs of the search. They go on past their failures, so that a known one can't hide a
+// new one later in the same run.
 Runs runs_of_search(const TestPlan& test) {
     Runs runs = Runs::of(test.search, test.search_options).value();
     runs.reach = Reach::whole_run;
@@ -98,7 +99,8 @@ std::optional<int> TestRuns::run_all() {
     return std::nullopt;
 }
 
-// The run of one kept failure may also have another. So all are tried before any run is counted.
+// Runs each kept example again. The run of one kept failure may also show another, so no run is
+// counted until all kept failures have been tried.
 void TestRuns::retry_kept() {
     std::vector<std::tuple<std::size_t, const KeptExample*, scenarios::JudgedRun>> runs;
     const auto& is_interrupted = test_.options.is_interrupted;
@@ -142,7 +144,8 @@ scenarios::Retrial TestRuns::retry(std::size_t index, const KeptExample& example
     return try_again(example, {executor, run_options(options).guest, announce_more});
 }
 
-// As with `run`, a vacuous run fails, and a `must violate` line has to come true.
+// Runs the project's scenario files. As with `run`, a vacuous run fails, and so does a `must
+// violate` line that no seed fulfills.
 void TestRuns::run_scenarios() {
     const std::vector<Scenario>& all = test_.scenarios;
     std::vector<SeedRange> work;
@@ -187,7 +190,7 @@ void TestRuns::run_scenarios() {
 void TestRuns::compare_with_base() {
     pipeline_.line().clear();
     print_err("comparing with the base {}\n", test_.base_title);
-    // The search's workers would only take memory from those of the two versions.
+    // End the search's workers, to free their memory for those of the comparison.
     if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
     VersionComparison comparison(
         test_.options,
@@ -205,7 +208,8 @@ std::vector<ListedFailure> TestRuns::list_excused() {
     for (auto& [example, evidence, entry] : blame_.excused()) {
         entry.first_run = pipeline_.summary().run_name(example.run);
         entry.command = without_comment(plan_, entry.command);
-        // After Ctrl-C, --resume may still decide it.
+        // Save an unattributed failure for a closer look, except after Ctrl-C, when --resume may
+        // still decide it.
         if (entry.status == ListedFailure::Status::unattributed &&
             !test_.options.is_interrupted()) {
             entry.folder = pipeline_.save_apart(

@@ -16,7 +16,8 @@ class TestRuns {
     // Both must outlive this object. REQUIRES: the folder is locked.
     TestRuns(const TestPlan& plan, CampaignFolder& folder);
 
-    // Ends early after Ctrl-C. Returns an exit code if the folder can't be read or written.
+    // Runs the kept failures, the scenarios, and the search, and then compares with the base. Ends
+    // early after Ctrl-C. Returns an exit code if the folder can't be read or written.
     std::optional<int> run_all();
 
     Pipeline& pipeline() { return pipeline_; }
@@ -40,7 +41,8 @@ class TestRuns {
     const TestPlan& test_;
     CampaignFolder& folder_;
     const Runs search_;
-    // Its scenarios are the search if there is one, the files, and the kept failures.
+    // One plan for the whole test. Its scenarios are the random one, if there is a search, then the
+    // files, and then one for each kept failure.
     const Plan plan_;
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
@@ -48,7 +50,7 @@ class TestRuns {
     Blame blame_;
     Pipeline pipeline_{plan_, pipeline_options()};
     Baseline advice_;
-    // The latest run of a kept example with each seed, and the example.
+    // For each run of a kept failure: the scenario that ran, and the example that it came from.
     std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_forms_;
     Stopwatch watch_;
     Duration last_log_line_;

@@ -48,8 +48,9 @@ bool is_named_like_a_recording(const std::string& file) {
            });
 }
 
-// A folder also holds settings, results, and sources, which may be JSON or EDN, too. But a history
-// that can't be read must be an error, or its violation would go unnoticed.
+// Returns true if a file in a named folder should be checked. A folder also holds settings,
+// results, and sources, which may be JSON or EDN, too. But a damaged history must be taken and
+// cause an error, or its violation would go unnoticed.
 bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes,
                      const linearizability::Renamings& renamings) {
     if (!bytes) return is_named_like_a_recording(file);
@@ -69,7 +70,7 @@ bool is_other_text(std::string_view text) {
            !has_word(text, ":ok") && !has_word(text, "{:");
 }
 
-// Says what a text seems to be by its first line, and what to do.
+// Returns what an unreadable text seems to be, judging by its first line, and what the user can do.
 const char* advice_for(std::string_view text) {
     const std::string_view line = text.substr(0, text.find('\n'));
     const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 1; };
@@ -86,8 +87,8 @@ const char* advice_for(std::string_view text) {
            "it out, or log the events that tools/docs/formats.md lists";
 }
 
-// Says what the file isn't, and which of its first lines is in the way, such as a title or a
-// comment.
+// Returns the error for a file in no known format. If a history begins within its first 20 lines,
+// as after a title, the error says which lines to remove.
 Diagnostic unknown_file(std::string_view text, const std::string& file) {
     constexpr int max_lines = 20;
     const std::string advice = advice_for(text);
@@ -114,7 +115,9 @@ std::string report_with(const std::string& file) {
     return client.filename().string().starts_with("client-") ? client.parent_path() : "";
 }
 
-// Without times, files can only follow each other. That is wrong for one file per client.
+// Returns true if the history has several files without times, and no client appears in two of
+// them. They are then probably one file per client, and reading them one after the other would
+// invent an order.
 bool has_unknown_order(const Log& log) {
     if (log.has_times || log.parts.empty()) return false;
     std::map<std::uint32_t, std::string> file_of;  // by process
@@ -162,8 +165,9 @@ class InputsReader {
     }
 
   private:
-    // n1 and n2 both lead term 3 with shard=1. That is a violation whether or not shards are
-    // groups.
+    // Reads the logs again with `field` as the Raft group, and keeps that reading if it still has a
+    // violation. If n1 and n2 both lead term 3 with shard=1, it doesn't matter whether shards are
+    // separate groups.
     void try_groups(const std::string& field) {
         LogOptions options = options_;
         options.renamings.emplace_back("group", field);

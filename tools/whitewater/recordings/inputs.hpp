@@ -22,18 +22,18 @@ struct TraceOrHistory {
 };
 
 struct Inputs {
-    std::deque<Bytes> texts;  // which the histories refer to
+    std::deque<Bytes> texts;  // the files' contents, into which the histories point
     std::vector<TraceOrHistory> each;
     ServerLogs logs;  // of one cluster
     Words files;      // all that were read
-    Words skipped;    // files in folders that are none of these
+    Words skipped;    // files in folders that are no trace, history, or log
     std::vector<Diagnostic> errors;
 };
 
 enum class Histories : std::uint8_t { apart, together };
 
-// Reads the files, and those in the folders. If there is a `format`, all are histories in it. Even
-// apart, the files of one report of etcd form one history.
+// Reads the files, and those in the folders. If there is a `format`, each is read as a history in
+// it. The files of one etcd report always form one history, even with Histories::apart.
 Inputs read_inputs(const Words& names, std::optional<linearizability::Format> format,
                    Histories histories, const LogOptions& options);
 

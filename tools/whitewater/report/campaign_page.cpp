@@ -18,7 +18,8 @@ namespace {
 
 using StorySource = std::function<const FailureStory&(const std::string&)>;
 
-// Bytes of HTML. A part may exceed its share by its last item, and all of that is below a million.
+// The most bytes of HTML for each part of the page. A part may exceed its share by its last item,
+// but the page still stays below a million bytes.
 constexpr std::size_t share_of_stories = 400'000;
 constexpr std::size_t share_of_kind = 60'000;  // for the findings of one kind, without stories
 constexpr std::size_t share_of_list = 10'000;
@@ -125,7 +126,7 @@ class FindingList {
                            name, name == "all" ? " checked" : "", count);
     }
 
-    // Returns the number of findings of this kind.
+    // Appends as many findings of this kind as fit, and returns how many there are in all.
     std::size_t add_all(CampaignPage::Kind kind) {
         const std::size_t limit = size_without_stories() + share_of_kind;
         std::size_t count = 0;

@@ -12,21 +12,23 @@
 
 namespace whitewater::tools {
 
-// The page as plain text. Any string may come from a guest or from a damaged file.
+// The contents of the page, before HTML escaping. Any string may come from a guest or from a
+// damaged file.
 struct CampaignPage {
-    // In the order of the page. `other` says nothing against the Raft, such as missing runs.
+    // The kinds of findings, in the order of the page. `other` is for problems that say nothing
+    // against the Raft, such as missing runs.
     enum class Kind : std::uint8_t { harm, hazard, other, advice, known };
     struct Finding {
         Kind kind{};
         std::string id;
         std::string sentence;
-        std::uint64_t runs = 0;   // 0: only all runs together show it
+        std::uint64_t runs = 0;   // that have it; 0 if it is about all runs, as a budget is
         std::string first_run{};  // "seed 2"
         std::string command{};    // that repeats the first run
         std::string folder{};
         std::string title{};  // its common name
         Words facts{};        // about its cause
-        std::string label{};  // in place of the name of its kind
+        std::string label{};  // if set, shown instead of the name of its kind
     };
 
     // A check, a fault, or a feature.
@@ -39,7 +41,7 @@ struct CampaignPage {
         std::string note;
         std::vector<Item> never{};
         std::vector<Item> exercised{};
-        bool is_folded = false;  // until somebody clicks on it
+        bool is_folded = false;  // true: collapsed until the reader opens it
     };
 
     enum class State : std::uint8_t { passed, failed, unfinished };

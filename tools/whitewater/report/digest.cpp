@@ -131,7 +131,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? point_of_harm(failure.harm) : failure.harm);
-    add("It also fails: ", failure.other_ids, Length::complete);  // a client may have seen any
+    add("It also fails: ", failure.other_ids, Length::complete);  // never cut: any may be harm
     add("Also in: ", failure.other_scenarios, length);
     if (length == Length::complete) add("Advice on the same rule: ", failure.advice, length);
     facts.insert(facts.end(), failure.resembles.begin(), failure.resembles.end());

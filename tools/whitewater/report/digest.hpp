@@ -14,17 +14,17 @@
 
 namespace whitewater::tools {
 
-// The failures with one cause. Several entries may have the same ID.
+// One entry of the summary: the failed runs with one cause. Several entries may have the same ID.
 struct ListedFailure {
-    // `found` is for commands that have no memory of earlier failures.
-    // Only a comparison with a base gives `unattributed` and `old`.
+    // `found` is for commands such as `run` and `explore`, which can't tell new failures from
+    // earlier ones. Only a comparison with a base gives `unattributed` and `old`.
     enum class Status : std::uint8_t { found, is_new, unattributed, old, known, gone };
     Status status{};
-    scenarios::Finding finding{};  // for a word of --known: only the ID, and Verdict::passed
+    scenarios::Finding finding{};  // for an ID from --known: only that, and Verdict::passed
     Words other_ids{};             // of findings that follow from the same cause
     Words advice{};                // the IDs of advice about the rules that failed here
-    Words needs{};                 // "a snapshot"
-    std::uint64_t runs = 0;        // 0: none, or only all runs together show it
+    Words needs{};                 // what the failure needs, such as "a snapshot"
+    std::uint64_t runs = 0;        // that have it; 0 also if it is about all runs, as a budget is
     std::string first_run{};       // "seed 3 of X"
     std::string command{};         // that repeats the first run
     std::string folder{};
@@ -34,7 +34,7 @@ struct ListedFailure {
     Words notes{};                   // more lines, which are never cut, such as a command
     Words other_scenarios{};         // in which it happened, too
     bool was_printed = false;        // the terminal already shows its sentence
-    std::string first_difference{};  // lines; see first_difference.hpp
+    std::string first_difference{};  // where the base first acts differently, as lines
     Words resembles{};               // a sentence for each known bug of the library
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
@@ -49,15 +49,16 @@ struct ListedRemark {
     std::string first_run{};
 };
 
+// The summary that a command prints at its end.
 struct Digest {
     std::string title{};
     std::vector<ListedFailure> failures{};  // in any order
-    Words notes{};                          // bookkeeping, one line each
-    std::string counts{};                   // of the checks, the exemptions, and the advice
-    std::string details{};                  // the complete bookkeeping, as lines
+    Words notes{};                          // warnings and other remarks, one line each
+    std::string counts{};                   // "ran 30 of 34 checks, excused 7 things"
+    std::string details{};                  // the lines that only --verbose prints
     std::string next{};                     // the lines that suggest a command
     scenarios::Verdict verdict{};
-    std::string totals{};  // follows the verdict
+    std::string totals{};  // the counts that follow the verdict in the last line
 
     // Only JSON has these. People get them as notes, details, and totals.
     std::uint64_t runs = 0;
@@ -68,16 +69,17 @@ struct Digest {
     std::vector<ListedRemark> not_applicable{};
 };
 
-// The lowest one is the failure to look at first: one that a client has seen, or else the gravest.
+// A key for sorting failures. The lowest is the one to look at first: one that a client has seen,
+// or else the gravest.
 using Urgency = std::tuple<bool, bool, scenarios::Verdict, raft::Gravity>;
 Urgency urgency_of(const scenarios::Finding& finding);
 
-// Orders them by their status, and then by their urgency.
+// Returns the failures sorted by their status, and then by their urgency.
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures);
 
 // Returns "FAIL", "NEW", "unattributed", "old", "known", or "gone".
 std::string label_of(const ListedFailure& failure);
-// Returns the common name, or the word of --known.
+// Returns the failure's common name, such as "stale read". For an ID from --known, returns that ID.
 std::string title_of(const ListedFailure& failure);
 // Returns "FAILED  safety: " or "passed: ", and the totals.
 std::string verdict_line(const Digest& digest);

@@ -25,7 +25,7 @@ std::string markdown_line(const std::string& line) {
                                            : "- " + prose(line) + "\n";
 }
 
-// Anything but a plain web address stays text.
+// Returns a Markdown link for a plain http or https address, and escaped text for anything else.
 std::string markdown_link(const std::string& link) {
     constexpr std::string_view plain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~:/?#&=%+,";
@@ -34,7 +34,7 @@ std::string markdown_link(const std::string& link) {
     return is_address ? "<" + link + ">" : prose(link);
 }
 
-// The sentence may end with an address.
+// Returns the sentence as Markdown. An https address at its end becomes a link.
 std::string with_link(const std::string& sentence) {
     const std::size_t link = std::min(sentence.rfind(" https://"), sentence.size());
     return prose(sentence.substr(0, link)) +

@@ -21,7 +21,8 @@ namespace po = boost::program_options;
 
 namespace {
 
-// GitHub shows nothing at all of a step's summary that exceeds 1 MiB.
+// Appends to the summary of a GitHub Actions step, unless it would reach 1 MiB. GitHub shows
+// nothing at all of a larger one.
 void append_to_step_summary(const std::string& file, const std::string& markdown) {
     constexpr std::uintmax_t limit = std::uintmax_t{1} << 20;
     std::error_code none;

@@ -14,14 +14,14 @@ struct DigestOptions {
     bool json = false;
     std::string markdown_file;
     std::string junit_file{};
-    std::string ending{};  // of the last line on a terminal
+    std::string ending{};  // appended to the last line, such as "; tested etcd"
 };
 
 void add_verbose_option(boost::program_options::options_description& options);
-// Adds all four. `json` is the help for --json.
+// Adds --verbose, --json, --markdown, and --junit. `json` is the help for --json.
 void add_digest_options(boost::program_options::options_description& options,
                         const char* json = "print the summary as JSON on standard output");
-// Reads those that the command has.
+// Returns the values of these options. One that the command lacks gets its default.
 DigestOptions digest_options_in(const Parsed& parsed);
 
 // Writes the Markdown file, if there is one. The file that GITHUB_STEP_SUMMARY names keeps what it
@@ -29,7 +29,7 @@ DigestOptions digest_options_in(const Parsed& parsed);
 void write_markdown(const Digest& digest, const DigestOptions& options);
 // Prints the text for people; with --json, on standard error.
 void print_digest(Digest digest, const DigestOptions& options);
-// Does both, and prints the JSON if that is wanted.
+// Calls write_markdown() and print_digest(). With --json, also prints the JSON.
 void publish(const Digest& digest, const DigestOptions& options);
 
 }  // namespace whitewater::tools

@@ -15,7 +15,8 @@ namespace {
 constexpr std::size_t label_width = 7;
 constexpr std::size_t text_width = 80 - label_width;
 
-// Gives the words of --known one line together, if there are many. They have no reason to show.
+// Merges the entries for the IDs of --known into one, if there are more than five. They have no
+// reason to show, so one line each would only take room.
 std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> failures) {
     constexpr std::size_t few = 5;
     const auto is_word = [](const ListedFailure& each) {
@@ -56,7 +57,8 @@ class DigestText {
   private:
     bool is_brief() const { return length_ == Length::brief; }
 
-    // A command is wrapped when it is printed, so that it can still be pasted.
+    // Appends a line, with `label` in the left column. It wraps all but commands: those are wrapped
+    // later, with backslashes, so that they can still be pasted.
     void add(const std::string& words, const std::string& label = "") {
         if (words.empty()) return;
         const std::string line = fmt::format("{:<{}} {}", label, label_width - 1, printable(words));
@@ -84,7 +86,7 @@ class DigestText {
         std::string name = title_of(failure);
         if (name != failure.finding.id) name += " (" + failure.finding.id + ")";
         std::string runs = in_runs(failure);
-        // Otherwise, the leads name the first run.
+        // In the brief form, a failure with a command names its first run there instead.
         if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
             runs += (runs.empty() ? "first with " : ", first with ") + failure.first_run;
         const std::string whole = runs.empty() ? name : name + ", " + runs;
@@ -94,7 +96,8 @@ class DigestText {
         add(runs);
     }
 
-    // A report has a command of its own. The seed stays, because a CI job may keep only its log.
+    // Appends how to repeat the failure. If it has a report, the brief form names only that and the
+    // seed. The report has the command, but a CI job may keep nothing but its log.
     void add_command_and_folder(const ListedFailure& failure) {
         const scenarios::FailureFolder folder(failure.folder);
         const char* const report = scenarios::failure_files::report;
@@ -110,7 +113,8 @@ class DigestText {
         add_heading(failure);
         add(failure.reason);
         add(failure.link);
-        // A problem of the whole campaign ends with what to do, and has no report with the rest.
+        // Shorten the sentence only if a run or a folder has the rest. A problem of the whole
+        // campaign has neither, and its sentence ends with what to do.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
         if (!failure.was_printed)
             add(is_brief() && has_more ? point_of(finding) : finding.sentence);

@@ -20,7 +20,8 @@ struct JunitCase {
     Duration time{};
 };
 
-// Returns the file, which is valid XML for any bytes. `title` is the class of each case.
+// Returns the XML, which is valid whatever bytes the strings hold. `title` is the `classname` of
+// each case.
 std::string junit_text(const std::string& title, const std::vector<JunitCase>& cases);
 
 }  // namespace whitewater::tools

@@ -14,7 +14,8 @@ namespace {
 
 using Ordered = nlohmann::ordered_json;
 
-// Adds what the row of the finding's check says, unless nothing was violated.
+// Adds the "title" and the "severity" of the violated check. Both are empty if the finding is no
+// violation.
 void add_check(const scenarios::Finding& finding, Ordered& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;

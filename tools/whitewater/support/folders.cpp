@@ -1,4 +1,4 @@
-// Walks folders, and knows the names of litter.
+// Walks folders, and knows the names of the files that systems and editors leave behind.
 #include "tools/whitewater/support/folders.hpp"
 
 #include <algorithm>
@@ -17,7 +17,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// A history.edn alone may be one of several histories that somebody collected.
+// Returns the one history to read if Jepsen wrote this folder, or else nullopt. A history.edn alone
+// doesn't show that, because somebody may have collected it with other histories.
 std::optional<fs::path> history_of_jepsen(const fs::path& folder) {
     std::vector<fs::path> found;
     std::error_code none;

@@ -20,14 +20,14 @@ bool is_system_junk(const std::string& path);
 // Returns the sorted paths of everything in a folder, or why it can't be read.
 Result<Words> entries_of(const std::string& folder);
 
-// Returns the sorted paths of the files in `folder` and below that have this extension. Skips
-// litter, and says so if it could have counted. Fails if any other folder can't be read, because
-// files would be missing.
+// Returns the sorted paths of the files in `folder` and below that have this extension. Skips what
+// is_system_junk() names, with a note if that is a folder or has the extension. Fails if any other
+// folder can't be read, because files would be missing.
 Result<Words> files_below(const std::string& folder, std::string_view extension);
 
-// Returns the files in the folder and below it, without litter, and each only once if links lead to
-// it. They are sorted, with 9 before 10. Jepsen saves each history up to three times, so a folder
-// with its history.edn, history.txt, or jepsen.log stands for the first of these that isn't empty.
+// Returns the files in the folder and below it, each only once, and without what is_system_junk()
+// names. They are sorted, with 9 before 10. Jepsen saves one history as history.edn, history.txt,
+// and jepsen.log, so its folders give only the first of these that isn't empty.
 Result<Words> files_in_folder(const std::string& folder);
 
 }  // namespace whitewater::tools

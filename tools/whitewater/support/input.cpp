@@ -25,7 +25,8 @@ enum class Encoding : std::uint8_t { utf8, utf16_little, utf16_big, utf32, gzip,
 
 constexpr std::size_t sniffed_bytes = 64;
 
-// UTF-16 needs no byte order mark: our formats begin with ASCII, so each second byte is zero.
+// Guesses the encoding from the first bytes. It recognizes UTF-16 even without a byte order mark:
+// our formats begin with ASCII, so every second byte is zero.
 Encoding encoding_of(ByteView bytes) {
     using namespace std::string_view_literals;
     const std::string_view start = as_text(bytes).substr(0, sniffed_bytes);
@@ -81,8 +82,9 @@ Result<Bytes> read_up_to_limit(std::FILE* file, const std::string& name) {
     return about(name, fmt::format("cannot read the file: {}", std::strerror(errno)));
 }
 
-// A file may have several members, and ends with the size of the last one, modulo 4 GiB. If the
-// file was cut off, that size is nonsense, so the memory only grows as it is needed.
+// Unpacks all members of a gzip file. The buffer grows as needed, because the size at the file's
+// end is no guide. It covers only the last member, modulo 4 GiB, and is nonsense if the file was
+// cut off.
 Result<Bytes> unpacked(ByteView packed, const std::string& name) {
     const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)>
         unpacker(libdeflate_alloc_decompressor(), &libdeflate_free_decompressor);

@@ -9,7 +9,7 @@
 
 namespace whitewater::tools {
 
-// A larger file is refused, also if it only unpacks to more.
+// The largest input. For a gzip file, the limit also applies to the unpacked size.
 inline constexpr std::uint64_t max_input_bytes = std::uint64_t{1} << 30;
 
 // Returns the contents of a file, or of standard input if `name` is "-". Unpacks gzip. Text comes
@@ -18,7 +18,7 @@ inline constexpr std::uint64_t max_input_bytes = std::uint64_t{1} << 30;
 // Returns only the beginning of a binary file that is no trace, because nothing reads it.
 Result<Bytes> read_input(const std::string& name);
 
-// Does the same with the bytes of a file.
+// Unpacks and converts bytes that were already read, as read_input() does.
 Result<Bytes> decoded_input(Bytes bytes, const std::string& name);
 
 }  // namespace whitewater::tools

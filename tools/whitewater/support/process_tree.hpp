@@ -18,7 +18,7 @@ struct Descendants {
     std::vector<pid_t> processes;
     std::chrono::milliseconds cpu_time{};  // of all together
 };
-// Returns its children, their children, and so on. That takes about a millisecond.
+// Returns the process's children, their children, and so on. That takes about a millisecond.
 Descendants descendants_of(pid_t process);
 
 }  // namespace whitewater::tools

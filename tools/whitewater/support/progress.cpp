@@ -23,7 +23,8 @@ std::string clock_and_bar(const Progress& progress) {
                        std::string(full, '=') + '>', length, length);
 }
 
-// Returns the words that fit. A carriage return can't go back to the start of a longer line.
+// Returns as many words as fit in one line of the terminal. If the line wrapped, a carriage return
+// couldn't go back to its start.
 std::string fitted(const std::string& text) {
     const std::size_t room = std::max<std::size_t>(terminal_width(STDERR_FILENO), 2) - 1;
     const std::string lines = wrapped(printable(text), room, 0);

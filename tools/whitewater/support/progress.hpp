@@ -23,6 +23,7 @@ class Stopwatch {
     std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
+// Returns `part` / `whole`, without rounding to an integer.
 double fraction_of(auto part, auto whole) {
     return static_cast<double>(part) / static_cast<double>(whole);
 }
@@ -32,7 +33,7 @@ struct Progress {
     double done = 0;  // from 0 to 1
     std::uint64_t runs = 0;
     std::uint64_t failed = 0;
-    std::string detail;  // left out as far as it doesn't fit
+    std::string detail;  // ends the line, and is cut to the terminal's width
 };
 
 // Prints nothing unless standard error is a terminal. Call clear() before you print something else.
@@ -50,7 +51,7 @@ class ProgressLine {
 
     bool is_visible_ = is_visible();
     std::string shown_;
-    Duration next_;  // the earliest time of the next Progress
+    Duration next_;  // when the next Progress may be shown
 };
 
 }  // namespace whitewater::tools

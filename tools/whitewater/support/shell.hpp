@@ -11,10 +11,12 @@ namespace whitewater::tools {
 std::optional<std::string> output_in(const std::filesystem::path& folder,
                                      const std::string& command);
 
-// In a hook, these variables would lead git to the wrong folder.
+// A shell command to run before git. Within a git hook, these variables would point git at the
+// hook's repository, and not at the folder that we ask about.
 inline constexpr const char* unset_git_variables = "unset GIT_DIR GIT_WORK_TREE GIT_INDEX_FILE";
 
-// Does the same for git with these arguments, but drops its complaints and the last line break.
+// Returns what git prints for these arguments, without the last line break, or nullopt if it fails.
+// Git's standard error is dropped.
 std::optional<std::string> git_output(const std::filesystem::path& folder,
                                       const std::string& arguments);
 

@@ -42,7 +42,7 @@ std::string with_wrapped_comment(std::string_view scenario, std::size_t width);
 // Returns a shrunk scenario without its first comment, which states the finding.
 std::string without_first_comment(std::string_view scenario);
 
-// Returns the lines of `all` that are left after those of `others` were each taken out once.
+// Returns `all` without the lines of `others`. Each line there removes only one equal line.
 Words without_lines(Words all, const Words& others);
 
 // Returns the width of the terminal behind the descriptor, or 0 if it is not a terminal. 1 is

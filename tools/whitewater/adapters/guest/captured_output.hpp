@@ -8,24 +8,26 @@ namespace whitewater::tools {
 
 class CapturedOutput {
   public:
+    // The default for how much of a long output is kept, at its beginning and again at its end.
     static constexpr std::int64_t bytes_per_end = 4 << 20;
 
-    // Throws std::system_error if the system refuses.
+    // Creates the file. Throws std::system_error if the system refuses.
     CapturedOutput();
     ~CapturedOutput();
     CapturedOutput(const CapturedOutput&) = delete;
 
     int file() const { return file_; }
-    // Makes it the standard output and the standard error of this process, until that ends.
+    // Redirects this process's standard output and standard error to the file, for good.
     void capture();
     // Returns the object on which capture() was called, or null.
     static CapturedOutput* of_this_process();
 
-    // Returns the text. Of a long one, it has `end` bytes from each end, and says so.
+    // Returns the output so far. If it is longer than 2 * `end` bytes, a line that counts the
+    // missing bytes replaces its middle.
     std::string text(std::int64_t end = bytes_per_end) const;
-    // Returns the text, and removes it.
+    // Returns what text() would, and empties the file.
     std::string take(std::int64_t end = bytes_per_end) const;
-    // Frees what text() would leave out, so that an endless loop can't fill the memory.
+    // Frees the middle of a long output, so that printing in an endless loop can't fill the memory.
     void trim() const;
 
   private:

@@ -36,7 +36,8 @@ Child::Child(const std::string& command, const Executable* executable, std::stri
     if (is_worker && executable != nullptr) {
         const bool was_silent = errors_->text().empty();
         transport_ = start_in_our_memory(*executable);
-        // Its complaints about this way to start would pass for the reason of a later crash.
+        // The program couldn't start in our memory. Drop what it printed about that, or a later
+        // crash would quote it as its reason.
         if (transport_ == nullptr && was_silent) errors_->take();
     }
     if (transport_ == nullptr) transport_ = start_with_pipes(command, errors_->file());
@@ -46,7 +47,7 @@ void Child::write(ByteView bytes) {
     if (!transport_->write(bytes)) report_end();
 }
 
-// Waits for more bytes. Keeps only those that weren't returned.
+// Drops the bytes that read() has returned, and waits for more.
 void Child::receive() {
     if (activity().program == Activity::Program::starting) await_start();
     received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(taken_));

@@ -65,7 +65,7 @@ class FrameReader {
         return value;
     }
     std::uint32_t short_number() { return static_cast<std::uint32_t>(number()); }
-    // The bytes are valid as long as the frame.
+    // Reads a byte string, which points into the frame.
     ww_bytes bytes() {
         const std::size_t size = count_of(1);
         const ww_bytes result{rest_.data(), size};
@@ -76,7 +76,7 @@ class FrameReader {
         const ww_bytes read = bytes();
         return {static_cast<const char*>(read.data), read.size};
     }
-    // Replaces `items` by a list. `read` reads one item, which has at least one field.
+    // Reads a list into `items`. `read` reads one item, which must have at least one field.
     template <class Item, class Read>
     void list(std::vector<Item>& items, Read read) {
         items.resize(count_of(8));
@@ -88,8 +88,8 @@ class FrameReader {
     bool ok() const { return ok_; }
 
   private:
-    // Reads how many things follow, each of at least `size` bytes. Returns 0 if they can't be
-    // there.
+    // Reads the length of a list whose items have at least `size` bytes each. If the rest of the
+    // frame is too short for that many, marks the frame as cut off, and returns 0.
     std::size_t count_of(std::size_t size) {
         const std::uint64_t count = number();
         if (count <= rest_.size() / size) return static_cast<std::size_t>(count);

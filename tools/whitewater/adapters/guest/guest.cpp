@@ -1,4 +1,4 @@
-// Opening an adapter, and what it can run.
+// Loads or starts an adapter, and selects the scenarios that it can run.
 #include "tools/whitewater/adapters/guest/guest.hpp"
 
 #include <dlfcn.h>
@@ -36,10 +36,13 @@ std::string hash_of_files_in(const std::string& command, const std::filesystem::
     return digits_of(hash);
 }
 
-// Ends the name of a Raft in saved results, because they prove less.
+// A suffix for the Raft's name in saved results. --saves-first hides bugs, so a result with it must
+// not pass for one without.
 constexpr std::string_view saves_first_mark = ", with --saves-first";
 
-// The order of its actions is a property of the adapter, and no promise of the Raft, so it stays.
+// Returns the adapter's description as the flags change it. --beyond-needs clears all needs but
+// WW_NEEDS_SAVES_FIRST: that one only says in which order the adapter reports its actions, and
+// rules out no fault.
 ww_raft with_terms(const ww_raft& raft, Guest::Terms terms) {
     ww_raft changed = raft::guest::complete(raft);
     if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
@@ -52,7 +55,7 @@ ww_raft with_terms(const ww_raft& raft, Guest::Terms terms) {
     return changed;
 }
 
-// The object stays loaded until the program ends.
+// Loads the adapter in a shared object, and checks it. The object is never unloaded.
 Result<const ww_raft*> load_shared_object(const std::string& file) {
     const std::string path = std::filesystem::absolute(file);
     void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
@@ -72,13 +75,15 @@ Result<const ww_raft*> load_shared_object(const std::string& file) {
     return raft;
 }
 
-// Commands and folders name the version that was built. Then they still run the same code once
-// "main" has moved on, or a later Whitewater pins another version.
+// Returns the version to write into printed commands and failure folders. For --raft-version main,
+// that is the exact version that was built. So they still run the same code once "main" has moved
+// on, or a later Whitewater pins another version.
 std::string version_to_save(const Manifest& manifest, const BuildRequest& request,
                             const ww_raft& raft) {
     const bool is_by_version =
         request.checkout.empty() && (manifest.is_shipped() || !request.version.empty());
-    // The pinned version is exact even with two numbers, as MicroRaft's releases have.
+    // A version such as 0.7 looks inexact, but counts if it is the pinned one. MicroRaft's releases
+    // have only two numbers.
     const bool is_told = raft.version != nullptr &&
                          (is_exact_version(raft.version) || raft.version == manifest.version);
     return is_by_version && is_told ? raft.version : request.version;
@@ -172,7 +177,8 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         }
         if (drop_mutation(scenario))
             changes.insert("'mutation' lines are ignored: they only apply to Whitewater's Raft");
-        scenarios::Scenario fitted = scenario;  // each run fits it again
+        // Only to learn the changes; each run adjusts its own copy.
+        scenarios::Scenario fitted = scenario;
         changes.merge(raft_.fit(fitted));
         return false;
     });

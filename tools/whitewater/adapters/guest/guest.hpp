@@ -18,14 +18,14 @@ namespace whitewater::tools {
 
 class Guest {
   public:
-    // How the command line changes what the adapter declares.
+    // The flags --beyond-needs and --saves-first, which override what the adapter declares.
     struct Terms {
-        bool is_beyond_needs = false;  // it doesn't get what it needs, such as ordered links
-        bool saves_first = false;      // as if it had WW_NEEDS_SAVES_FIRST
+        bool is_beyond_needs = false;  // also inject faults that it rules out, such as reordering
+        bool saves_first = false;      // treat the adapter as if it declared WW_NEEDS_SAVES_FIRST
 
-        // Returns the flags that ask for these terms. Saved results hold them.
+        // Returns the flags that are set, as on a command line. Saved results store them so.
         Words flags() const;
-        // Adds the terms that these flags ask for, and ignores other words.
+        // Sets the fields whose flags are among these words, and ignores other words.
         void add(const Words& flags);
         friend bool operator==(const Terms&, const Terms&) = default;
     };
@@ -56,15 +56,15 @@ class Guest {
         return built_ ? built_->file.extension() != ".so" : source_.file.empty();
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
-    // Lets the adapter of this process save its counters in the folder. REQUIRES: built().
+    // Asks the adapter to save its coverage counters in the folder. REQUIRES: built().
     void save_coverage(const std::string& folder) const;
 
     const scenarios::GuestRaft& raft() const { return raft_; }
-    // Creates its servers. The guest must outlive them.
+    // Returns the function that creates this Raft's servers. The guest must outlive them.
     kv::ConsensusFactory factory() { return raft_.factory(); }
 
-    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Removes
-    // the planted bugs of the others, and prints what changes for them.
+    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Drops
+    // `mutation` lines from the others, and prints which settings are adjusted for this Raft.
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:

@@ -1,4 +1,4 @@
-// The description of its Raft that a program gives in its hello.
+// The first frame that a program sends. It has its Raft's name, features, needs, and options.
 #pragma once
 
 #include <algorithm>

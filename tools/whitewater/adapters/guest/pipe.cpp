@@ -1,4 +1,4 @@
-// The functions of whitewater.h, as frames.
+// Implements the functions of whitewater.h by sending frames to a program.
 #include "tools/whitewater/adapters/guest/pipe.hpp"
 
 #include <fmt/format.h>
@@ -20,8 +20,9 @@ namespace whitewater::tools {
 
 namespace {
 
-// The functions of an adapter don't know what they belong to. So there are two sets of them, one
-// for a change and one for its base.
+// An open program and its adapter. ww_raft::start is a plain function pointer without a context, so
+// each slot has its own instance of that function. There are two slots, because --base compares two
+// versions.
 struct Slot {
     std::shared_ptr<Program> program;
     ww_raft raft{};
@@ -42,7 +43,7 @@ void write_pairs(FrameWriter& out, const Pair* pairs, std::size_t count) {
     for (const auto& [id, what] : std::span(pairs, count)) out.numbers({id, what});
 }
 
-// Writes an event's data that holds such a list.
+// Writes the `data` of an event that is an array of ww_member or of ww_change.
 template <class Pair>
 void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
     const std::size_t count = data.size / sizeof(Pair);
@@ -50,7 +51,7 @@ void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
     write_pairs(out, static_cast<const Pair*>(data.data), count);
 }
 
-// The order is that of the frame `B` in formats.md.
+// Writes the fields of ww_start, in the order of the frame `B` in formats.md.
 void write_start(FrameWriter& out, const ww_start& from) {
     out.numbers({from.id, from.incarnation, from.seed, from.now_us});
     write_pairs(out, from.members, from.member_count);
@@ -83,7 +84,8 @@ void write_start(FrameWriter& out, const ww_start& from) {
     out.numbers({from.next_file, from.disk_faults, from.snapshot_every});
 }
 
-// The bytes stay valid until the next call.
+// Asks the program for the first log entry of a cluster with these members. The entry's bytes stay
+// valid until the next call.
 template <std::size_t slot>
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     const std::shared_ptr<Program>& running = slots[slot].program;
@@ -125,7 +127,8 @@ void step(void* to, const ww_event* event) {
         write_as_pairs<ww_change>(out, event->data);
     else
         out.bytes(event->data);
-    // An event has its last fields only for programs that ask, so the others pay nothing.
+    // The last two fields go only to programs whose features use them. The frames of other programs
+    // stay short.
     const auto asks_for = [&server](std::uint64_t features) {
         return (server.program->description().raft().supports & features) != 0;
     };
@@ -140,7 +143,7 @@ void status(void* of, ww_status* out) {
     *out = static_cast<PipeServer*>(of)->status;
 }
 
-// The text stays valid until the next call.
+// Asks the program for the stacks of a server's threads. The text stays valid until the next call.
 const char* stacks(void* of) {
     static std::string lines;
     const auto& server = *static_cast<PipeServer*>(of);
@@ -164,10 +167,11 @@ void save_counters(Program& program) {
     }
 }
 
-// There is no answer, so the frame leaves with the next question.
+// Tells the program that the server has crashed. The frame `C` gets no answer, so it is only
+// queued, and is sent with the next frame.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
-    if (needs_own_process(*server->program)) {  // its process ends with it
+    if (needs_own_process(*server->program)) {  // destroying the server ends its process
         if (!counters_folder.empty() && server->program->is_running())
             save_counters(*server->program);
         return;

@@ -1,4 +1,4 @@
-// Executing the frames of an answer.
+// Reads the frames with which a program answers an event, and calls the harness for each.
 #include "tools/whitewater/adapters/guest/pipe_server.hpp"
 
 #include <fmt/format.h>
@@ -17,7 +17,7 @@ ww_entry read_entry(FrameReader& frame) {
 
 namespace {
 
-// Three functions take a save.
+// Reads a ww_save, and passes it to `function`: the harness's save, recovered, or intend.
 void save(Program& program, FrameReader& frame, ww_harness& harness,
           void (*function)(ww_harness*, const ww_save*)) {
     ww_save save{};
@@ -83,7 +83,8 @@ void fail(Program& program, FrameReader& frame, ww_harness& harness) {
     harness.crashed(&harness, &crash);
 }
 
-// The program waits for the state, so it gets an answer even if the harness has none.
+// Answers a program's request for the state at an index. The program blocks until then, so it gets
+// an empty state if the harness has none.
 void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::uint64_t index = frame.number();
     program.expect_end(frame);
@@ -170,7 +171,7 @@ void observe_position(Program& program, FrameReader& frame, ww_harness& harness)
     harness.observe(&harness, &seen);
 }
 
-// Executes a frame about the server's own files, state, or cluster.
+// Executes the frames of adapters that keep their own files or state, or form their own cluster.
 void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
     switch (frame.letter()) {
         case 'W':

@@ -1,4 +1,4 @@
-// Talking to a program in frames.
+// Exchanges frames with a program, and explains bytes that are no frame.
 #include "tools/whitewater/adapters/guest/program.hpp"
 
 #include <fmt/format.h>
@@ -25,15 +25,17 @@ std::string_view text_in_front(ByteView bytes) {
     return as_text(bytes.first(static_cast<std::size_t>(end - bytes.begin())));
 }
 
-constexpr std::uint32_t largest_frame = 1U << 27;  // four bytes of text are more
+// Any four printable characters read as a larger size.
+constexpr std::uint32_t largest_frame = 1U << 27;
 
 bool starts_too_large_frame(ByteView bytes) {
     return load_le<std::uint32_t>(bytes.data()) > largest_frame && bytes.size() > 4 &&
            bytes[4] >= 'A' && bytes[4] <= 'Z' && text_in_front(bytes.first(4)).size() < 4;
 }
 
-// REQUIRES: at least four bytes. Nobody may wait for the rest of a frame whose size is really a
-// piece of text.
+// Returns false if the bytes can't begin a frame. A program that prints "hello" to its standard
+// output seems to announce a frame of 1.8 GB, and we must not wait for that. REQUIRES: at least
+// four bytes.
 bool may_start_frame(ByteView bytes) {
     const auto size = load_le<std::uint32_t>(bytes.data());
     const bool has_letter = bytes.size() == 4 || (bytes[4] >= 'A' && bytes[4] <= 'Z');
@@ -87,7 +89,7 @@ void Program::hello() {
     out_.number(pipe_version);
     out_.number(WW_HEADER_VERSION);
     FrameReader frame = ask('H');
-    // The version comes first, because another one may have other fields.
+    // Check the protocol's version first, because a hello of another version may have other fields.
     const std::uint64_t spoken = frame.is_at_end() ? pipe_version : frame.number();
     if (frame.ok() && spoken != pipe_version)
         fail(
@@ -95,7 +97,8 @@ void Program::hello() {
                         "version {}",
                         spoken, pipe_version));
     if (description_) return;
-    // A later version may have more fields, and is refused for its number.
+    // A hello for a newer whitewater.h may have more fields. Don't complain about its length:
+    // open_pipe() refuses it for its version, which is the more helpful message.
     if (description_.emplace(frame).raft().header_version <= WW_HEADER_VERSION) expect_end(frame);
 }
 
@@ -142,8 +145,9 @@ void Program::note_crash(const ReportedCrash& crash) {
     if (!child_->reported_crash()) child_->reported_crash() = crash;
 }
 
-// After a second `D`, each answer would pass for that of the next event, and the checks would blame
-// the Raft. A late line of the log does no harm, so it may stay for the next answer.
+// The frame `D` ends an answer. If a program wrote two, each later answer would pass for that of
+// the next event, and the checks would blame the Raft. A late log line (`N`) does no harm, so it
+// may stay for the next answer.
 void Program::end_answer() {
     child_->reported_crash().reset();
     for (ByteView rest = child_->peek(0); rest.size() > 4 && may_start_frame(rest);) {

@@ -34,7 +34,7 @@ fs::path BuildCache::folder() {
 std::optional<fs::path> BuildCache::find(const std::string& name) const {
     const fs::path entry = folder_ / name;
     std::error_code may_be_read_only;
-    // A cleaner of old files may have left the folder without them.
+    // A tool that deletes old files from ~/.cache may have left the folder empty.
     if (!fs::exists(entry) || fs::is_empty(entry)) return std::nullopt;
     fs::last_write_time(entry, fs::file_time_type::clock::now(), may_be_read_only);
     return entry;
@@ -51,8 +51,9 @@ void BuildCache::lock(const std::string& build) {
     if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
 }
 
-// Each build has its own folder, because a builder outlives a Whitewater that is killed. That of
-// @libraft would otherwise write its result into the next build, which may be that of @etcd.
+// Each build gets a folder with a random name. If Whitewater is killed while it builds @libraft,
+// the compiler keeps running. With a fixed name, it would write into the next build, which may be
+// that of @etcd.
 fs::path BuildCache::begin_entry() {
     std::string name = (unwritable_ ? fs::temp_directory_path() : folder_) / "unfinished-XXXXXX";
     if (::mkdtemp(name.data()) == nullptr) throw std::system_error(errno, std::generic_category());
@@ -70,7 +71,8 @@ fs::path BuildCache::end_entry(const std::string& name) const {
     return folder_ / name;
 }
 
-// Each change of a checkout makes another entry. The longest campaign takes less than 12 days.
+// Each edit of a checkout adds an entry, so old ones must go. Two weeks are safe, because no
+// campaign takes more than 12 days.
 void BuildCache::remove_unused() const {
     const auto oldest = fs::file_time_type::clock::now() - std::chrono::hours(14 * 24);
     std::error_code next_time;
@@ -79,13 +81,13 @@ void BuildCache::remove_unused() const {
             fs::remove_all(entry, next_time);
 }
 
-// A sum doesn't depend on the order in which the file system lists them.
+// Adds up the hashes of the files, so the order in which the file system lists them doesn't matter.
 std::uint64_t hash_of_tree(const fs::path& folder) {
     std::uint64_t sum = 0;
-    std::error_code unreadable;  // the builder will say so
+    std::error_code unreadable;  // ignored, because the build will report an unreadable file
     for (fs::recursive_directory_iterator entry(folder, unreadable), end; entry != end;
          entry.increment(unreadable)) {
-        // Cargo leaves gigabytes there if somebody builds an adapter by hand.
+        // Skip target/, where Cargo leaves gigabytes if somebody builds an adapter by hand.
         if (entry->path().filename() == "target") entry.disable_recursion_pending();
         if (!entry->is_regular_file(unreadable)) continue;
         const std::uint64_t name = hash_text(entry->path().lexically_relative(folder).string());

@@ -8,7 +8,8 @@
 
 namespace whitewater::tools {
 
-// An entry is a folder that is complete, and never changes. All functions throw std::system_error.
+// Each entry of the cache is a folder, which appears only when it is complete, and never changes.
+// Any function may throw std::system_error.
 class BuildCache {
   public:
     BuildCache() = default;
@@ -18,17 +19,18 @@ class BuildCache {
 
     static std::filesystem::path folder();
 
-    // Returns the entry and notes that it was used, or returns nullopt.
+    // Returns the folder of the entry with this name, and marks it as recently used. Returns
+    // nullopt if there is none.
     std::optional<std::filesystem::path> find(const std::string& name) const;
 
-    // Waits until no other process builds the same, and keeps them out for as long as this object
-    // lives. Does nothing if the cache is read-only.
+    // Takes the lock with this name, so that two processes don't build the same adapter at once.
+    // The destructor releases it. Does nothing if the cache is read-only.
     void lock(const std::string& build);
     // Returns an empty folder to build in. If the cache is read-only, that is a temporary one,
     // because the build may show that the cache has its result already.
     std::filesystem::path begin_entry();
-    // Turns that folder into an entry, unless there is one of this name, and returns the entry.
-    // Removes those that weren't used for long.
+    // Renames the folder of begin_entry() to `name`, unless another build was faster, and returns
+    // the entry. Also removes the entries that weren't used for two weeks.
     std::filesystem::path end_entry(const std::string& name) const;
 
   private:

@@ -115,7 +115,7 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
     if (manifest.is_shipped() && without_v(request.version) == without_v(manifest.version))
         request.version.clear();
     const std::optional<std::uint64_t> sources = hash_of_sources(manifest, request);
-    // If the toolchain is missing, the builder says what to install.
+    // Ignore a missing toolchain here, because the builder will say what to install.
     const std::string toolchain =
         output_in(manifest.folder, manifest.toolchain + " 2>&1").value_or("");
     const auto entry_for = [&](std::uint64_t hash) {
@@ -127,7 +127,7 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
         const auto cached = [&] {
             return sources ? cache.find(entry_for(*sources)) : std::nullopt;
         };
-        // Another process may be building the same.
+        // Wait for any process that is building the same adapter, and then look in the cache again.
         if (!cached()) cache.lock(manifest.folder / (request.version + ":" + request.checkout));
         if (const auto build = cached())
             return BuiltAdapter{manifest, adapter_in(*build), *sources};

@@ -10,20 +10,21 @@
 namespace whitewater::tools {
 
 struct BuildRequest {
-    std::string version{};   // empty: the pinned one
-    std::string checkout{};  // a folder that takes the place of a version
+    std::string version{};   // of the library; empty: the one in library.json
+    std::string checkout{};  // a folder with the library's sources, to use instead of a version
     bool has_coverage = false;
 };
 
 struct BuiltAdapter {
     Manifest manifest;
     std::filesystem::path file;  // a program, or a shared object if it ends in .so
-    // Identifies the code. For an adapter that we ship, it is the same on each machine.
+    // A hash that identifies the adapter's code. For an adapter that we ship, it is the same on
+    // each machine.
     std::uint64_t hash = 0;
 };
 
-// Returns the adapter, and builds it first unless the cache has it. Says so on standard error,
-// where the builder also explains a failure.
+// Returns the adapter from the cache, and builds it first if it is missing. A build is announced on
+// standard error, where the builder also prints its errors.
 Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request);
 
 // Returns false for a version whose meaning may change, such as "latest", "main", or "v1.7".
@@ -32,7 +33,7 @@ bool is_exact_version(const std::string& version);
 // Returns assignments for a shell, which tell a build where whitewater.h and the kits are.
 std::string variables_of_builds();
 
-// Runs the `build` of a project in the folder, and returns false if it fails.
+// Runs the `build` script of whitewater.toml in the folder. Returns false if it fails.
 bool run_build(const std::string& script, const std::filesystem::path& folder);
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.

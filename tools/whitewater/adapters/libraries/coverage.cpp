@@ -64,7 +64,8 @@ Result<std::string> coverage_summary(std::string_view table, const Words& replac
     std::string text = never_ran.empty() ? "" : "functions that never ran\n";
     for (const auto& [file, names] : never_ran)
         text += fmt::format("  {}: {}\n", file, fmt::join(names, ", "));
-    const std::uint64_t permille = executed * 1'000 / statements;  // so 100% means all
+    // Rounds down, so 99.99% isn't 100%.
+    const std::uint64_t permille = executed * 1'000 / statements;
     text += fmt::format("coverage: {}.{}% of the library's statements ran, {} of {}\n",
                         permille / 10, permille % 10, executed, statements);
     if (left_out > 0)

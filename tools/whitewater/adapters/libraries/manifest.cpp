@@ -41,14 +41,16 @@ Result<fs::path> folder_of_adapter(const std::string& raft) {
                              scenarios::did_you_mean(raft, {names.begin(), names.end()})));
 }
 
-// "whitewater-go" is the program of the kit for Go. Any other builder is a file of the adapter.
+// Returns the path of a builder. A name such as "whitewater-go" means the program in the kit for
+// Go. Any other name is a file in the adapter's folder.
 fs::path builder_named(const std::string& name, const fs::path& folder) {
     constexpr std::string_view prefix = "whitewater-";
     if (!name.starts_with(prefix)) return folder / name;
     return installed_folder("guests") / name.substr(prefix.size()) / name;
 }
 
-// Passes `read` the file's JSON, and a function that returns a field and notes it for an error.
+// Parses the file, and calls `read(json, field)`. `field(key)` returns that field and remembers its
+// key, so that an error can say which field is missing or has the wrong type.
 template <class Read>
 std::optional<Diagnostic> read_manifest(const std::string& file, const Read& read) {
     const Result<Bytes> text = read_file(file, largest_manifest);

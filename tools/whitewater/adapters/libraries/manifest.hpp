@@ -11,13 +11,14 @@
 
 namespace whitewater::tools {
 
-// tools/docs/formats.md describes the fields, and what a builder must do.
+// The contents of an adapter's library.json. tools/docs/formats.md describes the fields, and what a
+// builder must do.
 struct Manifest {
     std::string name;               // as for --raft: "@etcd", or the path of a folder
     std::filesystem::path folder;   // of the adapter
-    std::filesystem::path builder;  // its folder is the kit
+    std::filesystem::path builder;  // the program that builds the adapter
     std::string library{};          // "go.etcd.io/raft/v3"
-    std::string version{};          // the one that we pin
+    std::string version{};          // built unless --raft-version names another
     std::string toolchain{};        // a command that prints what else a build depends on
     Words replaced{};               // patterns of the library's files that the adapter replaces
     Words checkout{};               // files by which `init` recognizes a checkout or a fork
@@ -31,8 +32,8 @@ bool names_library(const std::string& raft);
 
 Result<Manifest> manifest_of(const std::string& raft);
 
-// Returns a text of the working directory's library.json, or those of a list. Returns none if the
-// field is missing.
+// Returns the field `name` of ./library.json: one string, or each string of a list. The result is
+// empty if the field is missing.
 Result<Words> field_of_manifest(const std::string& name);
 
 // Returns the sorted names of the adapters that are installed with the program, such as "@etcd".

@@ -13,7 +13,8 @@ namespace whitewater::tools {
 
 namespace {
 
-// The copy of an adapter for a fork declares the same name as its original.
+// Returns the folder in @upstream for the name that an adapter declares. Going by that name also
+// works for a fork, whose copy of the adapter declares the same one.
 std::string adapter_named(const std::string& raft) {
     const std::map<std::string, std::string> others{
         {"etcd", "etcd-server"}, {"etcd raft", "etcd"}, {"hashicorp/raft", "hashicorp"}};

@@ -8,9 +8,9 @@
 
 namespace whitewater::tools {
 
-// Returns a sentence for each bug that a failure with these IDs resembles most, with its issue or
-// else its scenario. `raft` is the name that the adapter declares. That is a label, and no verdict:
-// a new bug can have the IDs of an old one.
+// Returns a sentence such as `It resembles "TITLE": URL` for the known bugs that share the most IDs
+// with a failure. `raft` is the name that the adapter declares. This is only a hint, because a new
+// bug can have the IDs of an old one.
 Words resemblances(const std::string& raft, const std::string& id, const Words& other_ids);
 
 }  // namespace whitewater::tools

@@ -28,8 +28,9 @@ bool looks_like_version(std::string_view name) {
            name.find('.') != std::string_view::npos && !name.ends_with("...");
 }
 
-// A process loads a shared library only once, so the base would run the change's code. Returns one
-// that this process has loaded from the folder, or an empty string.
+// Returns a shared library from `folder`, other than the adapter, that this process has loaded; or
+// else an empty string. A process loads each library only once. So if the change's adapter links
+// libraft.so, the base's adapter would silently run the change's libraft.so, too.
 std::string shared_library_in(const fs::path& folder, const fs::path& adapter) {
     Words loaded;
     ::dl_iterate_phdr(
@@ -81,7 +82,8 @@ class BaseOpener {
                         name_, is_option ? "" : error.place.file + ": ", error.message));
     }
 
-    // The user may name the top of another checkout, although the project lies below that.
+    // Returns the files for a --base that is a folder. If the project is in repo/raft, and --base
+    // names another clone of repo, the base is that clone's raft/.
     BaseFiles files_of_folder() const {
         const fs::path top = fs::absolute(name_);
         const fs::path below = git_output(folder_, "rev-parse --show-prefix").value_or("");
@@ -120,11 +122,13 @@ class BaseOpener {
         Result<Project> base = has_project ? scenarios::read_project(own_file) : project_;
         if (!base) return base.errors();
         if (const auto mistake = absolute_path_in(base.value())) return *mistake;
-        // A base from before the project's first test needs the adapter that the change adds.
+        // A base without whitewater.toml is older than the adapter, so it borrows that of the
+        // change.
         const auto copy =
             built_copy(files, base.value().build.text, has_project ? fs::path() : folder_);
         if (!copy) return copy.errors();
-        // If both builds install to one place, at least the change must be what the test runs.
+        // Build the change again. If both builds install to one place, the base has just
+        // overwritten it, and the test would never run the change.
         if (copy.value().is_fresh && project_.build && !run_build(project_.build.text, folder_))
             return project_.build.mistake("this command has failed");
         base.value().file = copy.value().folder / scenarios::project_file;
@@ -143,7 +147,8 @@ class BaseOpener {
             {.file = is_shipped ? change_.file : adapter.string(), .checkout = checkout});
     }
 
-    // The change's adapter may see more, which must not make an old bug look new.
+    // Builds the base's library with the change's adapter if they fit. A newer adapter may report
+    // more, so with two different adapters, an old bug could look new.
     OpenedRaft open_library(const RaftSource& raft) const {
         const BuildRequest request{raft.version, raft.checkout};
         OpenedRaft guest = Guest::build(change_.file, request, terms_);
@@ -152,7 +157,8 @@ class BaseOpener {
         return Guest::build(raft.file, request, terms_);
     }
 
-    // The base would build or run the change's files.
+    // Returns an error if the base's settings have an absolute path into the change's folder. The
+    // base would then build or run the change's files.
     std::optional<Diagnostic> absolute_path_in(const Project& base) const {
         const std::string here = (fs::weakly_canonical(folder_) / "").string();
         for (const scenarios::ProjectValue& each : {base.build, base.command, base.raft})
@@ -180,9 +186,10 @@ class BaseOpener {
     Guest::Terms terms_;
     const RaftSource change_ = raft_of(project_);
     const bool is_library_ = !change_.file.empty() && names_library(change_.file);
-    // Then the base is another checkout of the library, wherever that lies.
+    // True if the change is a library's checkout without a `build`. The base is then another
+    // checkout of that library.
     const bool is_checkout_ = is_library_ && !change_.checkout.empty() && !project_.build;
-    // The folder of the change for which the base has a counterpart.
+    // The change's sources: the library's checkout, or else the project's folder.
     const fs::path folder_ = fs::absolute(is_checkout_ ? change_.checkout : project_.path_of("."));
 };
 

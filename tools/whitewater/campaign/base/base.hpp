@@ -9,7 +9,7 @@
 
 namespace whitewater::tools {
 
-// The value of --base that overrides the project's.
+// `--base none` turns off the comparison, even if whitewater.toml names a base.
 inline constexpr std::string_view no_base = "none";
 
 struct Base {
@@ -17,10 +17,11 @@ struct Base {
     std::string title;  // "origin/main (1a2b3c4)"
 };
 
-// Returns a project in the working directory that has this Raft, and builds nothing.
+// Returns a project that names this Raft and has no `build`, as if ./whitewater.toml said only
+// that.
 scenarios::Project project_with(const scenarios::RaftSource& raft);
 
-// Opens the Raft that the project names, as it is.
+// Opens the Raft that the project names, without running the project's `build`.
 Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);
 
 // Builds the base of the project's Raft, unless the cache has it, and opens it. `name` is a git

@@ -26,8 +26,8 @@ Words git_list(const fs::path& folder, const std::string& arguments) {
     return pieces_of(git_output(folder, arguments).value_or(""), '\0');
 }
 
-// `git archive` would leave out what is marked export-ignore, and `git worktree` writes to .git. An
-// index of our own does neither.
+// Writes the files of a commit and its submodules to `target`, through a temporary index. `git
+// archive` would leave out what is marked export-ignore, and `git worktree` writes to .git.
 std::optional<Diagnostic> export_commit(const fs::path& repository, const std::string& commit,
                                         const fs::path& target) {
     const fs::path index = target / ".whitewater-index";
@@ -47,7 +47,8 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
         const std::size_t tab = entry.find('\t');
         const std::size_t hash = entry.rfind(' ', tab) + 1;
         const fs::path path = entry.substr(tab + 1);
-        // The change can do without one that isn't checked out, so the base probably can, too.
+        // Skip a submodule that isn't checked out. The change builds without it, so the base
+        // probably does, too.
         if (!entry.starts_with("160000") || !fs::exists(repository / path / ".git")) continue;
         if (auto error =
                 export_commit(repository / path, entry.substr(hash, tab - hash), target / path))
@@ -56,7 +57,7 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
     return std::nullopt;
 }
 
-// The sources of a copy by their paths in it.
+// The files to copy: each path in the copy, and the file that it comes from.
 using CopyPlan = std::map<fs::path, fs::path>;
 
 void add_all_files(const fs::path& folder, const fs::path& prefix, CopyPlan& plan) {
@@ -65,7 +66,8 @@ void add_all_files(const fs::path& folder, const fs::path& prefix, CopyPlan& pla
             plan.emplace(prefix / each.path().lexically_relative(folder), each.path());
 }
 
-// Even if git doesn't ignore them, these marks tell the folders of earlier builds from sources.
+// Removes the folders of earlier builds, even if git doesn't ignore them. CMake marks them with
+// CMakeCache.txt, and Cargo with CACHEDIR.TAG.
 void remove_build_folders(CopyPlan& plan) {
     Words folders;
     for (const auto& [name, file] : plan)
@@ -77,7 +79,8 @@ void remove_build_folders(CopyPlan& plan) {
                       [&](const auto& each) { return each.first.native().starts_with(folder); });
 }
 
-// Leaves out what git ignores. The results of earlier builds may point back into the folder.
+// Returns the folder's files, without those that git ignores. Results of an earlier build may have
+// absolute paths, which would lead the copy back to the original.
 CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
     const Words listed = git_list(folder, "ls-files -z --cached --others --exclude-standard");
@@ -96,10 +99,12 @@ CopyPlan sources_in(const fs::path& folder) {
 std::string content_of(const fs::path& file) {
     if (fs::is_symlink(file)) return fs::read_symlink(file);
     const Result<Bytes> bytes = read_file(file);
-    return std::string(bytes ? as_text(bytes.value()) : "");  // the copy will say why not
+    return std::string(bytes ? as_text(bytes.value()) : "");  // copying reports the error
 }
 
-// Any other file may be the changed Raft. The build would take a binary file for its own result.
+// Adds the donor's adapter to a base that has none. It takes only paths that look like an
+// adapter's, because any other file may be part of the changed Raft. It skips binary files, which
+// the build would mistake for up-to-date results.
 void add_lacking_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
     for (const auto& [name, file] : sources_in(donor)) {
         const bool is_ours = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
@@ -108,7 +113,8 @@ void add_lacking_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan
     }
 }
 
-// `mvn install` and its like would replace the change's library in the user's own repository.
+// Returns shell code that gives the base's build its own Maven repository. Otherwise, `mvn install`
+// would replace the change's library in ~/.m2.
 std::string preamble_of_build(const fs::path& top) {
     std::string variables = fmt::format("{}; export", unset_git_variables);
     for (const char* name : {"MAVEN_OPTS", "GRADLE_OPTS", "SBT_OPTS"})
@@ -142,7 +148,8 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
                      git_output(folder, "rev-parse --show-prefix").value_or(""), commit};
 }
 
-// Many builds remember their folder, so this one runs only after the entry has got its name.
+// The build runs only after the cache entry has its final name, because tools such as CMake store
+// absolute paths.
 Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
                              const fs::path& donor) {
     CopyPlan plan;
@@ -166,7 +173,8 @@ Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
             fs::create_directories((top / path).parent_path());
             fs::copy(file, top / path, fs::copy_options::copy_symlinks);
             if (fs::is_symlink(file)) continue;
-            // A folder of Go's modules is read-only, and `make` must see what is out of date.
+            // Make the copy writable, because Go's module cache is read-only. Keep its time, so
+            // that `make` sees what is out of date.
             fs::permissions(top / path, fs::perms::owner_write, fs::perm_options::add);
             fs::last_write_time(top / path, fs::last_write_time(file));
         }

@@ -13,8 +13,8 @@ namespace whitewater::tools {
 // The sources of a base, which no build may change.
 struct BaseFiles {
     std::filesystem::path top;
-    std::filesystem::path below{};  // from there to what corresponds to the change's folder
-    std::string commit{};           // empty: these are the user's own files
+    std::filesystem::path below{};  // the project's folder, relative to `top`
+    std::string commit{};           // empty if --base names a folder
 
     std::filesystem::path folder() const { return top / below; }
 };
@@ -32,9 +32,10 @@ struct BuiltCopy {
     bool is_fresh = false;  // the build has run just now
 };
 
-// Returns the folder of the base in a copy, after `build` has run there once. If there is a
-// `donor`, the copy first gets the text files of that folder that it lacks, and whose paths have
-// the word "whitewater" or "adapter".
+// Copies the base into the cache, runs `build` there once, and returns the project's folder in the
+// copy. `donor` may name the change's folder, for a base that has no adapter yet. The copy then
+// also gets the text files from there that it lacks, if their paths contain "whitewater" or
+// "adapter".
 Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
                              const std::filesystem::path& donor);
 

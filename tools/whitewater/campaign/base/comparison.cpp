@@ -1,4 +1,4 @@
-// Shares the events among the suspects. Cheap and leading ones go first.
+// Divides the budget among the suspects. Those with short runs, and those that look new, go first.
 #include "tools/whitewater/campaign/base/comparison.hpp"
 
 #include <algorithm>
@@ -12,31 +12,35 @@ using scenarios::RunResult;
 
 namespace {
 
-// The verdicts depend on this, so it doesn't grow with the number of cores.
+// The pairs of runs that happen in parallel before they are scored. It affects the verdicts, so it
+// must not depend on the number of cores.
 constexpr std::size_t pairs_of_a_round = 24;
-// A run costs this many events more than it has, for its start and its end.
+// The cost of starting and ending a run, in events.
 constexpr std::uint64_t overhead_of_a_run = 2'000;
+// A suspect that looks new may go on until this many times the budget is spent.
 constexpr std::uint64_t budgets_for_leaders = 3;
 // A suspect gets at most one pair for this many events of the budget. Otherwise, the test of a
 // tiny Raft would spend all its time on a failure that doesn't repeat.
 constexpr std::uint64_t budget_per_pair = 30'000;
 
-// Another seed may make a run longer, but one that never ends must not use up the budget.
+// Returns the limit of events for repeating a run that had `events`. Another seed may make it
+// longer, but a run that never ends must not use up the budget.
 std::uint64_t limit_after(std::uint64_t events) {
     return 4 * events + 50'000;
 }
 
 }  // namespace
 
-// A suspect that gets other seeds.
+// A suspect that the original seed hasn't decided, and what its further runs cost.
 struct VersionComparison::OpenSuspect {
     Suspect* suspect = nullptr;
-    std::uint64_t most_events = 0;  // of a run
-    std::uint64_t cost = 0;         // of a pair, as expected
-    std::uint64_t pairs = 0;        // that were begun
+    std::uint64_t most_events = 0;  // the limit for each run
+    std::uint64_t cost = 0;         // the expected events of one pair of runs
+    std::uint64_t pairs = 0;        // the pairs that were started so far
     std::uint64_t spent = 0;
 
-    // With the same faults, the failure comes at about the same time, or not at all.
+    // Returns the next run. With Seeding::close, the faults stay the same, so the failure comes at
+    // about the same event or not at all. Such a run can stop early.
     Trial trial(Seeding seeding) const {
         const bool ends_early = seeding == Seeding::close && suspect->event != 0;
         const std::uint64_t limit = ends_early ? 2 * suspect->event + 2'000 : most_events;
@@ -59,8 +63,9 @@ std::vector<VersionComparison::OpenSuspect> VersionComparison::repeat_with_base(
         suspect.obstacle = obstacle_for(*options_.base, original_of_(suspect.run).scenario);
         const std::uint64_t of_base = results[i].figures.records;
         if (of_base == 0 && !suspect.obstacle.empty()) continue;
-        // A stall goes on for many times the events of a healthy run. A far lower limit shows it,
-        // too. If another failure has kept the base's run short, only an endless run gets that.
+        // A stalled run has many times the events of a healthy one, but a limit based on the base's
+        // run shows the stall, too. If the base's run ended early in another failure, its length is
+        // no guide. That limit is then used only for a run that never ended.
         const bool is_cut_early =
             suspect.id == too_many_events || (is_stall(suspect.id) && results[i].findings.empty());
         const std::uint64_t most_events =
@@ -130,8 +135,9 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
     board.close();
 }
 
-// Most altered runs tell the same, so a sample of them is enough. Equal ones get what the
-// comparisons have left of half the budget.
+// Repeats the runs in a shuffled order. It stops once the altered ones add up to 1/16 of the
+// budget, because more of them would tell nothing new. It also stops once half of the budget is
+// spent, including what attribute() has used.
 AlteredRuns VersionComparison::count_altered(std::vector<PassedRun> runs) {
     constexpr std::size_t at_once = 32;
     const std::uint64_t budget = events_to_compare(*options_.guest);

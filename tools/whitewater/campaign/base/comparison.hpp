@@ -1,6 +1,6 @@
-// Runs two versions of a Raft side by side, to learn whose failures they are, and how many runs the
-// change has altered. suspect.hpp has the rule. Its limits count events, and never time, so each
-// machine gets the same verdicts.
+// Compares a changed Raft with its base, the version before the change. It finds out which failures
+// the change has brought (suspect.hpp has the rule), and how many runs it has altered. All limits
+// count events and not time, so each machine gets the same verdicts.
 #pragma once
 
 #include <functional>
@@ -10,8 +10,8 @@
 
 namespace whitewater::tools {
 
-// Returns the events that a test spends on other seeds, which take up to a minute of one core.
-// Suspects that are about to be new get more.
+// Returns how many simulated events `test` may spend on repeating failures with other seeds. That
+// takes up to a minute of one core. A failure that looks new gets up to three times as many.
 inline std::uint64_t events_to_compare(const Guest& guest) {
     return guest.is_program() ? 4'000'000 : 24'000'000;
 }
@@ -23,6 +23,7 @@ struct PassedRun {
     std::uint64_t events = 0;
 };
 
+// How many runs the base has repeated, and how many of those went differently.
 struct AlteredRuns {
     std::uint64_t repeated = 0;  // runs
     std::uint64_t altered = 0;
@@ -30,11 +31,11 @@ struct AlteredRuns {
 
 class VersionComparison {
   public:
-    // Gets the share of the work that is done.
+    // A callback for the progress, from 0 to 1.
     using Report = std::function<void(double)>;
 
-    // The change is the guest of the options, which must outlive this object.
-    // REQUIRES: they have a base.
+    // Compares `options.guest`, the change, with `options.base`. REQUIRES: both are set, and
+    // `options` outlives this object.
     VersionComparison(const SimulationOptions& options, const OriginalOf& original_of,
                       Report report)
         : options_(options),
@@ -43,7 +44,8 @@ class VersionComparison {
           change_(options.guest, original_of, options),
           base_(options.base, original_of, options) {}
 
-    // Attributes as many suspects as it can with about this many events.
+    // Decides for as many suspects as possible whether they are new or old, within about `budget`
+    // events.
     void attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget);
 
     // Repeats the runs with the base. If the change has altered many, it repeats only a sample.
@@ -63,7 +65,7 @@ class VersionComparison {
     Report report_;
     Trials change_;
     Trials base_;
-    std::uint64_t spent_ = 0;  // events, with other seeds
+    std::uint64_t spent_ = 0;  // events used of the budget
 };
 
 }  // namespace whitewater::tools

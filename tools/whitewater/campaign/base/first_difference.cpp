@@ -1,4 +1,4 @@
-// Runs the twins in a worker, and puts their difference into words.
+// Runs both versions side by side in a worker, and puts their first difference into words.
 #include "tools/whitewater/campaign/base/first_difference.hpp"
 
 #include <fmt/format.h>
@@ -26,7 +26,7 @@ namespace {
 
 constexpr std::size_t longest_line = 160;
 
-// Returns a few of the lines. The first one has the label.
+// Returns the first few lines, indented, with `label` in front of the first one.
 std::string labelled(std::string_view label, const Words& lines) {
     constexpr std::size_t most_lines = 4;
     std::string text;
@@ -61,7 +61,8 @@ FirstDifference in_words(TwinCall call, const sim::Record& event) {
                         input, in_one_line(only_change), in_one_line(only_base))};
 }
 
-// Counts the calls of a worker as the bytes of a file, which outlives it.
+// A counter that survives the crash of the worker that sets it. Its value is the size of a file in
+// memory.
 class CallCounter {
   public:
     std::uint64_t count() const {
@@ -86,8 +87,9 @@ class TwinRun {
         bool is_tick = false;
     };
 
-    // From the call `free_from` on, the versions may have other deadlines. If the change ends the
-    // process, the run is repeated to ask only the base in that call.
+    // Returns the first difference, or nullopt. From the call number `free_from` on, timers that
+    // merely fire at other times don't count. If the change crashes the worker in a call, the run
+    // is repeated, and only the base gets that call.
     std::optional<Found> find(std::uint64_t free_from) {
         const Task task = [&](const Assignment&) { return answer(free_from); };
         const Assignment assignment{0, scenario_.setup.seed, nullptr};
@@ -109,7 +111,8 @@ class TwinRun {
         std::uint64_t calls = 0;
         sim::Record event;
         const auto turn = [&] {
-            // An audited scenario first runs without a trace. Any other call follows an event.
+            // A scenario with an audit runs twice, and only the second run has a trace. Compare
+            // only in that one. Its trace has an event before the first call.
             if (trace.records.empty()) return TwinAdapter::Turn::only_change;
             event = trace.records.back();
             counter_.set(++calls);
@@ -135,8 +138,8 @@ class TwinRun {
 
 }  // namespace
 
-// A difference in a tick may only be one of timing, so the search goes on behind it. If it finds
-// nothing there, the timing is all that differs, as for a server that never stands again.
+// If the first difference is in a tick, the change may only have moved a timeout. So a second run
+// forgives such differences, and looks for a later one. If it finds none, the tick is the answer.
 std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
                                                    const SimulationOptions& options) {
     if (!options.base->raft().obstacle(scenario).empty()) return std::nullopt;

@@ -13,7 +13,7 @@
 namespace whitewater::tools {
 
 struct FirstDifference {
-    sim::Seq event = 0;    // of the change's trace: the input of the call, or the event before it
+    sim::Seq event = 0;    // in the change's trace: the call's input, or the event before it
     std::string lines;     // the input, and what each version did and logged; printable
     std::string sentence;  // the same without the logs
 };

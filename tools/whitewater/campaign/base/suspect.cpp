@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::int64_t score_of_new = 12;
 constexpr std::int64_t score_of_old = -6;
-// If the base never gets as far as the failure, this many pairs show that.
+// Give up after this many pairs in which the base ended before the time of the failure.
 constexpr std::int64_t enough_cut_short = 48;
 
 bool is_crash(const std::string& id) {
@@ -38,9 +38,12 @@ std::string place_of_crash(const std::string& id) {
     return has_hash ? place.substr(0, end) : place;
 }
 
-// A fix lets runs go on that the base never survived, and they may reach another old bug.
+// Returns true if `run` ended in another failure before it could have had `finding`. Say the base
+// crashes at 1 s, and the change fixes that, but loses a write at 3 s. The base may have that bug,
+// too, so the pair must not count against the change.
 bool has_ended_before(const RunResult& run, const Finding& finding) {
-    // A step that waits in vain can take longer than all the steps after it.
+    // A run that failed in a later step of the scenario did get far enough, even if it ended at an
+    // earlier time. The other run may have waited long for its step to time out.
     const auto is_later_step = [&finding](const Finding& each) {
         return finding.where.line != 0 && each.where.line > finding.where.line;
     };
@@ -48,7 +51,8 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
            std::none_of(run.findings.begin(), run.findings.end(), is_later_step);
 }
 
-// Fresh seeds alone would take too long to decide such a failure.
+// Returns true if the change repeats the failure in fewer than one of eight pairs. Fresh seeds
+// alone would take too long to decide it.
 bool is_rare(const Pairs& pairs) {
     return pairs.count >= 4 && 8 * pairs.with_change < pairs.count;
 }
@@ -76,9 +80,9 @@ Scoreboard::Scoreboard(const std::vector<Suspect*>& suspects) {
     }
 }
 
-// A crash in other words has another ID. It is the same crash if it has once come at the same
-// event, or if it has the same place. But a crash that the change still has in its old words is
-// another one.
+// Returns the base's finding that is the failure `id`, or null. A change that rewords a panic gives
+// the same crash another ID. So two crashes also match if they once came at the same event, or if
+// they are in the same function. That doesn't apply if the change still has the base's ID, too.
 const Finding* Scoreboard::match_in_base(const RunResult& base, const std::string& id,
                                          sim::Seq event) {
     if (const Finding* same = match_in(base, id); same != nullptr || !is_crash(id)) return same;
@@ -105,8 +109,9 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
     suspect.is_moved = suspect.event != 0 && same->event != suspect.event;
 }
 
-// Related seeds can only convict the change of an ID that the base never has, and close ones can
-// only acquit it.
+// A rare failure mostly gets seeds that resemble the original one. Seeding::related can only show
+// that it is new, and only while the base has never had its ID. Seeding::close can only show that
+// it is old.
 Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) const {
     const Group& group = groups_.at(group_id_of(suspect.id));
     if (!is_rare(suspect.pairs) || round % 8 == 0) return Seeding::fresh;
@@ -134,8 +139,8 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
     for (const Finding& each : change.findings) ids_of_change_.insert(each.id);
     const bool is_in_base = match_in_base(base, suspect.id, found ? found->event : 0) != nullptr;
     group.is_in_base |= is_in_base;
-    // Related seeds keep some of the luck by which the change has failed. So they can't convict it
-    // of a failure that the base has, too.
+    // A related seed keeps the faults with which the change has failed, so it is biased against the
+    // change. Once the base has shown this ID, only fresh seeds count against the change.
     const bool is_fair =
         suspect.obstacle.empty() && (seeding == Seeding::fresh || !group.is_in_base);
     const bool is_cut_short = found != nullptr && !is_in_base && has_ended_before(base, *found);
@@ -146,7 +151,8 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
                  each->with_base + (is_in_base ? 1 : 0)};
 
     if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
-    // Each point halves the chance of a false verdict, so twice as many suspects take one more.
+    // Many suspects give many chances of a false "new". Each point halves that chance, so the
+    // threshold rises by one whenever their number doubles.
     const auto enough = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
     const bool is_new_by_group = group.pairs.score() >= enough;
     if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_group)) return;
@@ -183,7 +189,8 @@ void Scoreboard::close() {
         for (Suspect* each : group.suspects) {
             if (each->attribution != Attribution::unattributed) continue;
             if (each->pairs.score() < 0) each->attribution = Attribution::old;
-            // If the base has the failure, too, this run may have had the old bug.
+            // Once one suspect of a group is new, so are the others, unless the base has shown this
+            // ID. Then each of them may be the old bug.
             if (!group.is_new || group.is_in_base || !each->obstacle.empty()) continue;
             each->attribution = Attribution::is_new;
             each->pairs = group.pairs;

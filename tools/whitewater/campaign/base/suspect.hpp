@@ -1,4 +1,5 @@
-// The rule that says whose failure it is: the change's, or also that of its base.
+// The rule that decides whether a change to a Raft has brought a failure, or whether the version
+// before it, the base, has that failure, too.
 //
 // It means little that the base passes the run in which the change has failed. Every library has
 // rare bugs, and any change of timing moves them to other seeds. So both versions run the scenario
@@ -20,31 +21,33 @@
 
 namespace whitewater::tools {
 
+// The verdict on a failure: undecided, brought by the change, or also in the base.
 enum class Attribution : std::uint8_t { unattributed, is_new, old };
 
 // Pairs of runs with the same seed, one of each version.
 struct Pairs {
     std::int64_t count = 0;
-    std::int64_t with_change = 0;  // in which it had the failure
+    std::int64_t with_change = 0;  // the pairs in which the change had the failure
     std::int64_t with_base = 0;
 
     std::int64_t score() const { return with_change - 4 * with_base; }
 };
 
-// A failure that the change has had.
+// A failure of the changed Raft, and the evidence on whether the base has it, too.
 struct Suspect {
     scenarios::RunId run{};
-    std::string id;                 // of the finding with which it began
+    std::string id;                 // of the failure's first finding
     sim::Seq event = 0;             // of that finding; 0: unknown
-    std::set<std::string> known{};  // the failures of its run that would hide it
+    std::set<std::string> known{};  // IDs of other failures that would end its run first
     std::uint64_t events = 0;       // of its run
-    bool is_consequence = false;    // of another suspect; it only matters if it is new
+    bool is_consequence = false;  // it follows from another suspect, and only matters if it is new
 
     Attribution attribution{};
-    bool is_in_same_run = false;   // the base has it with the original seed, too
-    bool is_moved = false;         // but at another event
-    bool is_in_close_run = false;  // it has it with that seed and other delays
-    // Why the base can't run the scenario as it is. Then only its failures count.
+    bool is_in_same_run = false;   // the base fails in the same way with the original seed
+    bool is_moved = false;         // the base does so at another event than the change
+    bool is_in_close_run = false;  // the base fails so with that seed and longer delays
+    // Why the base can't run the scenario as it is; empty if it can. Then a pair in which only the
+    // change fails doesn't count.
     std::string obstacle{};
     Pairs pairs{};
     std::int64_t cut_short = 0;  // pairs in which the base didn't get as far as the failure
@@ -52,7 +55,8 @@ struct Suspect {
 
 inline constexpr const char* too_many_events = "events.too_many";
 
-// Returns true for that ID, and for those of `recovery`.
+// Returns true if the ID means that the cluster made no progress: `too_many_events`, or any ID of
+// the check `recovery`.
 bool is_stall(const std::string& id);
 
 // Returns the finding of the run with this ID, or null. All stalls match, because it is chance how
@@ -63,11 +67,11 @@ const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::s
 enum class Seeding : std::uint8_t {
     original,
     fresh,
-    // The faults, the clients, and the fates of messages stay. Delays and the Raft's own random
-    // choices are drawn again.
+    // The faults, the clients, and which messages are lost stay the same. Delays and the Raft's own
+    // random choices change.
     related,
-    // The seed stays, and only the delays are a little longer. The change would mostly repeat its
-    // luck, so only the base runs this.
+    // The seed stays, and only the delays are a little longer. Only the base runs this: the change
+    // would mostly repeat its failure, which proves nothing.
     close,
 };
 
@@ -76,31 +80,32 @@ class Scoreboard {
     // The suspects must outlive this object.
     explicit Scoreboard(const std::vector<Suspect*>& suspects);
 
-    // Scores the base's run with the original seed. That comes before all pairs.
+    // Scores the base's run with the suspect's original seed. Call it before any add().
     void add_original(Suspect& suspect, const scenarios::RunResult& base);
     // Returns how the suspect's next pair should be seeded.
     Seeding seeding_for(const Suspect& suspect, std::uint64_t round) const;
-    // Scores a run of the base with a close seed.
+    // Scores a run of the base with Seeding::close. If it has the failure, the suspect is old.
     void add_close(Suspect& suspect, const scenarios::RunResult& base);
-    // Scores a pair, which may decide this suspect, and others of its kin.
+    // Scores a pair of runs. That may decide this suspect, and others with the same ID.
     void add(Suspect& suspect, Seeding seeding, const scenarios::RunResult& change,
              const scenarios::RunResult& base);
 
     // Returns false if further pairs could change nothing.
     bool is_open(const Suspect& suspect) const;
-    // Returns the suspect's share of the events, relative to the others. Each kin gets the same,
-    // and each point doubles it.
+    // Returns the suspect's share of the budget, relative to the others. Suspects with the same ID
+    // split one share, and each point of a suspect's score doubles its part.
     double weight_of(const Suspect& suspect) const;
-    // Returns true if the suspect or its kin is on its way to be new, and has no pair against it.
+    // Returns true if the failure looks new: the change has had it in several pairs, and the base
+    // in none.
     bool is_leading(const Suspect& suspect) const;
-    // Decides what can be decided without further pairs.
+    // Gives the remaining suspects a verdict where the scores so far allow one. Call it last.
     void close();
 
   private:
-    // The suspects whose IDs match.
+    // The suspects with the same ID. All stalls form one group.
     struct Group {
         std::vector<Suspect*> suspects;
-        Pairs pairs;  // of all of them, so that a bug is found even if no scenario repeats it often
+        Pairs pairs;  // their sum, which can prove a bug that no single scenario repeats often
         bool is_in_base = false;
         bool is_new = false;
     };
@@ -109,9 +114,10 @@ class Scoreboard {
                                             sim::Seq event);
 
     std::map<std::string, Group> groups_;
-    std::size_t compared_ = 0;  // the suspects that need other seeds
+    std::size_t compared_ = 0;  // how many suspects the original seed hasn't decided
     std::set<std::string> ids_of_change_;
-    std::set<std::pair<std::string, std::string>> same_crashes_;  // of the change and of the base
+    // One crash's ID in the change and in the base.
+    std::set<std::pair<std::string, std::string>> same_crashes_;
 };
 
 // Returns the evidence as a sentence, with these words for the two versions.

@@ -20,8 +20,8 @@ inline auto fields_of(Trial& of) {
 
 namespace {
 
-// Makes the longest delay up to a quarter longer, which moves nearly every event. Half of the draws
-// add less than 2%, and keep the run's course for longer.
+// Raises the upper end of the delays by up to a quarter, which moves nearly every event. For half
+// of the values of `draw`, it adds less than 2%, so the run stays similar for longer.
 void stretch(Range<Duration>& delays, std::uint64_t draw) {
     const auto share = static_cast<std::int64_t>(draw % 256) >> (draw / 256 % 2 * 4);
     delays.max.us += 1 + delays.max.us * share / 1'024;

@@ -15,19 +15,21 @@ struct OriginalRun {
     scenarios::Scenario scenario;  // with its seed
     SimulationOptions options;
 };
-// Workers call this, so it must know all runs before the first trial.
+// Looks up a run's scenario and options. Forked workers call it, so it must know all runs before
+// the first trial starts.
 using OriginalOf = std::function<OriginalRun(const scenarios::RunId&)>;
 
+// One repetition of a run of the change, with either version.
 struct Trial {
     scenarios::RunId run{};
     std::set<std::string> known{};  // further words for --known
     std::uint64_t most_events = 0;
     Seeding seeding{};
-    std::uint64_t number = 0;  // chooses the seed, unless that is the original one
+    std::uint64_t number = 0;  // makes the seed or the delays differ from trial to trial
 };
 
-// Returns why this Raft can't run the scenario as the change does; empty if it can. It still runs
-// the scenario if it only lacks an option.
+// Returns why this Raft can't run the scenario as it is, such as a missing feature or option.
+// Returns an empty string if it can.
 std::string obstacle_for(const Guest& guest, const scenarios::Scenario& scenario);
 
 class Trials {
@@ -53,7 +55,7 @@ class Trials {
     std::shared_ptr<Guest> version_;
     OriginalOf original_of_;
     const SimulationOptions& options_;
-    PersistentWorkers persistent_;  // only for a program
+    PersistentWorkers persistent_;  // used only if the version is a separate program
 };
 
 }  // namespace whitewater::tools

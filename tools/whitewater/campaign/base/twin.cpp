@@ -15,7 +15,7 @@ using scenarios::CallPart;
 
 namespace {
 
-// The functions of an adapter don't know what they belong to.
+// The functions of ww_raft are plain pointers without a context, so they need these globals.
 TwinAdapter* current_twins = nullptr;
 const scenarios::TappedAdapter* current_change = nullptr;
 
@@ -29,12 +29,13 @@ ww_harness harness_without_effects() {
     mute(h.save, h.send, h.apply, h.refuse, h.serve_read, h.fail, h.take_snapshot, h.restore,
          h.report, h.log, h.leave, h.stall, h.report_status, h.crashed, h.change_file, h.recovered,
          h.intend, h.settle, h.loaded, h.halt, h.unobservable, h.warn, h.answer, h.observe);
-    // If the change hasn't asked for the state in this call, the two differ anyway.
+    // The base gets the state that the change got in this call. If the change didn't ask for one,
+    // the versions differ anyway.
     h.state = [](ww_harness*, std::uint64_t) { return current_change->state_of_call(); };
     return h;
 }
 
-// Also lets the tap see the status.
+// Returns the server's status. Asking for it also records it in the version's CallAnswer.
 ww_status status_of(const scenarios::TappedAdapter& adapter, void* server) {
     ww_status status{};
     status.struct_size = sizeof status;
@@ -42,7 +43,8 @@ ww_status status_of(const scenarios::TappedAdapter& adapter, void* server) {
     return status;
 }
 
-// Returns what the call throws, which is the end of a program.
+// Makes the call. If the adapter's program dies in it, adds a crash to `answer`, and returns the
+// exception. Otherwise returns null.
 std::exception_ptr failure_of(const std::function<void()>& call, CallAnswer& answer) {
     try {
         call();
@@ -85,7 +87,7 @@ TwinAdapter::Side TwinAdapter::side_of(const scenarios::GuestRaft& raft, CallAns
             answer.log.push_back(part.text);
         } else if (part.text.starts_with("status: ")) {
             answer.status = part.text;
-        } else if (!part.text.starts_with("stall ")) {  // that is the kit's choice
+        } else if (!part.text.starts_with("stall ")) {  // the kit injects stalls, not the Raft
             answer.actions.push_back(part.text);
         }
     };
@@ -127,7 +129,8 @@ void* TwinAdapter::start(ww_harness* harness, const ww_start& from) {
     return server->change == nullptr ? nullptr : server.release();
 }
 
-// The base may have other options, or the same in another order.
+// Starts the base's server. Options are passed by position, and the base may declare other ones, so
+// this maps them by name.
 void TwinAdapter::start_base(Server& server, ww_start from) {
     Words chosen;
     const std::vector<raft::guest::Option> declared = change_.adapter.options();

@@ -21,6 +21,7 @@ struct CallAnswer {
     bool is_empty() const { return actions.empty() && status.empty(); }
 };
 
+// One input to a server, and what each version did with it.
 struct TwinCall {
     NodeId server;
     std::string input;
@@ -31,14 +32,15 @@ struct TwinCall {
 
 class TwinAdapter {
   public:
-    // Says which versions get a call.
+    // Which of the two versions get the next call.
     enum class Turn : std::uint8_t {
         both,
-        // A change may move deadlines. If only the change acts on a tick, the base's clock advances
-        // until it acts, too. If the change doesn't act, the base doesn't get the tick.
+        // Both, but timers may fire at different times. If only the change acts on a tick, the
+        // base's clock advances until it acts, too. If the change doesn't act, the base doesn't get
+        // the tick.
         both_in_their_own_time,
-        only_change,  // its server then has no twin
-        only_base,    // because the change would end the process
+        only_change,  // a server that starts in this way never runs the base
+        only_base,    // for the call in which the change would crash the process
     };
 
     // `turn` is asked before each call. Only one object may exist at a time. The Rafts must outlive
@@ -47,7 +49,8 @@ class TwinAdapter {
                 std::function<Turn()> turn);
     TwinAdapter(const TwinAdapter&) = delete;
 
-    // Its servers act as those of the change do. They fail at the first difference.
+    // Returns the function that creates servers. They act as the change does, and throw
+    // raft::ConsensusFailure at the first call that the base answers differently.
     kv::ConsensusFactory factory() { return raft_.factory(); }
     const std::optional<TwinCall>& difference() const { return difference_; }
 
@@ -69,7 +72,7 @@ class TwinAdapter {
 
     std::function<Turn()> turn_;
     Turn present_turn_{};
-    TwinCall call_;  // the present one
+    TwinCall call_;  // the call in progress
     Side change_;
     Side base_;
     scenarios::GuestRaft raft_;

@@ -1,4 +1,4 @@
-// Chooses the examples, and reads their ingredients from their folders.
+// Chooses an example for each cause, and reads from its shrunk run what the failure needs.
 #include "tools/whitewater/campaign/failure/causes.hpp"
 
 #include <algorithm>
@@ -13,7 +13,8 @@ using scenarios::Ingredients;
 
 namespace {
 
-// Returns nullopt if the folder has no shrunk run with this symptom.
+// Returns the faults and features that the folder's shrunk run had up to the symptom. Returns
+// nullopt if the folder has no shrunk run with this symptom.
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
     if (!folder.has(failure_files::shrunk)) return std::nullopt;
@@ -41,7 +42,8 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
     const auto rank = [&](const FailedRun* run) {
         const bool is_saved =
             prefer == Prefer::saved && !run->folder.empty() && FailureFolder(run->folder).has(".");
-        // Each shard has saved its own first run. A single machine would have only this one.
+        // Each shard has saved its own first run with this ID. Prefer the first of all, so that
+        // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
         return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,
                           run->run);
@@ -88,7 +90,8 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                             .command = found.example->command,
                             .harm = found.folder.harm_note(),
                             .first_difference = found.folder.text_of(failure_files::difference)};
-        // If shards have chosen other examples for a further cause, this run never had a folder.
+        // Name the folder only if the run was saved. After `merge`, the example may be a run that
+        // no shard has chosen as one.
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
         if (found.shrunk) entry.needs = scenarios::telling_words(found.cause.needs);

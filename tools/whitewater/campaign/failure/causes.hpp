@@ -10,25 +10,28 @@
 namespace whitewater::tools {
 
 struct FoundCause : scenarios::CauseGroup {
-    FailureFolder folder;  // may be missing
+    FailureFolder folder;  // of the example; it may not exist on disk
 };
 
 // Returns the folder of a run that is to be an example, after saving and shrinking it if possible.
 using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
 
-// A run that has a folder goes first if others can't get one, as for `merge`.
+// Which run becomes the example of a cause. `saved` prefers one that already has a folder, for
+// callers that can't save another, such as `merge`.
 enum class Prefer : std::uint8_t { saved, short_runs };
 
-// Takes the gravest runs as examples, and of those the shortest.
+// Groups the summary's failed runs by cause. Each cause's example is its gravest run and, among
+// equally grave ones, the shortest.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of, Prefer prefer);
 
-// Saves the cause in its folder, from where `keep` takes it.
+// Writes the cause into its example's folder, where `whitewater keep` reads it.
 void save_cause(const FoundCause& found);
 
-// Returns the entries for a digest.
+// Returns one entry of the printed summary for each cause.
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary);
-// Adds these IDs to an entry, except for its own, and the names of these scenarios.
+// Adds `ids` to the entry's `other_ids`, except the entry's own ID. Adds the names of `scenarios`
+// to its `other_scenarios`.
 void add_others(std::set<std::string> ids, const std::set<std::size_t>& scenarios, const Plan& plan,
                 ListedFailure& entry);
 

@@ -1,4 +1,5 @@
-// Finds the call with a first run in a worker, because only later events show which one it is.
+// Implements `replay --debug`. A first run in a worker finds the call to stop at, because only
+// later events show which call went wrong. A second run in this process stops there.
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -30,14 +31,15 @@ bool has_debugger() {
     return false;
 }
 
-// Goes on at the end of the input, too.
+// Waits until the user presses Enter, or standard input ends.
 void await_enter() {
     char c = 0;
     while (::read(STDIN_FILENO, &c, 1) == 1 && c != '\n') {
     }
 }
 
-// The first of a program's processes is often only a shell.
+// Prints a gdb command for each process of the program, and waits for Enter. It lists them all,
+// because the first one is often only a shell.
 void await_debugger_of_program() {
     const std::vector<pid_t> processes = descendants_of(::getpid()).processes;
     for (const pid_t process : processes) {
@@ -61,7 +63,8 @@ void stop_for_debugger(const Guest* guest) {
         if (!has_debugger()) return;
     }
     print_err("Set a breakpoint in the Raft, and continue.\n");
-    // A tracer such as strace passes the signal on.
+    // Stop the debugger with SIGTRAP. If the tracer is strace, it passes the signal on, so an empty
+    // handler keeps that from ending the process.
     const auto before = std::signal(SIGTRAP, [](int) {});
     std::raise(SIGTRAP);
     std::signal(SIGTRAP, before);

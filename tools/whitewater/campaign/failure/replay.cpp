@@ -28,9 +28,11 @@ using scenarios::Verdict;
 
 namespace {
 
-// A change of the code may only have moved the failure to another seed.
+// The seeds to try before a failure counts as gone. A change of the code may only have moved it to
+// another seed.
 constexpr std::uint64_t other_seeds = 500;
-// The runs of a failure that wasn't shrunk are long, so they stop once they have reached both.
+// A failure that wasn't shrunk has long runs. So the search for it also ends once it has made this
+// many runs, and they have had this many events.
 constexpr std::uint64_t enough_long_runs = 100;
 constexpr std::uint64_t enough_events = 2'000'000;
 
@@ -73,12 +75,14 @@ class Replay {
     }
 
   private:
-    // Replaces the original by the run to show, and returns whether that is the shrunk one.
+    // Sets `shown`, which starts as the original scenario, and `result` to the run to print.
+    // Returns true if that is the shrunk run.
     bool choose_run(Scenario& shown, RunResult& result) {
         const Scenario& shrunk = options_.scenarios.back();
         std::optional<RunResult> of_shrunk;
         if (shrunk_.trace_file != failure_.trace_file) of_shrunk = result_alone(shrunk, options_);
-        // Without the steps before it, a step may fail with any Raft. So the original decides.
+        // If the failure is a step such as `expect`, the original run decides. Shrinking has
+        // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
         const bool is_of_step = failure_.saved.is_of_step;
         if (!of_shrunk || !is_the_same(*of_shrunk) || is_of_step) {
             result = result_alone(shown, options_);
@@ -104,7 +108,8 @@ class Replay {
         return !result.findings.empty() && failure_.saved.is_about(result.findings.front());
     }
 
-    // Returns true if the saved failure no longer counts. Then no run can show that it is gone.
+    // Returns true if the saved failure is now known, excused, or only advice. Then other seeds
+    // would pass whether or not the bug is gone.
     bool is_excused(const RunResult& result) const {
         const auto is_saved = [this](const scenarios::Finding& each) {
             return each.id == failure_.saved.id || each.signature == failure_.saved.id;
@@ -128,7 +133,8 @@ class Replay {
         return {};
     }
 
-    // Replaces the scenario and its result if another form still has the failure.
+    // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
+    // the failure, it replaces `shown` and `result`.
     void try_other_forms(Scenario& shown, RunResult& result) {
         std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
         for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
@@ -164,7 +170,8 @@ class Replay {
         alone.scenarios = {scenario};
         RunFiles files(alone);
         RunResult printed = options_.verbose ? result : without_bookkeeping(result);
-        // A folder of version 1 has no ID, so scripts for it look for the signature.
+        // A folder in format 1 names its failure by a signature, and scripts look for that in the
+        // output. So print it even without --verbose.
         if (has_failed && result.findings.front().signature == failure_.saved.id)
             printed.findings.front().signature = failure_.saved.id;
         if (has_failed)
@@ -185,7 +192,7 @@ class Replay {
     const FailureFile& shrunk_;
     const RunCommandOptions& options_;
     ReplayedRaft raft_;
-    std::string remark_;  // about the other forms
+    std::string remark_;  // says whether other scenarios or seeds still fail
     PoolExecutor executor_{options_, [] {}};
     std::string next_;  // the suggestion after a failure
 };
@@ -200,7 +207,8 @@ std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words
         if (!form) return form.errors();
         forms.push_back(std::move(form.value().scenario));
     }
-    // The last form gets other seeds. After --no-shrink, that has to be the original.
+    // A replay tries the last scenario with other seeds. If the folder has only the original, as
+    // after --no-shrink, list that one twice.
     if (forms.size() == 1) forms.push_back(forms.front());
     return {};
 }

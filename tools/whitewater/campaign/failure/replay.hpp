@@ -6,16 +6,18 @@
 
 namespace whitewater::tools {
 
-// Adds the other forms of the failure that the folder has. The shrunk one comes last.
+// Appends the other scenarios that the folder has for the same failure: the plain one, and last the
+// shrunk one.
 std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words& setup,
                                         std::vector<scenarios::Scenario>& forms);
 
-// If another Raft passes all forms of a failure, only a comparison can say that it lacks the bug.
+// Whether a replay runs the Raft that had the failure, or another one. If another one passes, its
+// timing may just be different, so the replay then compares the two with other seeds.
 enum class ReplayedRaft : std::uint8_t { of_failure, other };
 
-// Shows the shrunk run, which is the last of `options.scenarios`, unless only another form still
-// fails. The first one is the run as it was found. If there is no shrunk run, both failures are the
-// same. Prints the result and returns the exit code.
+// Replays a failure, prints the result, and returns the exit code. `options.scenarios` begins with
+// the run as it was found, and ends with the shrunk one. It shows the shrunk run, unless only
+// another scenario still fails. If the failure was never shrunk, `shrunk` equals `found`.
 int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
            ReplayedRaft raft);
 
@@ -24,8 +26,9 @@ int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommand
 // the exit code, unless the Raft ends the process.
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event);
 
-// Looks in `repeated` for each decision that `recorded` has up to the event `last`. Returns one or
-// two lines: "decisions: 41 of 43 matched (...)".
+// Counts how many of the faults, client operations, and message deliveries of `recorded`, up to the
+// event `last`, also occur in `repeated`. Returns one or two lines: "decisions: 41 of 43 matched
+// (...)".
 std::string drift_between(const sim::Trace& recorded, sim::Seq last, const sim::Trace& repeated);
 
 }  // namespace whitewater::tools

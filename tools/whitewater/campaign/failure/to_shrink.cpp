@@ -65,7 +65,8 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     return failure;
 }
 
-// Lets the command line choose another version or checkout, for example one with a fix.
+// Returns the saved Raft with the version or checkout that the command line asks for, if any. That
+// may be one with a fix.
 SavedRaft as_requested(SavedRaft saved, const BuildRequest& request) {
     if (request.version.empty() && request.checkout.empty()) return saved;
     std::erase(saved.needs, saved.source.checkout);
@@ -74,7 +75,8 @@ SavedRaft as_requested(SavedRaft saved, const BuildRequest& request) {
     return saved;
 }
 
-// A folder may come from a stranger, so this says what it runs before it does.
+// Opens the Raft that a failure's folder names. It first prints what it will load or run, because
+// the folder may come from a stranger.
 Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Parsed& parsed,
                                                Guest::Terms terms) {
     SavedRaft saved = as_requested(file.saved.source, build_request_of(parsed));
@@ -174,7 +176,8 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
         if (!guest) return guest.errors().front();
         options.guest = std::move(guest.value());
     }
-    // The project may know this very failure. Then it would pass, and seem to be gone.
+    // Ignore the project's known failures. If this one is among them, the run would pass, and the
+    // failure would seem to be gone.
     if (file.is_trace || !file.folder.empty()) options.known = known_given(parsed);
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());

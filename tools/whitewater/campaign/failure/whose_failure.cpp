@@ -1,4 +1,4 @@
-// Gives one failure a whole comparison.
+// Compares two versions of a Raft for a single saved failure.
 #include "tools/whitewater/campaign/failure/whose_failure.hpp"
 
 #include <fmt/format.h>
@@ -18,14 +18,15 @@ using scenarios::Scenario;
 
 namespace {
 
-// Returns the project here, if this is its Raft.
+// Returns the project of the working directory if it names this Raft, or else nullopt.
 std::optional<Project> project_of(const scenarios::RaftSource& raft) {
     const Result<Project> project = project_here();
     if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
     return project.value();
 }
 
-// The failure gets the events of `patience` tests.
+// Finds out whether `options.base` has the failure, too. It may use `budgets` times the events that
+// `test` has for all its comparisons.
 Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
                         const SimulationOptions& options, std::uint64_t budgets) {
     const scenarios::RunResult result = result_alone(original, options);
@@ -33,7 +34,8 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
                     .events = result.figures.records};
     const scenarios::Finding* const found = match_in(result, suspect.id);
     if (found != nullptr) suspect.event = found->event;
-    // Without it, the failure was probably mended, and many seeds would show nothing.
+    // If the original run no longer has the failure, it was probably fixed. Then many seeds would
+    // show nothing, so use only a small budget.
     const std::uint64_t events = events_to_compare(*options.guest);
     const std::uint64_t budget = found == nullptr ? events / 16 : budgets * events;
     ProgressLine line;
@@ -56,7 +58,8 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
     const SavedVerdict& saved = failure.saved;
     const bool is_chosen = names_raft(parsed) || (options.is_raft_of_project && options.guest);
     if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
-    // The folder of a test program doesn't say where its Raft is.
+    // A folder that a kit's unit test has written doesn't say where its Raft is, so assume the same
+    // one.
     if (saved.raft == options.raft() || (!saved.raft.empty() && saved.source.source.is_empty()))
         return false;
     return !is_raft_of(project_with(saved.source.source), options.guest->source());
@@ -86,7 +89,8 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
 
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
                                               const Scenario& original, SimulationOptions options) {
-    // This goes on where a test has stopped, which may have had only this suspect.
+    // `test` suggests this command for a failure that it couldn't attribute. It may have spent its
+    // whole budget on that failure, so this needs a larger one.
     constexpr std::uint64_t budgets = 4;
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();

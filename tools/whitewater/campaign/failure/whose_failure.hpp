@@ -1,4 +1,5 @@
-// Says whether another version of a Raft has a saved failure, too. A run that it passes doesn't.
+// Finds out whether another version of a Raft has a saved failure, too. One passing run doesn't
+// show that, because other timing may only move the failure to another seed.
 #pragma once
 
 #include <optional>
@@ -8,8 +9,8 @@
 
 namespace whitewater::tools {
 
-// Returns true if the options have another Raft than the one with which the failure was found, and
-// not just that one after a change.
+// Returns true if the options name another Raft than the one that had the failure. The same file or
+// checkout after an edit doesn't count as another.
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
                    const SimulationOptions& options);
 

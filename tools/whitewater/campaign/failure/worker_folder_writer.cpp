@@ -25,8 +25,9 @@ namespace {
 
 constexpr std::chrono::minutes time_of_a_stage{3};
 
-// Returns the limits for shrinking a failure, for finding its harm, and again for shrinking that.
-// They are about a quarter of a minute on two cores. The time is for much slower Rafts.
+// Returns the limits for each of three stages: shrinking a failure, searching for its harm, and
+// shrinking that. The runs and events take about 15 seconds on two cores. Only a much slower Raft
+// reaches the limit of time.
 WorkLimits limits_for(const SimulationOptions& options) {
     WorkLimits limits{.runs = 50'000, .events = 200'000'000, .hangs = 6, .time = time_of_a_stage};
     if (options.guest != nullptr && options.guest->is_program()) {
@@ -51,7 +52,8 @@ std::function<void()> stage_reporter(const std::string& stage, ProgressLine& pro
     };
 }
 
-// The text of a saved scenario already has the settings.
+// Returns the options and the Raft to record in a folder. Of the values of --set, it keeps only
+// `inert=`, because the saved scenario already contains the others.
 scenarios::Finder finder_of(const SimulationOptions& options) {
     scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
     std::erase_if(saved.settings, [](const std::string& s) { return !s.starts_with("inert="); });
@@ -61,7 +63,7 @@ scenarios::Finder finder_of(const SimulationOptions& options) {
     return finder;
 }
 
-// Makes it a step of the tour, which is in the order of time.
+// Inserts the difference into the steps of an explanation, which are in the order of time.
 void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
     const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& each) {
         return !each.events.empty() && each.events.front() > difference.event;
@@ -88,7 +90,8 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
     return shrunk;
 }
 
-// Shrinking can slip from a new bug to an old one with the same ID.
+// Returns true, and says so, if the base fails the shrunk run, too. Shrinking has then slipped from
+// the new bug to an old one with the same ID.
 bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
     if (!options_.base || !obstacle_for(*options_.base, shrunk.scenario).empty()) return false;
     SimulationOptions of_base = options_;

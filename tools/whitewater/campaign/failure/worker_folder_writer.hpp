@@ -1,5 +1,5 @@
-// Gives the writer of a failure's folder its runs. They happen in workers, so that a Raft may
-// crash.
+// Writes a failure's folder for the command line. All runs that this takes happen in worker
+// processes, so a Raft that crashes doesn't end Whitewater.
 #pragma once
 
 #include "scenarios/failure/folder_writer.hpp"
@@ -14,12 +14,13 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Both must outlive this object.
     WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
 
-    // Shrinks the failure within limits, adds the result, and returns it. Returns nullopt
-    // if that fails, and after Ctrl-C.
+    // Shrinks the failure within limits of runs and time, adds the shrunk run to the folder, and
+    // returns it. Returns nullopt if that fails, and after Ctrl-C.
     std::optional<scenarios::Shrunk> shrink(const FailureFolder& folder,
                                             const scenarios::Scenario& scenario);
-    // Adds the shrunk run of a broken rule, but first searches its futures.
-    // `found` is the failure before it was shrunk. After Ctrl-C, it changes nothing.
+    // Searches for a continuation in which the broken rule does harm, such as a lost write. Then
+    // adds the shrunk run and that answer to the folder. `found` is the scenario before it was
+    // shrunk. After Ctrl-C, it changes nothing, and returns false.
     bool add_with_harm(const FailureFolder& folder, const scenarios::Scenario& found,
                        const scenarios::Shrunk& shrunk);
 
@@ -40,7 +41,8 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     std::optional<FirstDifference> difference_;  // of the run that was recorded last
 };
 
-// Returns whether a failure with this verdict is worth shrinking. Bad input names its own place.
+// Returns whether a failure with this verdict is worth shrinking. A mistake in the scenario isn't,
+// because its message already names the line.
 inline bool can_shrink(scenarios::Verdict verdict) {
     using enum scenarios::Verdict;
     return verdict != undecided && verdict != nondeterministic && verdict != usage;

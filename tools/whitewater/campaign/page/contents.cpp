@@ -90,7 +90,7 @@ CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const
 void Summary::add_findings(CampaignPage& page, Stage stage) const {
     using enum CampaignPage::Kind;
     for (ListedFailure& each : failures(stage)) {
-        each.harm.clear();  // the story has it
+        each.harm.clear();  // the page shows it with the explanation instead
         Words facts = facts_about(each, Length::complete);
         for (const std::string& fact : {each.reason, each.link})
             if (!fact.empty()) facts.push_back(fact);

@@ -1,4 +1,5 @@
-// Finds the features that worked in a run of our own Raft, for which the runner doesn't watch them.
+// Notes which features, such as snapshots or leases, worked in a run of our own Raft. The runner
+// does that only for other Rafts.
 #pragma once
 
 #include <set>
@@ -39,13 +40,13 @@ class FeatureMeter final : public sim::Sink {
     }
     void on_fact(const sim::Fact& fact) override { next_.on_fact(fact); }
 
-    // Returns names of `watched_features`.
+    // Returns the features that worked, by their names in `scenarios::watched_features`.
     const std::set<std::string>& worked() const { return worked_; }
 
   private:
     sim::Sink& next_;
     std::set<std::string> worked_;
-    NodeId successor_ = nobody;  // of the transfer that is under way
+    NodeId successor_ = nobody;  // the target of the leadership transfer in progress
     bool is_at_change_ = false;  // the last event is a committed change of the members
 };
 

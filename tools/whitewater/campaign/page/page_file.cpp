@@ -1,4 +1,4 @@
-// Reads the stories from the folders of failures, and writes the page.
+// Reads each failure's explanation and shrunk scenario from its folder, and writes the page.
 #include "tools/whitewater/campaign/page/page_file.hpp"
 
 #include <filesystem>
@@ -42,7 +42,8 @@ kv::Explanation explanation_in(const std::string& trace_file) {
     return judged ? judged.value().explanation : kv::Explanation();
 }
 
-// A browser resolves links without looking at the disk, so this does, too.
+// Returns the path of `file` relative to the page. Like a browser, it doesn't follow symbolic
+// links.
 std::string seen_from(const std::string& page, const std::string& file) {
     std::error_code none;
     const fs::path base = fs::absolute(page, none).lexically_normal().parent_path();
@@ -70,7 +71,7 @@ const FailureStory& PageFile::story_in(const std::string& folder) {
     return story;
 }
 
-// Returns an empty string, or what went wrong.
+// Writes the page. Returns what went wrong, or an empty string.
 std::string PageFile::try_to_write(const CampaignPage& page) {
     if (std::error_code none; name_ == Name::by_default) {
         if (fs::exists(path_, none) && !text_in(path_).starts_with(start_of_campaign_page))

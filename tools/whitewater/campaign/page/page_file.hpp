@@ -11,7 +11,8 @@ namespace whitewater::tools {
 
 class PageFile {
   public:
-    // A file that nobody asked for replaces only an earlier page, and can't change the exit code.
+    // Whether the user chose the path. A default path replaces only an earlier page of ours, and
+    // failing to write it doesn't change the exit code.
     enum class Name : std::uint8_t { given, by_default };
 
     PageFile(std::string path, Name name) : path_(std::move(path)), name_(name) {}
@@ -30,7 +31,7 @@ class PageFile {
     std::string path_;
     Name name_;
     std::map<std::string, FailureStory> stories_;  // by folder
-    std::string problem_;                          // of the last write()
+    std::string problem_;  // why the last write() failed; empty if it didn't
 };
 
 }  // namespace whitewater::tools

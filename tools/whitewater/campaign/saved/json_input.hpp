@@ -25,7 +25,7 @@ using scenarios::json_of;
 std::vector<Diagnostic> read_json_file(const std::string& name,
                                        const std::function<void(const Json&)>& read);
 
-// Reads what json_of() wrote.
+// Reads the options that json_of() has written.
 VerdictOptions verdict_options_in(const Json& json);
 
 // Reads the field "raft_flags". It is missing if there are none, and in older files.

@@ -25,7 +25,8 @@ Duration duration_in(const Json& json) {
     return {static_cast<std::int64_t>(us)};
 }
 
-// Each budget has its bad cases and all cases. The server and the time of the first may follow.
+// Writes "costs". Each budget has a list: its needless cases, all its cases, and optionally the
+// server and the time of the first needless one.
 void write_counts(const scenarios::Counts& counts, Json& json) {
     if (!counts.empty()) json["costs"] = Json::object();
     for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -62,14 +63,16 @@ std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* fi
     return list;
 }
 
-// An older record doesn't have it. Then it is the worst that the finding's check can have.
+// Returns the saved gravity of a finding. For an older record without one, returns the worst that
+// the finding's check can have.
 raft::Gravity gravity_in(const Json& json, std::string_view id) {
     if (const auto saved = raft::gravity_named(json.value("gravity", ""))) return *saved;
     const auto check = raft::check_named(id.substr(0, id.find_first_of(".:")));
     return check ? check_row(*check).gravity : raft::Gravity::harm;
 }
 
-// The bits of "checked" stand for the rows of the table of checks, which never move.
+// Writes what the run has exercised, and its advice. Bit i of "checked" stands for row i of the
+// table of checks, so those rows must never move.
 void write_run_coverage(const scenarios::RunResult& result, Json& json) {
     const scenarios::RunFigures& figures = result.figures;
     json["operations"] = figures.operations;
@@ -81,7 +84,7 @@ void write_run_coverage(const scenarios::RunResult& result, Json& json) {
         json["advice"].push_back({{"id", each.id}, {"sentence", each.sentence}});
 }
 
-// Older records have none of these fields.
+// Reads what write_run_coverage() wrote. Older records have none of these fields.
 void read_run_coverage(const Json& json, scenarios::RunResult& result) {
     scenarios::RunFigures& figures = result.figures;
     if (json.contains("operations")) figures.operations = count_in(json["operations"]);
@@ -132,7 +135,8 @@ Json json_of_failure(const scenarios::FailedRun& failed) {
     return json;
 }
 
-// The record of an earlier version is a single failure itself, and may have no signs.
+// Reads one failure. An older record has no list "failures", so `json` may be the record itself,
+// without the field "signs".
 scenarios::FailedRun failure_in_record(const Json& json) {
     scenarios::FailedRun failed{.finding = finding_in(json)};
     failed.signs.symptom = failed.finding.id;
@@ -145,7 +149,8 @@ scenarios::FailedRun failure_in_record(const Json& json) {
     return failed;
 }
 
-// A plan of version 0.2.0 has only a title, such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab".
+// Returns "libmine" for a title such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab". A plan of
+// version 0.2.0 doesn't store the name itself.
 std::string name_in_title(const std::string& title) {
     for (std::size_t at = title.find(' '); at != std::string::npos; at = title.find(' ', at + 1)) {
         if (at > 0 && title[at - 1] == ',') return title.substr(0, at - 1);
@@ -248,7 +253,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             record.failures = {failure_in_record(json)};
         record.passes_otherwise = json.value("passes_behind", false);
         result.exemptions = exemptions_in(json, "exemptions");
-        if (result.exemptions.empty() && json.value("known", false))  // nor any exemptions
+        // An older record has only this flag.
+        if (result.exemptions.empty() && json.value("known", false))
             result.exemptions = {{"known", "a finding", "it is known"}};
         result.figures.ended = Time{} + duration_in(json.at("simulated_us"));
         result.figures.answered = count_in(json.at("answered"));

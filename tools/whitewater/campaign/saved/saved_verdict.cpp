@@ -59,8 +59,8 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
     using std::filesystem::path;
     std::error_code none;
     std::vector<path> places{path(folder) / raft.directory_from_folder, raft.directory, "."};
-    // Without a file to look for, nothing shows that the first place is right.
-    // Every folder has the checkout ".", so that counts only at the top of a project.
+    // Skip the place relative to the folder if no file can confirm it. Absolute paths can't, and
+    // "." exists everywhere, so "." counts only if that place is the top of a project.
     const bool is_top = std::filesystem::exists(places.front() / scenarios::project_file, none) ||
                         std::filesystem::exists(places.front() / ".git", none);
     if (std::all_of(raft.needs.begin(), raft.needs.end(), [&](const std::string& file) {
@@ -82,7 +82,7 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
 
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
     std::string found = scenarios::found_with(scenario.source.lines);
-    // Older folders have no comment in their scenarios.
+    // Older folders name their Raft only in verdict.json, and not in a comment of the scenario.
     if (found.empty()) found = verdict_beside(scenario.source.file).raft;
     const auto name = [](const std::string& title) {
         return title.substr(0, title.find_first_of(" ,"));

@@ -16,22 +16,22 @@ namespace failure_files = scenarios::failure_files;
 // The field "raft_source" of verdict.json.
 struct SavedRaft {
     scenarios::RaftSource source;       // empty: the folder doesn't say
-    std::string directory;              // in which Whitewater ran
-    std::string directory_from_folder;  // the same as a relative path
-    Words needs;                        // the files that the source names
+    std::string directory;              // the working directory when it was saved
+    std::string directory_from_folder;  // that directory, relative to the failure's folder
+    Words needs;                        // the files that must exist to open the Raft
 };
 
 // The part of verdict.json that a replay needs.
 struct SavedVerdict {
-    std::string id;           // version 1 has only the old signature
+    std::string id;           // of the finding; in format 1, its signature
     sim::Seq event = 0;       // at which the run failed
     bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
-    std::string raft;         // empty: ours
+    std::string raft;         // the title of the Raft; empty for our own
     SavedRaft source;
-    std::string test_command;  // if a test program found it
+    std::string test_command;  // reruns the unit test that found it, if one did
     Guest::Terms terms;
     VerdictOptions options;
-    scenarios::OptionValues defaults;  // of its adapter
+    scenarios::OptionValues defaults;  // the adapter's default options at that time
     std::string symptom;               // the ID with which the failure began; may be empty
 
     // Returns true if the finding is the saved one, under any of its names.
@@ -41,11 +41,13 @@ struct SavedVerdict {
 };
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder);
-// Returns that of the folder in which this is one of the scenarios, or else an empty one.
+// Returns the verdict of the failure's folder that holds this scenario. Returns an empty one if the
+// file is no scenario of such a folder.
 SavedVerdict verdict_beside(const std::filesystem::path& file);
 
-// Returns the directory in which the source is valid now. That is the first of these that has its
-// files: the one that has moved with the folder, the old one, or the working directory.
+// Returns the directory from which the saved Raft's relative paths work today. It tries the same
+// place relative to `folder`, in case the checkout has moved, then the saved directory, and then
+// the working directory.
 Result<std::string> directory_of(const SavedRaft& raft, const std::string& folder);
 
 // Prints a warning if the scenario was found with another Raft than `raft`, which is a title, or

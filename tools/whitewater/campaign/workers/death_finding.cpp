@@ -1,4 +1,4 @@
-// Finds the words for the death of a worker.
+// Turns the crash, exit, or hang of a worker into a finding with an ID and a sentence.
 #include <fmt/format.h>
 
 #include <csignal>
@@ -68,7 +68,9 @@ Finding assertion_of(const Death& death, const std::string& when) {
     return finding;
 }
 
-// Returns why a process that ended by itself says it did so. `printed` is a report in its output.
+// Returns the reason that the process printed before it ended, such as a panic's message. `printed`
+// is the crash report in its output, if there is one. A signal such as SIGSEGV comes without
+// warning, so it has no such reason.
 std::optional<CrashReport> reason_in_output(const Death& death,
                                             std::optional<CrashReport> printed) {
     const bool has_exited = death.cause == Death::Cause::exit;
@@ -80,13 +82,13 @@ std::optional<CrashReport> reason_in_output(const Death& death,
     return CrashReport{std::string(line)};
 }
 
-// Adds the last words and the top frame to the finding's sentence and ID.
+// Adds the printed reason and the crashed function to the finding's sentence and ID.
 Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_quote = 300;
     const auto said = reason_in_output(death, scenarios::crash_at_end_of(death.output));
     const auto old = reason_in_output(death, scenarios::crash_in(death.output));
-    // Not word_for(): the ID for a function called "tick" must differ from the old one for all
-    // ticks.
+    // Use "Segmentation fault", and not word_for()'s "sigsegv". Otherwise, a crash in a function
+    // named "tick" would get crash.sigsegv_in_tick, the old ID for any crash during a tick.
     const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};
     const CrashReport crash = with_stack(said.value_or(signal), death);
     if (!crash.place.name.empty()) finding.sentence += " in " + crash.place.name;

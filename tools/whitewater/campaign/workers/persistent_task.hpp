@@ -5,12 +5,13 @@
 
 namespace whitewater::tools {
 
-// Returns the input for one run with the scenario's own seed. It holds the scenario as text, so the
-// lines in findings are those of that text. Of the task, it holds what differs within a campaign:
-// the bounds, the known findings, and whether to record.
+// Encodes a run of the scenario with its own seed, for persistent_task(). The scenario travels as
+// printed text, so line numbers in findings refer to that text. Of `task`, only the limits, the
+// known findings, and `is_recorded` travel.
 Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task);
 
-// Returns a task that answers such inputs like task_of(), and passes other seeds to `search`.
+// Returns a task that runs the scenario in an input from input_for(). It passes an assignment
+// without an input to `search`.
 Task persistent_task(const scenarios::RunOptions& options, Task search);
 
 }  // namespace whitewater::tools

@@ -16,7 +16,7 @@ class Pool;
 
 class PersistentWorkers {
   public:
-    // Ends the workers, because each knows only the task with which it has started.
+    // Sets the task, and ends the idle workers, because a forked worker can't learn a new one.
     // REQUIRES: no pool is using the workers.
     void set_task(Task task) {
         idle_.clear();
@@ -42,7 +42,7 @@ class PersistentWorkers {
 
     Task task_;
     std::vector<std::unique_ptr<Worker>> idle_;
-    Pool* borrower_ = nullptr;  // has the other workers
+    Pool* borrower_ = nullptr;  // the pool that has the workers which aren't idle
 };
 
 }  // namespace whitewater::tools

@@ -13,7 +13,7 @@ using scenarios::Scenario;
 
 namespace {
 
-// Most runs take less time than a new process.
+// The runs for each new process. Most runs take less time than starting one.
 constexpr std::uint64_t batch = 16;
 // Persistent workers get smaller batches, because a batch costs them no new process. Once the
 // shrinker accepts a scenario, the rest of its batch is wasted.
@@ -28,7 +28,8 @@ RunResult result_alone(const Scenario& scenario, const SimulationOptions& option
     return result;
 }
 
-// A pool counts seeds. Here, each scenario has its own, so the pool counts the scenarios.
+// Returns a pool that runs each scenario with its own seed. The "seeds" that the pool counts are
+// indices into `scenarios`.
 Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
     PoolOptions how{
@@ -71,7 +72,8 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
     }
 }
 
-// Counts only the results that are passed on, because the others depend on the number of workers.
+// Counts a result toward the limits. Runs that workers have done ahead don't count, because their
+// number depends on --jobs.
 void PoolExecutor::count(const RunResult& result) {
     ++used_.runs;
     used_.events += result.figures.records;

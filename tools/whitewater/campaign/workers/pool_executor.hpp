@@ -14,20 +14,20 @@
 
 namespace whitewater::tools {
 
-// Run the scenario with its own seed in a new process. The binary trace is empty if the first event
-// ends the process.
+// Runs the scenario with its own seed in a new process, and returns the result.
 scenarios::RunResult result_alone(const scenarios::Scenario& scenario,
                                   const SimulationOptions& options);
 
-// Also records the calls to the Raft. Fills in the trace and the calls, which include the last one
-// if the run ends its process.
+// Runs `run.scenario` in a new process, and fills in `run.trace` and `run.calls`, the calls to the
+// Raft. If a call ends the process, it is the last of them. Returns the binary trace, which is
+// empty if the first event ends the process.
 Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options);
 
-// Limits the work of an executor. Only the last one depends on the machine.
+// The limits on an executor's work. Only `time` depends on the machine.
 struct WorkLimits {
     std::uint64_t runs = UINT64_MAX;
     std::uint64_t events = UINT64_MAX;  // of all runs together
-    std::uint64_t hangs = UINT64_MAX;   // each takes seconds, however few events it has
+    std::uint64_t hangs = UINT64_MAX;   // runs that hang; each costs seconds of real time
     std::optional<std::chrono::seconds> time{};
 };
 

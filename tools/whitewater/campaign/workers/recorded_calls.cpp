@@ -40,7 +40,7 @@ Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions
         alone, {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
                     append_call_part(calls.file(), part);
                 }});
-    // The pool repeats a run that has slept.
+    // The pool repeats a run that seemed to hang in a sleep, so drop the calls of the first try.
     const Task task = [&](const Assignment& assignment) {
         CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
         return tapped(assignment);

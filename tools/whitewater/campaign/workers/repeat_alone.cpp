@@ -43,7 +43,7 @@ scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
     ScenarioAnswer answer = answer_of(again);
     RunResult& whole = answer.result;
     const bool ends_earlier = whole.figures.steps != steps;
-    if (again.death || (ends_earlier && whole.findings.empty())) return {};  // it doesn't repeat
+    if (again.death || (ends_earlier && whole.findings.empty())) return {};  // not deterministic
     if (ends_earlier || !whole.excused.empty() || whole.findings.size() > 1) {
         whole.raft = result.raft;
         whole.standard_error = result.standard_error;

@@ -46,7 +46,8 @@ inline auto fields_of(scenarios::CallPart& of) {
     return std::tie(of.kind, of.node, of.after, of.time, of.text, of.words);
 }
 
-// A worker is the same program, so plain values can travel as they are in memory.
+// Writes a value for read_value(). A worker is a fork of this program, so a trivially copyable
+// value is written as its raw bytes.
 template <class Value>
 void write_value(Value value, Writer& to) {
     if constexpr (std::is_same_v<Value, std::string>) {

@@ -29,7 +29,7 @@ RunResult result_with(const scenarios::Finding& finding, std::uint64_t seed) {
     return result;
 }
 
-// Ends a run before the event that killed another worker.
+// Thrown to end a repeated run just before the event that killed its first worker.
 struct EndOfRecording {
     scenarios::Finding finding;
 };
@@ -80,9 +80,9 @@ ScenarioAnswer answer_by(RunFunction runner, const Scenario& scenario, const Sce
 
 }  // namespace
 
-// run() can't take events back, so it makes an audited run once more for those who watch it. A
-// search watches every run, but can simply start over in the few in which the audit finds
-// something.
+// If a run has an audit and a listener for its events, run() simulates it twice, because it can't
+// take events back. A search listens to every run, and that would double its cost. So a search
+// first tries a single pass, and starts over only if the audit finds something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment) {
     if (task.is_twice) return answer_by(scenarios::run_twice, scenario, task, assignment);
@@ -102,7 +102,7 @@ ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
         RunOptions again = knowing(options, known);
         again.max_events = std::min(again.max_events, events);
         last = attempt(again);
-        // These words are ours, so no summary may list them.
+        // We marked these IDs as known only for this repetition, so the summary must not list them.
         std::erase_if(last->result.exemptions, [&known](const scenarios::Exemption& each) {
             const std::string& id = each.under.empty() ? each.id : each.under;
             return id.starts_with("known.") && known.contains(id.substr(id.find('.') + 1));
@@ -170,7 +170,8 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
                          const Assignment& assignment) {
     const Outcome outcome = outcome_alone(task_of(scenarios, task), assignment);
     ScenarioAnswer answer = answer_of(outcome);
-    // A worker that lives has concluded. A second ranking would put the audit before a hazard.
+    // A worker that survived has already ranked its findings. Ranking them again would put a
+    // finding of the audit before a hazard.
     if (!outcome.death) return answer;
     judge_death(scenarios[assignment.scenario], task.options, assignment, answer.result);
     judge_for(task.options).conclude(answer.result);

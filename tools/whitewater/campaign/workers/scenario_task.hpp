@@ -17,17 +17,20 @@ struct ScenarioTask {
     bool is_twice = false;                   // run each seed twice and compare the runs
     bool is_recorded = false;                // return the trace, too
     scenarios::CallTap::Listener on_call{};  // if set, it gets the calls of one recorded run
-    bool has_ingredients = false;  // return those of a failed run; only if it isn't recorded
+    // Also return which faults and features a failed run had; needs !is_recorded.
+    bool has_ingredients = false;
     std::optional<scenarios::Reach> reach{};  // if set, also return the run's separate failures
 };
 
+// The result of one seed, as a worker sends it to the main process.
 struct ScenarioAnswer {
     scenarios::RunResult result{};
     Bytes trace{};  // a binary trace file; empty if the task isn't recorded or the worker died
     scenarios::Ingredients ingredients{};
     std::vector<scenarios::FailedRun> failures{};
-    // With Reach::whole_run: how the run went on behind its failures, if it could. `trace` is then
-    // that of this run, too.
+    // True if, for Reach::whole_run, the run was repeated with its failures ignored, to see what
+    // they hid. `continued_run` is then the result of that repetition, and `trace` belongs to it,
+    // too.
     bool has_continued = false;
     scenarios::RunResult continued_run{};
 };
@@ -36,9 +39,10 @@ struct ScenarioAnswer {
 ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment);
 
-// Runs one seed with these options.
+// A function that runs one fixed scenario and seed with the given options.
 using Attempt = std::function<ScenarioAnswer(const scenarios::RunOptions&)>;
-// Returns the answer of a first attempt, and makes further ones to separate its failures.
+// Runs `attempt`, and returns its answer. If it has findings, repeats it with some of them ignored,
+// to learn which are separate failures and which only follow from another.
 ScenarioAnswer with_failures(const Attempt& attempt, const scenarios::RunOptions& options,
                              scenarios::Reach reach);
 
@@ -48,12 +52,12 @@ Bytes to_bytes(const ScenarioAnswer& answer);
 // the task.
 Task task_of(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task);
 
-// Returns the answer of that task. If the worker died, the result has a finding that says how.
+// Decodes the answer of task_of(). If the worker died, the result has a finding that says how.
 ScenarioAnswer answer_of(const Outcome& outcome);
 
-// A worker takes the findings of its run with it. But they may be the cause of its death. So this
-// repeats the run up to the death, and replaces `result`, which is that of answer_of(). The run may
-// end earlier, if the worker died behind its findings. Returns the ingredients of the run.
+// Recovers the findings that were lost with a dead worker. Say n1 overwrites a committed entry, and
+// panics later: answer_of() knows only the panic. So this repeats the run up to the fatal event,
+// and replaces `result` if that shows more. Returns the faults and features that the run had.
 scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
                                    scenarios::RunOptions options, const Assignment& assignment,
                                    scenarios::RunResult& result);
@@ -66,15 +70,16 @@ ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
 // that was the first event, the trace is empty.
 Bytes trace_of(const std::vector<scenarios::Scenario>& scenarios,
                const scenarios::RunOptions& options, const Assignment& assignment);
-// Does the same with the outcome of a recorded task.
+// Returns the trace in the outcome of a recorded task. If the worker died, records the run again up
+// to the fatal event.
 Bytes trace_of(const Outcome& outcome, const std::vector<scenarios::Scenario>& scenarios,
                const scenarios::RunOptions& options);
 
 // Reads a binary trace that was just recorded.
 sim::Trace trace_in(const Bytes& binary);
 
-// The finding is called "crash", "assertion", "exit", "hang", "lost", or "interrupted". A run is
-// lost if somebody else killed the worker, because then nobody knows what the run would have shown.
+// Returns the finding for a worker's death: "crash", "assertion", "exit", "hang", "lost", or
+// "interrupted". "lost" means that somebody else killed the worker, so the seed has no result.
 scenarios::Finding finding_for(const Death& death);
 
 // Repeats a failed run alone in a new process. If the outcome differs, adds a finding that says so,
@@ -82,7 +87,8 @@ scenarios::Finding finding_for(const Death& death);
 void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
              const Assignment& assignment, scenarios::RunResult& result);
 
-// Returns whether confirm() found that. Then only all seeds together reproduce the result.
+// Returns true if confirm() has found that the run goes differently alone. Then only the whole
+// range of seeds reproduces it.
 bool depends_on_earlier_runs(const scenarios::RunResult& result);
 bool depends_on_earlier_runs(const scenarios::Finding& finding);
 

@@ -21,7 +21,7 @@ namespace whitewater::tools {
 
 namespace {
 
-// The handler and the kernel's return from it come first.
+// The index of the frame that crashed. The signal handler and its trampoline come before it.
 constexpr std::size_t interrupted_frame = 2;
 
 Stack* noted_stack = nullptr;
@@ -65,7 +65,8 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
     return {};
 }
 
-// Leaves out what changes from build to build: a suffix such as ".cold", and Rust's hash.
+// Returns the demangled name of a function, without what changes from build to build: a suffix such
+// as ".cold", and Rust's hash.
 std::string function_of(std::string symbol) {
     if (const std::size_t hash = symbol.rfind("17h");
         hash != std::string::npos && symbol.size() == hash + 20)
@@ -114,7 +115,8 @@ std::vector<std::string> top_frames(const Stack& stack) {
     Dl_info own{};
     ::dladdr(&noted_stack, &own);
     for (std::size_t i = interrupted_frame; i < stack.size() && stack[i] != nullptr; ++i) {
-        // The later addresses follow a call, so they may be in the next function.
+        // All frames but the top one hold return addresses, which may lie just past their function.
+        // So look up the byte before.
         const char* code = static_cast<const char*>(stack[i]) - (i > interrupted_frame ? 1 : 0);
         Dl_info object{};
         if (::dladdr(code, &object) == 0 || object.dli_fbase == own.dli_fbase) continue;

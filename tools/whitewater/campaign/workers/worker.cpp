@@ -57,14 +57,14 @@ Bytes read_exactly(int from, std::size_t size) {
     return bytes;
 }
 
-// An exception must not unwind the copy of the main process's stack, which would kill other
-// workers.
+// Runs the task, and aborts if it throws. The worker is a fork, so an exception would unwind a copy
+// of the main process's stack, whose destructors kill the other workers.
 Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
     return task(assignment);
 }
 
-// People debug a shared object by printing from it, and the main process passes that on. The log
-// of a program is only stored with a failure.
+// Returns how many bytes to keep from each end of a run's output. A shared object gets more,
+// because people debug it by printing. A program's log is only stored with a failure.
 std::int64_t output_to_keep(const Activity& activity) {
     return activity.program == Activity::Program::none ? CapturedOutput::bytes_per_end : 64 << 10;
 }
@@ -76,9 +76,10 @@ struct Worker::SharedState {
     Activity activity;
     Stack stack{};
     std::atomic<bool> should_stop = false;
-    // Orders count from 1, and a recall moves on to the next number.
+    // The number of the order whose answers the main process wants. It starts at 1, and recall()
+    // increments it.
     std::atomic<std::uint64_t> wanted_order = 1;
-    std::atomic<std::uint64_t> begun_order = 1;  // 0: the process has ended by itself
+    std::atomic<std::uint64_t> begun_order = 1;  // the one being run; 0 after a planned exit
 };
 
 Worker::Worker(const Task& task) {
@@ -129,8 +130,8 @@ void Worker::work(const Task& task) {
     std::signal(SIGINT, SIG_IGN);
     std::signal(SIGTERM, SIG_IGN);
     std::signal(SIGHUP, SIG_IGN);
-    // Standard output belongs to the main process. The code under test may print, too. If the
-    // output is full, its buffer still holds text of the main process.
+    // Drop any text of the main process that is still in the buffer of standard output, as after a
+    // full disk. Otherwise, it would be captured as the Raft's output.
     ::__fpurge(stdout);
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // so a crash loses no line
     output_.capture();
@@ -162,7 +163,8 @@ void Worker::run_order(ByteView order, const Task& task) {
         write_all(socket_, head);
         write_all(socket_, answer);
         write_all(socket_, as_bytes(output));
-        // A program in our memory leaves its heap behind, so a worker ends with its program.
+        // Exit if the adapter's program has ended. If it ran in our memory, only that frees its
+        // heap.
         if (shared_->activity.program == Activity::Program::ended) {
             shared_->begun_order = 0;
             ::_exit(0);
@@ -185,7 +187,8 @@ void Worker::assign(const Order& order) {
     send_orders();
 }
 
-// This must not wait, because the process may hang in a recalled order.
+// Sends as much of the queued orders as the socket takes. It must not block, because the worker may
+// hang in a recalled order, and never read them.
 void Worker::send_orders() {
     if (unsent_.empty()) return;
     const ssize_t sent = ::send(socket_, unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
@@ -256,7 +259,7 @@ void Worker::kill(Death::Cause cause) {
     if (death().has_value()) return;
     killed_for_ = cause;
     const Descendants programs = descendants_of(process_);
-    ::kill(process_, SIGKILL);  // first, or it would report their end
+    ::kill(process_, SIGKILL);  // first, or it would report that its programs crashed
     for (const pid_t program : programs.processes) ::kill(program, SIGKILL);
 }
 
@@ -272,10 +275,12 @@ std::chrono::nanoseconds Worker::cpu_time() const {
     return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
 }
 
-// Adds up the looks that find everything asleep, so a loop that wakes now and then sleeps, too.
+// Sleep is summed over all calls that find the worker and its programs asleep. So an endless loop
+// that wakes now and then also counts as sleeping.
 std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     using std::chrono::milliseconds;
-    // If this process was stopped for a while, the worker probably was, too.
+    // Count at most this much for one call. After Ctrl-Z, the worker was probably stopped, too, and
+    // not asleep.
     constexpr milliseconds longest_look(250);
     const Clock::time_point now = Clock::now();
     const auto looked = std::chrono::duration_cast<milliseconds>(now - last_look_);

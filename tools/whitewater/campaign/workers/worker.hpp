@@ -1,4 +1,5 @@
-// A process that runs the seeds of one order after another, and sends back an answer for each.
+// A forked process that runs one batch of seeds after another, and sends back an answer for each
+// seed.
 #pragma once
 
 #include <poll.h>
@@ -30,12 +31,14 @@ struct Assignment {
     std::size_t scenario = 0;
     std::uint64_t seed = 0;
     std::function<bool()> should_stop;  // becomes true after Ctrl-C; then answer soon
-    ByteView input{};                   // see Order
+    ByteView input{};                   // this seed's item of Order::inputs, if any
 };
 
+// A batch of seeds for one worker.
 struct Order {
     SeedRange seeds;
-    // One for each seed, or none. They hold what didn't exist yet when the worker started.
+    // One for each seed, or none. They carry data that was made after the worker was forked, such
+    // as a scenario of the shrinker.
     std::vector<Bytes> inputs{};
 };
 
@@ -54,15 +57,16 @@ struct Death {
     };
     Cause cause{};
     int code = 0;
-    Activity activity;                      // at the end
+    Activity activity;                      // what it was doing when it ended
     std::string output{};                   // what it printed since its last answer
-    std::vector<std::string> top_frames{};  // see stack.hpp
+    std::vector<std::string> top_frames{};  // the functions at the top of its stack
 };
 
 // Limits on the time for one event.
 struct HangLimits {
     std::chrono::milliseconds busy = std::chrono::seconds(10);  // CPU time
-    std::chrono::milliseconds idle = std::chrono::seconds(3);   // asleep, with all that it started
+    // Time in which it and its programs all sleep.
+    std::chrono::milliseconds idle = std::chrono::seconds(3);
     // CPU time of the programs that it started, which may first have to compile their code
     std::chrono::milliseconds busy_programs = std::chrono::seconds(60);
 };
@@ -89,15 +93,16 @@ class Worker {
     // Returns true until the first recall.
     bool is_new() const;
 
-    // Returns what poll() must wait for until receive() or death() has news.
+    // Returns the descriptor and the events to poll() for, before calling receive() or death().
     pollfd news() const;
     // Returns the answers that have arrived since the last call, in the order of the seeds.
     std::vector<Answer> receive();
     // Returns how the process ended, or nullopt while it runs. Call receive() afterwards, because
     // the last answers may still be in the pipe.
     std::optional<Death> death();
-    // Returns true if the current seed is to blame for the death. Otherwise, the process was still
-    // in a recalled order, or has ended by itself after an answer.
+    // Returns true if the process died in the current order, so its current seed is to blame.
+    // Returns false if it was still busy with a recalled order, or exited on purpose after an
+    // answer.
     bool has_died_of_order() const;
 
     // Asks the task to stop.
@@ -128,7 +133,7 @@ class Worker {
     std::optional<Death> death_;
     std::optional<Death::Cause> killed_for_;
 
-    // For hang().
+    // The progress and the times that hang() saw at its earlier calls.
     Position position_;
     std::chrono::nanoseconds cpu_at_step_{};
     std::optional<std::chrono::milliseconds> programs_cpu_at_step_;

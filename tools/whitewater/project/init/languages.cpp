@@ -54,7 +54,8 @@ Result<std::vector<Language>> read_languages() {
     }
 }
 
-// A Raft of five files in C may come with a hundred files of GoogleTest.
+// Returns true for a folder such as vendor/, whose files must not decide the language. A Raft of
+// five files in C may come with a hundred C++ files of GoogleTest.
 bool holds_foreign_code(const std::string& folder) {
     for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
                               "target", "third_party", "third-party", "vendor"})
@@ -75,7 +76,8 @@ Words names_in_project() {
     return names;
 }
 
-// Returns the language with a marker and, among equals, with the most sources; null without either.
+// Returns the project's language, or null. A marker such as go.mod counts most, and then the number
+// of source files.
 const Language* language_of_project(const std::vector<Language>& languages) {
     const Words names = names_in_project();
     const Language* best = nullptr;

@@ -12,15 +12,16 @@ namespace whitewater::tools::init {
 
 using TextPairs = std::vector<std::pair<std::string, std::string>>;
 
-// A skeleton is a changed copy of an example. Its lines for whitewater.toml are in NAME.toml.in.
+// How `init` recognizes a language, and writes the skeleton of an adapter in it. A skeleton is an
+// edited copy of an example. Its lines for whitewater.toml are in NAME.toml.in.
 struct Language {
     std::string name;
     Words markers;        // files at the top of a project that decide for this language
-    Words endings;        // of the names of its sources
-    std::string folder;   // in the project, for the skeleton
-    TextPairs files;      // each file there, and its source in guests/
-    TextPairs links;      // each link there, which git must ignore, and its folder in guests/
-    std::string opening;  // goes before each file
+    Words endings;        // the extensions of its source files
+    std::string folder;   // where the skeleton goes in the project
+    TextPairs files;      // each file in `folder`, and its source in guests/
+    TextPairs links;      // each symbolic link in `folder`, and its target in guests/
+    std::string opening;  // text to put at the top of each file
     TextPairs changes;    // old and new text, in which {module} is the project's Go module
     Words built;          // the files in that folder that git must ignore
     std::string tests;    // how users run the skeleton's own tests, if that takes a step

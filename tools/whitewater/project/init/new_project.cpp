@@ -37,7 +37,8 @@ std::string base_in_origin() {
     return branch && branch->find_first_of("\"\\") == std::string::npos ? *branch + "..." : "";
 }
 
-// The template has this line. A new adapter goes without a base, because its failures would be old.
+// The line of the template that is replaced to set a base. A new skeleton keeps it as a comment:
+// against a base with the same Raft, all failures would count as old, and pass.
 constexpr const char* unused_base = "# base = \"origin/main...\"";
 
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.

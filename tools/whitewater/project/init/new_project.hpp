@@ -10,14 +10,15 @@ namespace whitewater::tools::init {
 
 struct NewProject {
     TextPairs files;    // relative paths and contents; the last is whitewater.toml
-    std::string about;  // what `test` will test
+    std::string about;  // a sentence that says which Raft `whitewater test` will run
     Words next_steps;
     std::string guide;  // a page of the manual
     TextPairs links{};  // the path of each, and the folder that it leads to
 };
 
-// Returns the files for a checkout of a library that we ship, or else those with a skeleton. With a
-// `language`, it is always the skeleton. Writes nothing.
+// Returns the files that `init` should write, but writes nothing. A checkout of a library whose
+// adapter we ship uses that adapter. Any other project gets a skeleton, as does each call with a
+// `language`.
 Result<NewProject> plan_project(const std::string& language);
 
 }  // namespace whitewater::tools::init

@@ -44,13 +44,13 @@ std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
     return lines;
 }
 
-// A verdict, and what keeps it from being final.
+// The verdict on a history, and the ignored fields or lines that could make it wrong.
 struct HistoryResult {
     const Log& log;
     LogVerdict found;
     std::vector<linearizability::Omission> doubts;
 
-    // Returns the verdict on what was read.
+    // Returns the verdict without regard to `doubts`.
     scenarios::Verdict as_read() const {
         if (found.judgement == linearizability::Judgement::not_linearizable)
             return scenarios::Verdict::not_linearizable;
@@ -94,7 +94,8 @@ void print_headline(const HistoryResult& result) {
         print_out("  {}\n", doubt_text(log, doubt));
 }
 
-// Says what the file calls the clients of the core, unless that is obvious.
+// Prints lines such as "c1 is process worker-7" for the clients in the violation, if the file has
+// other names for them.
 void print_process_names(const Log& log, const LogVerdict& verdict) {
     std::set<std::uint32_t> named;
     for (std::size_t i = 0; i + verdict.settled < verdict.core.size(); ++i) {
@@ -194,7 +195,8 @@ bool is_history(std::string_view text) {
 
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
-    // These styles write a missing value as an empty one.
+    // A history with a style, such as CSV, writes a missing value as an empty one. So an empty
+    // initial value means none.
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
     for (const linearizability::Logged& each : log.operations)
         log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();

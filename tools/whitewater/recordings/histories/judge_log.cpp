@@ -21,7 +21,8 @@ using namespace linearizability;
 
 namespace {
 
-// Returns a mark for each disturbance, at the call of the next operation.
+// Returns a mark on the timeline for each fault in the log, placed at the call of the next
+// operation.
 std::vector<Mark> marks_of(const Log& log, const std::vector<Bar>& bars) {
     std::vector<Mark> marks;
     std::size_t next = 0;

@@ -10,10 +10,11 @@
 
 namespace whitewater::tools {
 
-// Returns true if one of the names is that of the omission.
+// Returns true if `names`, the values of --ignore, has the name of the ignored field or line.
 bool is_named_in(const std::vector<std::string>& names, const linearizability::Omission& omission);
 
-// Returns what could make this judgement wrong, except what `ignore` names.
+// Returns the ignored lines, operations, and fields that could make this judgement wrong, except
+// those that `ignore` names.
 std::vector<linearizability::Omission> doubts_about(const linearizability::Log& log,
                                                     linearizability::Judgement judgement,
                                                     const std::vector<std::string>& ignore);

@@ -20,7 +20,8 @@ using namespace linearizability;
 
 namespace {
 
-// Calls `change` for all in the value but nil and collections. Both return true for a change.
+// Calls `change` for each scalar within the value, except nil. `change` returns true if it has
+// changed one, and so does this function.
 bool change_within(Datum& value, DataStore& store, const auto& change) {
     if (value.items.empty()) return !is_blank(value) && change(value, "value ");
     std::vector<Datum> items(value.items.begin(), value.items.end());
@@ -30,7 +31,8 @@ bool change_within(Datum& value, DataStore& store, const auto& change) {
     return is_changed;
 }
 
-// In Jepsen's histories, the key is still a part of the value: [key value].
+// Returns the operation's key. In Jepsen's histories, that is the first item of the value: [key
+// value].
 std::string key_of(const Logged& operation) {
     const bool is_pair = !operation.has_key && operation.argument.is_list_of(2);
     return is_pair ? text_of(operation.argument.items[0]) : std::string(operation.key);
@@ -73,14 +75,15 @@ std::string spelling_of(const Datum& value) {
     return is_written ? printable(value.text) : short_text(value);
 }
 
-// Two strings such as "7" and "07" always differ. But a table has no types, and a spreadsheet turns
-// 07 into 7.
+// Returns true if the value is certainly a string, so that "7" and "07" differ. A number in CSV
+// isn't: a table has no types, and a spreadsheet turns 07 into 7.
 bool is_string(const Datum& value, const Log& log) {
     return value.kind == Datum::Kind::text &&
            !(log.style == "csv" && looks_like_a_number(value.text));
 }
 
-// Most histories have only strings, or only plain integers. They needn't pay for a map of values.
+// Returns false if no value can have two spellings, as when all are strings or all are plain
+// integers. That is the usual case, and saves building a map of all values.
 bool may_have_spellings(Log& log) {
     unsigned forms[2] = {};  // of words, and of numbers: 1 for strings, 2 for others, or both
     change_all(log, [&](const Datum& value, const char*) {
@@ -101,8 +104,8 @@ std::optional<Log> settle_spellings(Log& log, const CheckHistoryOptions& options
     std::map<std::string, Datum> first;  // by meaning
     std::map<std::string, Datum> other;  // the second spelling
     change_all(log, [&](const Datum& value, const std::string& role) {
-        // `--init 0` has no line, and may also mean "0". The :w of a transaction stays an
-        // operation, even if "w" is among the values.
+        // Skip the value of --init, which has no line: `--init 0` may also mean "0". Skip names of
+        // operations, so that the :w of a transaction isn't merged with a value "w".
         if (value.line == 0 || is_known_operation(in_lower_case(value.text))) return false;
         const auto& [meaning, known] = *first.try_emplace(role + meaning_of(value), value).first;
         const bool differs = value.kind != known.kind || value.text != known.text;

@@ -14,8 +14,9 @@ using namespace linearizability;
 
 namespace {
 
-// Returns true if clients switch between two values, and only a few times. If they often switched
-// between tables with equal keys, the history wouldn't pass as that of one table.
+// Returns true if the field has two values, and clients switch between them at most three times. It
+// may then name a table, although the history passes. With many switches between real tables, the
+// history would hardly pass as that of one.
 bool is_seldom_switched(const Log& log, const UnknownField& field) {
     constexpr std::size_t most_switches = 3;
     std::map<std::uint32_t, std::uint32_t> latest;  // by client
@@ -31,8 +32,8 @@ bool is_seldom_switched(const Log& log, const UnknownField& field) {
     return switches > 0;
 }
 
-// Returns true if the field sets some operations apart, as "stale":true or "error":"timeout" does,
-// and one of those is in the core.
+// Returns true if the field marks some operations, as "stale":true or "error":"timeout" does, and a
+// marked one is part of the violation.
 bool is_flag_in_core(const Log& log, const UnknownField& field, const LogVerdict& verdict) {
     constexpr std::size_t most_values = 4;
     std::set<std::uint32_t> values;
@@ -75,7 +76,8 @@ bool fails_apart(const Log& log, const UnknownField& field, const std::string& m
     return false;
 }
 
-// Returns the role in words, or "".
+// Returns what the field may mean, such as "may be a part of the key". Returns "" if it can't
+// change the verdict.
 std::string_view role_of(const UnknownField& field, const Log& log, const LogVerdict& verdict,
                          std::chrono::milliseconds budget) {
     const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;

@@ -8,8 +8,9 @@
 
 namespace whitewater::tools {
 
-// Returns each field that fits a role in which it could change this verdict, except those that the
-// options ignore. It may judge parts of the history again.
+// Returns the unknown fields that could change this verdict, because their values look like a time,
+// a result, a flag, or a part of the key. Leaves out those that --ignore names. It may judge parts
+// of the history again.
 std::vector<linearizability::Omission> doubtful_fields(const linearizability::Log& log,
                                                        const LogVerdict& verdict,
                                                        const CheckHistoryOptions& options);

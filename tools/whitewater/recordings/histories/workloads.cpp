@@ -15,9 +15,10 @@ using namespace linearizability;
 
 namespace {
 
+// A kind of history that we have no model for, and the tool that can check it.
 struct ForeignWorkload {
     std::string_view model;       // its name in Jepsen or elle-cli
-    std::string_view operations;  // that reveal it, each between blanks
+    std::string_view operations;  // the names that identify it, each between spaces
     std::string_view plural;
     std::string_view tool;
 };

@@ -32,8 +32,9 @@ Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
     return trace.records.empty() || was_ended(trace) ? Verdict::vacuous : Verdict::passed;
 }
 
-// n1 panics at 2 ms. No checker can see that in the events, but the header has it. The checkers
-// have the last word on their own checks, and a scenario's expectations say nothing about safety.
+// Adds the crashes that the trace's header reports, if the checkers found nothing. If n1 panics at
+// 2 ms, no event shows that. Other findings in the header are left out: the checkers have just
+// redone theirs, and a failed step of the scenario says nothing about safety.
 void add_crashes(const sim::Trace& trace, Judgement& judged) {
     if (!judged.findings.empty()) return;
     for (const Finding& each : scenarios::findings_of(trace))
@@ -50,7 +51,7 @@ std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const J
     return list;
 }
 
-// Returns the lines about all that didn't fail.
+// Returns the lines about exemptions, the checks that ran, and advice.
 std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
     scenarios::RunResult result;
     result.exemptions = exemptions_of(trace, judged);
@@ -61,7 +62,8 @@ std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
            advice_lines(judged.advice);
 }
 
-// Returns the failure in the trace's header, unless the checkers have found it, and let it pass.
+// Returns the failure that the trace's header reports. Returns nullopt if the checkers have found
+// the same one, but count it only as advice.
 std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& judged) {
     std::optional<Finding> reported = finding_of_header(trace);
     for (const Finding& each : judged.advice)

@@ -16,7 +16,7 @@ enum class ResultFormat : std::uint8_t { text, json };
 
 // Returns " (hazard, event 17)", which follows the sentence of a finding.
 std::string gravity_and_event(const scenarios::Finding& finding);
-// Returns an indented line for each.
+// Returns an indented line "advice: ID: sentence" for each finding.
 std::string advice_lines(const std::vector<scenarios::Finding>& advice);
 
 // Checks the trace, prints the result, and returns the verdict. A trace without events is vacuous.

@@ -53,11 +53,13 @@ class RepeatedMessages {
         if (is_first) new_messages_.insert(record.msg);
         return is_first;
     }
-    // Returns true if a guest's text at this event differs from its last one at such an event.
+    // Returns true if another Raft has attached a text to this event, and it differs from the last
+    // text for the same kind, node, and peer.
     bool has_new_text(const Record& record) {
         const std::string_view text = trace_.text_of(record.seq);
         if (text.empty() || trace_.raft.empty()) return false;
-        // A whole server has many ports and paths. All other texts are its own log.
+        // If a whole server is tested, such as etcd, sends and file calls only name ports and
+        // paths, which change all the time. Any other text is a line of its log, and counts as new.
         if (hides_log_)
             return record.kind != sim::Kind::send && record.kind != sim::Kind::file_call;
         return std::exchange(texts_[{record.kind, record.node, record.peer}], text) != text;
@@ -111,7 +113,8 @@ bool is_at_detail_level(const Record& record, const EventFilter& filter,
 // Finds the first calls after an error of a file, which show how the store handles that.
 class CallsAfterErrors {
   public:
-    // Call it for each event in order.
+    // Returns true for the first four file calls and syncs of a node after a file error. Call it
+    // for each event in order.
     bool has(const Record& record) {
         constexpr int events_per_error = 4;
         if (record.kind == sim::Kind::file_error) left_[record.node] = events_per_error;

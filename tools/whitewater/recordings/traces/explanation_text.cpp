@@ -19,7 +19,7 @@ namespace {
 constexpr std::size_t most_columns = 100;
 constexpr std::size_t fewest_columns = 40;
 
-// Returns the gist and its evidence, as a report has them.
+// Returns the explanation's short summary, and a line for each event that proves it.
 std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace,
                         std::size_t columns) {
     std::string complaint =
@@ -53,7 +53,7 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
         terminal == 0 ? most_columns : std::clamp(terminal, fewest_columns, most_columns);
     std::string text = fmt::format("{}{}\n", cause_lines(explanation, trace, columns), title);
     std::size_t number = 0;
-    bool has_marked = trace.findings.empty() && !explanation.is_decision;  // nothing went wrong
+    bool has_marked = trace.findings.empty() && !explanation.is_decision;  // no cause to mark
     for (const kv::Sentence& sentence : explanation.sentences) {
         const sim::Seq seq = sentence.events.front();
         const bool is_cause = !has_marked && seq == explanation.cause;

@@ -13,7 +13,7 @@ enum class Style : std::uint8_t { plain, bad, good, warning, strong, faint, comm
 
 // Returns true if the descriptor is a terminal that understands escape codes.
 bool has_cursor(int descriptor);
-// Returns true if it also wants colors, which NO_COLOR turns off.
+// Returns true if has_cursor() does, and NO_COLOR isn't set.
 bool has_colors(int descriptor);
 
 // Returns the text between the codes that begin and end the style.

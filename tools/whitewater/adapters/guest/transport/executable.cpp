@@ -73,7 +73,8 @@ Executable::~Executable() {
     if (file_ >= 0) ::close(file_);
 }
 
-// A second C library, which shows as thread-local storage, would take our heap for its own.
+// Collects the segments to load, and returns false if the file is unsuitable. Thread-local storage
+// indicates a C library, and a second one in our memory would corrupt our heap.
 bool Executable::read_segments() {
     Elf64_Ehdr header{};
     if (!read_struct(file_, 0, header) || std::memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 ||
@@ -108,7 +109,7 @@ void Executable::unload() const {
         ::munmap(first_page_of(segment), segment.p_vaddr % page_bytes + segment.p_memsz);
 }
 
-// A segment is a part of the file, followed by zeros.
+// Maps the segment's part of the file, and zeros for the rest of the segment.
 bool Executable::load(const Elf64_Phdr& segment) const {
     const std::uint64_t padding = segment.p_vaddr % page_bytes;
     const std::uint64_t stored = padding + segment.p_filesz;

@@ -11,24 +11,27 @@
 
 namespace whitewater::tools {
 
-// The variable of the environment with the address of the mailbox (shared_memory.cpp). A program
-// whose file has this name knows that layout, so another layout needs another name.
+// The environment variable that tells a program the address of the Mailbox (shared_memory.cpp). We
+// assume that an executable which contains this string knows the Mailbox's layout. So change the
+// name whenever the layout changes.
 inline constexpr std::string_view mailbox_variable = "WHITEWATER_MAILBOX_1";
 
-// Returns the words of a command. Returns none if a shell would do more than remove single quotes.
+// Splits a command into words. Returns an empty list if a shell would do more than remove single
+// quotes.
 std::vector<std::string> plain_words_of(std::string_view command);
 
 class Executable {
   public:
-    // Returns null unless the command is a path and plain arguments, and that file is a program for
-    // x86-64 that knows the mailbox and has no C library.
+    // Opens the command's executable. Returns null unless the command is a path with plain
+    // arguments, and that file is a static program for x86-64 that contains `mailbox_variable` and
+    // has no C library.
     static std::unique_ptr<Executable> named_by(const std::string& command);
     ~Executable();
     Executable(const Executable&) = delete;
 
     // Maps the file. Returns false if its addresses are in use.
     bool load() const;
-    // REQUIRES: it is loaded, and its program has ended.
+    // Unmaps the file. REQUIRES: it is loaded, and its program has ended.
     void unload() const;
     std::uint64_t entry() const { return entry_; }
     const std::vector<std::string>& arguments() const { return arguments_; }
@@ -40,7 +43,7 @@ class Executable {
     bool load(const Elf64_Phdr& segment) const;
 
     std::vector<std::string> arguments_;
-    int file_;  // stays open, because a new build may take its name during a campaign
+    int file_;  // kept open, because a rebuild may replace the file during a campaign
     std::uint64_t entry_ = 0;
     std::vector<Elf64_Phdr> segments_;
 };

@@ -18,7 +18,8 @@ namespace whitewater::tools {
 
 namespace {
 
-// Becomes the command, in a group of its own so that everything it starts can be ended.
+// Replaces the forked process with the command. It gets its own process group, so that one signal
+// ends everything that it starts.
 [[noreturn]] void exec_command(const std::string& command, int input, int output, int errors) {
     setpgid(0, 0);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -59,7 +60,7 @@ class Pipes final : public Transport {
         close(from_);
         if (process_ == 0) return;
         kill(-process_, SIGKILL);
-        kill(process_, SIGKILL);  // if it has no group yet
+        kill(process_, SIGKILL);  // in case it hasn't called setpgid() yet
         waitpid(process_, nullptr, 0);
     }
 
@@ -88,7 +89,7 @@ class Pipes final : public Transport {
     }
 
     int final_status() override {
-        kill(-process_, SIGTERM);  // if it only closed its output
+        kill(-process_, SIGTERM);  // in case it has closed its output, but still runs
         int status = 0;
         waitpid(process_, &status, 0);
         process_ = 0;

@@ -19,7 +19,8 @@ class SharedCore {
     SharedCore(const SharedCore&) = delete;
     SharedCore& operator=(const SharedCore&) = delete;
 
-    // Call this after each wait for the program.
+    // Counts a wait for the program; call it after each. Twice per second, it unpins this process
+    // for a few waits, and then pins it and its programs to the core that the kernel chose.
     void note_turn();
 
   private:
@@ -29,7 +30,7 @@ class SharedCore {
     cpu_set_t allowed_{};
     cpu_set_t chosen_{};
     std::chrono::steady_clock::time_point next_choice_;
-    int free_turns_ = 0;  // that are left until it stays again
+    int free_turns_ = 0;  // waits until the process is pinned again; 0 while it is pinned
 };
 
 }  // namespace whitewater::tools

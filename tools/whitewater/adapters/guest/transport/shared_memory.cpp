@@ -14,7 +14,8 @@ namespace whitewater::tools {
 
 namespace {
 
-// Before a side ends its turn, it names the bytes that it has for the other one.
+// The memory through which we and the program pass bytes. Before a side ends its turn, it points
+// `data` and `size` at the bytes for the other side.
 struct Mailbox {
     void (*end_of_turn)() = turns::end_of_turn;
     const std::uint8_t* data = nullptr;
@@ -38,8 +39,9 @@ std::vector<std::uint64_t> first_words_for(const Executable& executable, const c
     return words;
 }
 
-// The heap of a program that has ended stays until the worker ends. A limit such as `ulimit -v` is
-// meant for each of the two alone.
+// Returns false if a program should rather get its own memory. The heap of an ended program is
+// freed only with the worker, so we stop once a program has used 512 MiB. And `ulimit -v` is meant
+// to limit each process alone, not the sum of both.
 bool has_memory_to_share() {
     constexpr long most_kib = 512 << 10;
     rusage of_ended{};
@@ -76,7 +78,7 @@ class SharedMemory final : public Transport {
         return true;
     }
 
-    bool answers_soon() override { return true; }  // it has already asked for its first frame
+    bool answers_soon() override { return true; }  // its start has already waited for it
     int final_status() override { return *turns::status_of_program(); }
 
   private:

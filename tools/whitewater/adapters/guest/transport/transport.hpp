@@ -10,7 +10,7 @@ namespace whitewater::tools {
 
 class Executable;
 
-// On a busy machine, a program may need long to start.
+// The seconds that a program may take to start. It is generous, because the machine may be busy.
 inline constexpr int longest_start_s = 120;
 
 class Transport {
@@ -19,11 +19,11 @@ class Transport {
     Transport(const Transport&) = delete;
     virtual ~Transport() = default;  // ends the program
 
-    // Returns false if the program has ended.
+    // Sends the bytes. Returns false if the program has ended.
     virtual bool write(ByteView bytes) = 0;
     // Waits for the program, and appends what it wrote. Returns false if it has ended.
     virtual bool receive(Bytes& into) = 0;
-    // Returns false if the program stays silent for a second.
+    // Waits up to a second for output. Returns false if none has come.
     virtual bool answers_soon() = 0;
     // Returns the status as waitpid() does. REQUIRES: the program has ended.
     virtual int final_status() = 0;

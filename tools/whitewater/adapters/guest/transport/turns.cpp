@@ -38,15 +38,16 @@ whitewater_switch_stacks:
     .popsection
 )");
 
-// Null unless this program has a sanitizer.
+// A weak symbol whose address is null unless Whitewater was built with a sanitizer.
 extern "C" [[gnu::weak]] void sanitizer_function() asm("__sanitizer_print_stack_trace");
 
 namespace whitewater::tools::turns {
 
 namespace {
 
+// The state of one of the two coroutines: our code, or the program.
 struct Side {
-    void* stack = nullptr;  // null during its turn
+    void* stack = nullptr;  // its saved stack pointer; null while it runs
     // Both the C library and Go find their thread-local variables through the register FS.
     std::uint64_t thread_pointer = 0;
     std::array<struct sigaction, 32> handlers{};
@@ -66,7 +67,8 @@ std::optional<int> end_status;
 
 constexpr int never_started = W_EXITCODE(127, 0);
 
-// No function that returns with another thread pointer may have a canary, which is thread-local.
+// These are always inlined. A stack protector reads its canary through the thread pointer, so it
+// would abort a function that returns with another pointer than it began with.
 [[gnu::always_inline]] inline void set_thread_pointer(std::uint64_t value) {
     asm volatile("wrfsbase %0" : : "r"(value) : "memory");
 }
@@ -77,7 +79,8 @@ constexpr int never_started = W_EXITCODE(127, 0);
     return value;
 }
 
-// Go may end each turn on another thread.
+// Switches to our thread pointer, and saves the program's. That can differ each time, because Go
+// moves goroutines between threads.
 [[gnu::always_inline]] inline void begin_our_turn() {
     theirs.thread_pointer = current_thread_pointer();
     set_thread_pointer(ours.thread_pointer);
@@ -96,7 +99,9 @@ bool is_crash(int signal) {
            signal == SIGTRAP || signal == SIGABRT;
 }
 
-// Go sends itself signals at any time, for example to preempt a goroutine.
+// Passes a signal to Go's handler, with Go's thread pointer. Go sends itself signals at any time,
+// even during our turn, for example to preempt a goroutine. Only a crash of our own code goes to
+// our handler.
 void route_signal(int signal, siginfo_t* info, void* context) {
     const auto number = static_cast<std::size_t>(signal);
     const std::uint64_t interrupted = current_thread_pointer();
@@ -115,7 +120,8 @@ void note_handlers(Side& side) {
         ::sigaction(static_cast<int>(signal), nullptr, &side.handlers[signal]);
 }
 
-// Signals that a worker ignores, such as that of Ctrl-C, must not end it through the program.
+// Installs route_signal() in place of each of Go's handlers. SIGINT, SIGTERM, and SIGHUP keep our
+// action instead: a worker ignores Ctrl-C, and Go's handler would end it.
 void route_signals() {
     note_handlers(theirs);
     for (std::size_t signal = 1; signal < theirs.handlers.size(); ++signal) {
@@ -128,7 +134,8 @@ void route_signals() {
     }
 }
 
-// Returns the earlier mask. After its first call, it works with any thread pointer.
+// Changes the signal mask, and returns the earlier one. Only its first call needs our thread
+// pointer, because the dynamic linker then looks up syscall().
 std::uint64_t mask_signals(int how, std::uint64_t mask) {
     std::uint64_t before = 0;
     ::syscall(SYS_rt_sigprocmask, how, &mask, &before, sizeof mask);
@@ -149,7 +156,8 @@ int enter_program(void*) {
     __builtin_unreachable();
 }
 
-// Our code uses this thread's variables meanwhile, so only syscall() is safe here.
+// Starts the program's process, and returns its status once it has ended. Meanwhile, our code runs
+// on the program's thread with this thread's variables, so only syscall() is safe here.
 int run_to_its_end() {
     pollfd end{-1, POLLIN, 0};
     const pid_t process =

@@ -34,7 +34,8 @@ void end_program();
 // Returns the status as waitpid() does, or nullopt while the program lives.
 std::optional<int> status_of_program();
 
-// The function that the program calls. It needs less stack than Go keeps in reserve.
+// Switches from the program back to our code. The program calls it on a goroutine's stack, so it
+// must need less stack than Go keeps in reserve.
 void end_of_turn();
 
 }  // namespace whitewater::tools::turns

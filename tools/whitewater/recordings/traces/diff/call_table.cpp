@@ -9,7 +9,7 @@ namespace whitewater::tools {
 
 namespace {
 
-// Returns the events that the input has caused at its server, at once. They follow it directly.
+// Describes the events that `input` caused at its own server in the same instant.
 std::vector<std::string> actions_after(const ComparedRun& run, sim::Seq input) {
     std::vector<std::string> actions;
     const sim::Record& first = run.at(input);
@@ -24,7 +24,8 @@ std::vector<std::string> actions_after(const ComparedRun& run, sim::Seq input) {
     return actions;
 }
 
-// A server that waits for a save takes its messages only when that has ended.
+// Describes the messages that arrived while the server was blocked in a sync, if `input` is the end
+// of that sync. The server handles them only then.
 std::vector<std::string> messages_that_waited(const ComparedRun& run, sim::Seq input) {
     std::vector<std::string> messages;
     const sim::Record& end = run.at(input);

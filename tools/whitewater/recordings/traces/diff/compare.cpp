@@ -58,17 +58,17 @@ std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names
     return pairs;
 }
 
-// An event that no root difference has reached.
+// In place of a root: no earlier difference can have led to this event.
 constexpr std::uint32_t unreached = from_scenario;
 
 // One of the two runs, and how far the differences have spread in it.
 struct Side {
     const Trace& trace;
     EventNames names;
-    // By event: the root that may have led to it.
+    // For each event, the index of the root difference that may have led to it, or `unreached`.
     std::vector<std::uint32_t> reached =
         std::vector<std::uint32_t>(trace.records.size() + 1, unreached);
-    std::map<std::uint64_t, std::uint32_t> faults{};  // roots of those that only it has, by ordinal
+    std::map<std::uint64_t, std::uint32_t> faults{};  // by fault that only this run has: its root
 
     const Record& at(sim::Seq seq) const { return trace.records[seq - 1]; }
     std::uint64_t name_of_cause(sim::Seq seq) const {
@@ -103,8 +103,9 @@ class Comparer {
     }
 
   private:
-    // An action that only one run has may be paired with a later one of the other run. So the
-    // earlier of the two counts.
+    // Notes the input that led to the first root difference, if both runs have that input. If the
+    // two events of the root differ in time, it starts from the earlier one. The later one may be
+    // the answer to another input.
     void find_input_of(const Difference& root, const std::vector<Pair>& pairs) {
         const bool is_of_a =
             root.b == 0 || (root.a != 0 && a_.at(root.a).time <= b_.at(root.b).time);
@@ -184,7 +185,8 @@ class Comparer {
     std::uint32_t explanation(const Pair& pair) const {
         return std::min(explanation(a_, pair.a), explanation(b_, pair.b));
     }
-    // The scenario causes events without a cause, and it waits for earlier events.
+    // Returns the earliest root that has reached the event's cause or its node. An event without a
+    // cause comes from the scenario, which may have waited for an event that differs.
     std::uint32_t explanation(const Side& side, sim::Seq seq) const {
         if (seq == 0) return unreached;
         const Record& record = side.at(seq);

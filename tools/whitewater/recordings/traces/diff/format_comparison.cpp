@@ -56,7 +56,7 @@ class ComparisonFormatter {
     }
 
   private:
-    // If the line must be wrapped, the other lines begin with `indent` spaces.
+    // Appends a line. If it must be wrapped, its later parts begin with `indent` spaces.
     void line(const std::string& text, std::size_t indent = 4) {
         std::string cut = text.substr(0, text.find_last_not_of(' ') + 1);
         if (options_.width > 0) cut = std::string(first_characters(cut, options_.width));
@@ -129,7 +129,8 @@ class ComparisonFormatter {
             call.empty() ? what_differs(difference)
                          : name_of(event_of(*input).node) + " answers the same input differently"));
         for (const std::string& row : call) line("  " + row, 13);
-        // Otherwise, the other event of the pair belongs to a later call.
+        // Compare the two events field by field only if they have the same time. If not, one of
+        // them belongs to a later call.
         const bool is_in_one_call =
             difference.is_in_both() && a_.at(difference.a).time == b_.at(difference.b).time;
         if (!call.empty() && is_in_one_call) line("");
@@ -180,7 +181,8 @@ class ComparisonFormatter {
         late_results(notable);
     }
 
-    // Client results and violations matter most, so this lists those beyond the limit, too.
+    // Lists the client results and violations that --limit has cut from the table, because they
+    // matter most.
     void late_results(const std::vector<const Difference*>& list) {
         std::vector<const Difference*> last;
         for (std::size_t i = options_.most; i < list.size(); ++i) {
@@ -210,7 +212,7 @@ class ComparisonFormatter {
         return difference.is_in_both() ? std::min(time, b_.at(difference.b).time) : time;
     }
 
-    // Leaves out minor events and those that only happened at a different time.
+    // Returns false for minor events, and for those that only happened at a different time.
     bool is_notable(const Difference& difference) const {
         return difference.kind != Difference::Kind::moved &&
                run_of(difference).formatter.is_notable(event_of(difference));

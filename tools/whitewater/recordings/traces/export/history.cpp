@@ -42,7 +42,8 @@ std::string append_call(const Record& event, std::string_view text, std::string&
     return {};
 }
 
-// The outcome of a refused operation is unknown if another server may still receive it.
+// A refusal becomes "fail" only if the operation certainly had no effect. If another server may
+// still receive it, it becomes "info".
 std::string append_end(const Record& event, std::string_view text, std::string& out) {
     using enum kv::ResultWord;
     if (!is_client(event.node)) return "ends an operation, but not at a client";

@@ -32,7 +32,7 @@ class PerfettoStates {
                    PerfettoEvents& events)
         : formatter_(formatter), filter_(filter), events_(events) {}
 
-    // `text` is the text of the event.
+    // Begins or ends the slices that this event affects. `text` is the event's text.
     void follow(const Record& record, std::string_view text) {
         const std::string label(word_in(names().of(record.kind).label.words, record.label));
         const Time now = record.time;
@@ -95,7 +95,8 @@ class PerfettoStates {
         std::string name;
         sim::Seq event = 0;
     };
-    // A sync has its node, file, and ticket. An operation has only its ID, in the last place.
+    // The key of an open slice: node, file, and ticket for a sync, or {nobody, 0, ID} for an
+    // operation.
     using Key = std::tuple<NodeId, std::uint8_t, std::uint64_t>;
     using OpenSlices = std::map<Key, Open>;
 
@@ -134,7 +135,8 @@ class PerfettoStates {
         slices[key] = {{record.node, Track::lanes, record.time, lane}, printable(name), record.seq};
     }
 
-    // Does nothing if the slice never began.
+    // Frees the slice's lane, and writes the slice if the filter selects it. Does nothing if
+    // `slice` is empty.
     void end(const OpenSlices::node_type& slice, Time now, const std::string& ending) {
         if (slice.empty()) return;
         const Open& open = slice.mapped();
@@ -212,8 +214,8 @@ std::string args_of(const Record& record, const std::string& words) {
     return args + fmt::format(R"(,"words":{}}})", json_string(words));
 }
 
-// A message is a slice of one microsecond, because arrows connect slices. Slices of the same
-// instant nest. Any other event is an instant.
+// Writes one event. A send, a delivery, or a loss is a slice of one microsecond, because Perfetto's
+// arrows connect only slices. Any other event is an instant.
 void write_event(const Record& record, const EventFormatter& formatter,
                  const std::vector<Arrow>& arrows, PerfettoEvents& events) {
     std::string kind(formatter.kind_of(record));

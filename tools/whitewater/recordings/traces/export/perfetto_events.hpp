@@ -10,7 +10,8 @@
 
 namespace whitewater::tools {
 
-// The tracks of a node or client. `lanes` is the first of as many as overlapping slices need.
+// The tracks of a node or client. Syncs and operations can overlap, so they use as many tracks as
+// they need, from `lanes` on.
 enum class Track : std::uint32_t { none, role, messages, happenings, disk, lanes };
 
 // The track and time of an event.
@@ -68,7 +69,7 @@ class PerfettoEvents {
         return static_cast<std::uint32_t>(point.track) + point.lane;
     }
 
-    // `more` has further members of the object, each after a comma.
+    // Writes one element of the list. `more` has further members of its object, each after a comma.
     void write(char phase, const TrackPoint& point, const PerfettoLabel& label,
                std::string_view more = "") {
         // The format identifies processes and threads by numbers that are unique in the file.

@@ -71,7 +71,8 @@ std::string one_word(std::string_view name) {
     return word;
 }
 
-// JavaScript also ends lines at U+2028 and U+2029, so the rest of a text could pass for an event.
+// Replaces U+2028 and U+2029 with spaces. JavaScript ends lines there, so ShiViz could take the
+// rest of a text for another event.
 std::string one_line(std::string text) {
     for (const std::string_view end : {"\xE2\x80\xA8", "\xE2\x80\xA9"})
         for (std::size_t at = text.find(end); at != std::string::npos; at = text.find(end, at))

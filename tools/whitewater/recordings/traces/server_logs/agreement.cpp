@@ -69,7 +69,8 @@ void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
     if (!known.state) known.state = reported.state;
 }
 
-// All servers commit and apply the same entry at an index, and then have the same state.
+// Checks that two reports for one index have the same entry, the same data, and the same state
+// after it.
 void Agreement::state_machine_safety(const CommittedEntry& known, const CommittedEntry& entry) {
     if (known.event->server != entry.event->server) verdict_.count(Check::state_machine_safety);
     if (!differ(known.entry.term, entry.entry.term) && !hashes_differ(known.data, entry.data) &&
@@ -105,8 +106,9 @@ void Agreement::finish() {
     for (const Leadership& each : leaderships_) leader_completeness(each);
 }
 
-// A leader has everything that was committed in earlier terms, and it never removes that. By Log
-// Matching, it is enough to compare the last such entry that the known part of its log reaches.
+// Finds for each leader the committed entry that its log must have. A leader has everything that
+// was committed in earlier terms. By Log Matching, it is enough to compare the last such entry
+// within the known part of its log.
 void Agreement::find_needed_entries() {
     std::vector<std::pair<Term, Index>> commits;
     for (const auto& [index, each] : committed_)

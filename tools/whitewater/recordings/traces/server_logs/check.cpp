@@ -18,7 +18,8 @@ using scenarios::Verdict;
 
 namespace {
 
-// The judge assumes nothing about ignored lines, so those can't undo a violation.
+// A violation stands although lines were ignored, because the checks assume nothing about those.
+// Only an item of `logs.excuses`, such as a sign of several runs, makes it undecided.
 Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (!judged.findings.is_empty())
         return logs.excuses.empty() ? Verdict::safety : Verdict::undecided;
@@ -48,7 +49,8 @@ std::vector<scenarios::Finding> advice_of(const ServerLogVerdict& judged) {
     return advice;
 }
 
-// The servers of logs have their own names.
+// Returns the findings as JSON, with the servers' names from the logs in place of n1, n2, and so
+// on.
 nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
                                const ServerLogs& logs) {
     nlohmann::ordered_json list = scenarios::findings_json(findings);
@@ -91,7 +93,7 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
                   printable(each.what), printable(scenarios::shell_word(each.name)));
 }
 
-// It has the same form as for a history.
+// Returns the field "ignored", in the same form as for a history.
 nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     nlohmann::ordered_json first = nlohmann::ordered_json::array();
     const auto add = [&](const IgnoredInLogs& ignored) {

@@ -31,8 +31,9 @@ bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, Lo
         before = {};
         add(EventKind::start);
     }
-    // The trace has no entries, but all that a leader appends has its term. Once it steps down,
-    // another leader may replace those unseen, as a snapshot would.
+    // The trace gives only the last index of a log. But a leader's new entries have its own term,
+    // so we know those. Once it steps down, another leader may replace them unseen. An event
+    // `snapshot` makes the checks forget them.
     if (now.term != before.term || now.is_leader != before.is_leader) {
         add(now.is_leader ? EventKind::leader : EventKind::other_role);
         if (before.is_leader) add(EventKind::snapshot);

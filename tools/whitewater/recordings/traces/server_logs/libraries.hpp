@@ -18,16 +18,17 @@ class LibraryLines {
   public:
     explicit LibraryLines(LogFile& file) : file_(file) {}
 
-    // Returns true if the line has such a message.
+    // Adds the event in the line. Returns false if the line has no message of these libraries.
     bool take(std::string_view line);
-    // Call it after the last line.
+    // Handles the elections whose winner is still unknown, and notes if the lines were in reverse
+    // order. Call it after the last line.
     void finish();
 
   private:
     struct Server {
         std::int64_t time = 0;   // of its latest event
-        raft::Term candidacy;    // 0 unless it is a candidate
-        raft::Term led;          // the latest
+        raft::Term candidacy;    // the term in which it is a candidate, or 0
+        raft::Term led;          // the latest term that it has led
         int term_decreases = 0;  // how often its term went back
     };
 
@@ -43,20 +44,22 @@ class LibraryLines {
     LogFile& file_;
     std::string_view line_;
     std::map<ServerInGroup, Server> servers_;
-    // The lines of elections whose winners haven't named themselves yet, by group and term.
+    // By group and term: the line of each "election won" of hashicorp/raft that no "entering leader
+    // state" has followed yet.
     std::multimap<std::pair<std::uint32_t, raft::Term>, int> wins_;
-    std::int64_t direction_ = 0;   // how much more often a server's time went forward than back
+    std::int64_t direction_ = 0;   // steps forward in time minus steps back
     bool is_empty_start_ = false;  // true if the next follower starts without a log
 };
 
 // Reads etcd's trace for TLA+, in which each step shows the state of its server.
 class EtcdTrace {
   public:
-    // Returns true if `event` is such a step.
+    // Returns true if `event` is a step of etcd's trace, which has the field "nid".
     static bool is_step(const linearizability::Datum& event) {
         return event.find("nid") != nullptr;
     }
-    // Adds an event for each change. Returns false if the step lacks a field.
+    // Adds an event for each change of role, term, log, vote, or commit index since the server's
+    // last step. Returns false if the step lacks a field.
     bool take(const linearizability::Datum& step, std::uint32_t group, LogFile& file);
 
   private:

@@ -25,8 +25,8 @@ LogText word_after(LogText text, LogText mark, LogText ends = " ") {
     return text.substr(0, text.find_first_of(ends));
 }
 
-// Returns the hexadecimal ID before `mark`, or "". The "de1" of "node1" is none, but an ID may
-// follow an escaped tab.
+// Returns the hexadecimal ID before `mark`, or "". It must be a whole word, so "node1" doesn't give
+// "de1". The t of an escaped tab doesn't count as part of the word.
 LogText id_before(LogText text, LogText mark) {
     if (!contains(text, mark)) return {};
     text = text.substr(0, text.find(mark));
@@ -95,7 +95,8 @@ std::string in_words_of_etcd(LogText line) {
     if (contains(line, "MsgRequestVote") && contains(line, "] cast vote for "))
         return fmt::format("{} [logterm] cast MsgVote for {}", id,
                            word_after(line, " vote for ", ""));
-    // SwarmKit adds a raft_id to the lines of etcd's raft, which name their servers.
+    // A line that has an ID before "became" is from etcd's raft, and stays as it is. SwarmKit adds
+    // a raft_id to such lines.
     if (!contains(line, "became ") || !id_before(line, " became ").empty())
         return std::string(line);
     return fmt::format("{} became {}", id, word_after(line, "became ", ""));
@@ -138,7 +139,7 @@ bool LibraryLines::take(LogText line) {
     if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
         !contains(message, "newRaft "))
         return false;
-    // Only one message of a line is read.
+    // Only one message per line is read, so a second one could hide a violation.
     for (const LogText mark : {"became ", "entering ", "Completed transition"})
         if (line_.find(mark) != line_.rfind(mark))
             file_.doubt(file_.this_line(damaged_lines, "several messages"));
@@ -157,8 +158,8 @@ bool LibraryLines::take(LogText line) {
 }
 
 void LibraryLines::take_etcd(ServerEvent event, LogText message) {
-    // A server that starts logs "became follower" first, with a term that the crash may have
-    // lowered.
+    // "newRaft" means that the server has restarted. The "became follower" just before it already
+    // belongs to the new start, and may have a lower term than before the crash.
     if (const LogText id = word_after(message, "newRaft "); !id.empty()) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
@@ -184,7 +185,8 @@ void LibraryLines::take_etcd(ServerEvent event, LogText message) {
     event.kind = votes                                 ? LogKind::vote
                  : role == "leader" || !leader.empty() ? LogKind::leader
                                                        : LogKind::other_role;
-    // Only an empty server is in term 0, and none stands in a term that it has led.
+    // Two signs of a second run in the same file: a server that has logged before is back in term
+    // 0, or it is a candidate in a term that it has already led.
     if (*term == raft::Term{}
             ? file_.before(event) != nullptr
             : role == "candidate" && *term == servers_[{event.server, event.group}].led)
@@ -192,8 +194,9 @@ void LibraryLines::take_etcd(ServerEvent event, LogText message) {
     add(event);
 }
 
-// A program with several groups adds a field to the library's lines, such as channel=a. The
-// library's own fields, such as term=3 and leader-id=n1, also have values that servers share.
+// Notes the line's other fields, because one may name a Raft group, such as channel=a. Skips the
+// library's own term=3 and leader-id=n1: servers share those values, too, so they would look like
+// groups.
 void LibraryLines::note_fields() {
     const auto take_fields = [this](const linearizability::Datum& map) {
         std::vector<linearizability::Datum> fields;
@@ -222,8 +225,9 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
         if (event.term != raft::Term{}) wins_.insert({{event.group, event.term}, file_.line});
         return;
     }
-    // All servers may call themselves [::]:8300, and in JSON the library may leave out the address.
-    // The prefix of a container or the file then stands for the server, but may hold several.
+    // Find the server's name. All servers may call themselves [::]:8300, and in JSON the address
+    // may be missing. Then the container's prefix or the file's name stands for the server. That
+    // may cover several servers, so such an event counts as following a gap.
     std::string name(renamed_field("node"));
     if (name.empty()) name = word_after(line_, "Node at ");
     event.follows_gap =
@@ -246,7 +250,8 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     add(event);
 }
 
-// Two servers on different machines both call themselves 127.0.0.1:8201, and both win term 2.
+// Notes a doubt if one name wins the same term twice. Two servers on different machines may both
+// call themselves 127.0.0.1:8201. If both win term 2, taking them for one would hide the violation.
 void LibraryLines::doubt_second_win(const ServerEvent& win) {
     const ServerInGroup server{win.server, win.group};
     const bool is_repeated = !file_.logs.wins.emplace(server, win.term).second;
@@ -276,8 +281,9 @@ void LibraryLines::add(ServerEvent event) {
     if (before != 0 && server.time != before) direction_ += server.time > before ? 1 : -1;
     const ServerEvent* last = file_.before(event);
     if (event.kind == LogKind::presence && last != nullptr) event.term = last->term;
-    // `cat etcd.log etcd.log.1` puts the older lines last. And terms such as 9, 4, 10, 5 are more
-    // likely those of two groups than of one server that forgets its term twice.
+    // A server's term went down. If its time went back, too, the lines are only out of order, as
+    // after `cat etcd.log etcd.log.1`. If it happens twice, as in terms 9, 4, 10, 5, two groups are
+    // more likely than a server that forgets its term twice.
     if (last != nullptr && event.term < last->term) {
         event.follows_gap |= server.time < before;
         if (!event.follows_gap && ++server.term_decreases > 1) excuse_new_run();

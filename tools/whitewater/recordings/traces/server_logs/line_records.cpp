@@ -109,7 +109,8 @@ bool LineRecords::read(std::string_view line, int depth) {
     return has_event;
 }
 
-// Docker, journald, and their like put the line into a text, each under another name.
+// Looks for a log line within any string of the record, and reads it. Docker, journald, and others
+// wrap each line in JSON, each under another key.
 bool LineRecords::unwrap(const Datum& value, int depth) {
     constexpr int most_wrappers = 3;
     constexpr std::size_t shortest_event = 10;

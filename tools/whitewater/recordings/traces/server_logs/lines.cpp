@@ -73,7 +73,7 @@ bool is_of_other_format(std::string_view line) {
 
 }  // namespace
 
-// It also finds an event that is quoted in another one, or printed with single quotes.
+// This also finds an event whose quotes are escaped, or that has single quotes.
 bool resembles_event(std::string_view written) {
     if (!has_word(written, "node")) return false;
     const std::string lower = linearizability::in_lower_case(written);
@@ -105,8 +105,8 @@ bool LineObjects::next(Datum& object) {
             at_ = end;
             if (parser.next(object)) return true;
         }
-        // An event may have been cut off before any of its keys. If a process crashed there, the
-        // next start may have continued the line.
+        // An object without an end may be an event that was cut off before any of its keys. If its
+        // process crashed there, the restarted one may have continued the same line.
         const bool may_be_cut_off = end == nowhere && (start == 0 || !contains(text_, "\":"));
         is_damaged_ = is_damaged_ || may_be_cut_off || has_our_key(text_) || resembles_event(text_);
         ++failures_;
@@ -149,7 +149,7 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
     return style;
 }
 
-// A history has an invocation among its first lines, so this is quick for long ones.
+// A history has an invocation among its first lines, so even a long one is ruled out quickly.
 bool is_server_log(std::string_view text, const linearizability::Renamings& renamings) {
     text = linearizability::without_byte_order_mark(text);
     if (text.find_first_not_of(" \t\r\n") == nowhere) return true;

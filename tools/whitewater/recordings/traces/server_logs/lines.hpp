@@ -14,7 +14,7 @@ namespace whitewater::tools {
 inline bool contains(std::string_view text, std::string_view part) {
     return text.find(part) != std::string_view::npos;
 }
-// Does the same in any letter case.
+// Returns true if the text contains `word` in any letter case, even within a longer word.
 inline bool has_word(std::string_view text, std::string_view word) {
     for (std::size_t at = 0; at + word.size() <= text.size(); ++at)
         if (linearizability::is_same_word(text.substr(at, word.size()), word)) return true;
@@ -27,14 +27,16 @@ inline bool is_name_character(char c) {
 // Removes a terminal's colors, and turns the non-breaking spaces of a web page into spaces.
 std::string plain_log_text(std::string_view line);
 
-// The style of a file's lines. Of several styles, the last in this list counts.
+// How a file logs Raft's events: not at all, under another key than "event", as a known library's
+// messages, or as formats.md describes. If it has several styles, the last in this list counts.
 enum class LogStyle : std::uint8_t { none, misnamed_events, library, events };
 LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings);
 
 // Returns false if the text can't have an event. This is quicker than reading it.
 bool may_have_event(std::string_view text, const linearizability::Renamings& renamings);
 
-// Returns true if text that can't be read as an event may once have been one.
+// Returns true if unreadable text looks like a damaged event, because it has "node" and the name of
+// an event.
 bool resembles_event(std::string_view written);
 
 // Reads the JSON objects of a line, one after the other. Any text may surround them.
@@ -44,7 +46,7 @@ class LineObjects {
 
     // Returns false if no object is left. The object is valid as long as this and the line.
     bool next(linearizability::Datum& object);
-    // Returns the text of that object.
+    // Returns the text of the object that next() has just read.
     std::string_view text() const { return text_; }
     // Returns true if some text that next() has skipped looks like a damaged event.
     bool is_damaged() const { return is_damaged_; }
@@ -66,7 +68,7 @@ struct LineRecords {
     std::function<void()> damage;  // is called for text that looks like a damaged event
     int number = 1;                // of the line
     bool wants_any = false;        // true if `take` also wants logfmt that is no event
-    bool is_logfmt = false;        // of the record that `take` gets
+    bool is_logfmt = false;        // true while `take` gets a record in logfmt
 
     // These return true if there was an event. `depth` counts the wrappers around the text.
     bool read(std::string_view line, int depth = 0);

@@ -7,7 +7,8 @@ namespace whitewater::tools {
 
 namespace {
 
-// Loggers write one number with and without quotes, so "1" is n1, too.
+// Returns "n1" for "1", and other names as they are. Loggers write the same ID as 1 and as "1", and
+// both must mean one server.
 std::string identity_of(const std::string& name) {
     return name.find_first_not_of("0123456789") == std::string::npos ? "n" + name : name;
 }

@@ -31,16 +31,19 @@ class LogFile {
     // Notes that an event of this server may be missing here or, without one, of any server.
     void add_gap(const std::string& server = "");
 
-    // Describes something in the current line.
+    // These describe the current line, or a field of it, for doubt() and excuse(). `name` is the
+    // word for --ignore, and `what` is for the message.
     IgnoredInLogs this_line(std::string_view name, std::string what = "") const;
     IgnoredInLogs this_field(std::string_view name, std::string what = "") const;
     bool may_ignore(std::string_view name) const;
-    // Notes something that could hide a violation. Returns false if it may be ignored.
+    // Notes something unread that could hide a violation, so the logs can't pass. Returns false,
+    // and does nothing, if --ignore names it.
     bool doubt(IgnoredInLogs ignored) { return note(std::move(ignored), logs.doubts); }
-    // Notes something that could explain a violation.
+    // Notes something that could make a violation a false alarm, such as two runs in one file. A
+    // violation then makes the verdict undecided.
     void excuse(IgnoredInLogs ignored) { note(std::move(ignored), logs.excuses); }
-    // Notes that the current line may have been an event of any server, unless it is the cut-off
-    // end.
+    // Notes that the current line is damaged, and may have been an event of any server. Does
+    // nothing for a last line that was cut off.
     void doubt_damage();
 
     // Compares the file with the earlier ones. Call it after the last line.
@@ -55,8 +58,8 @@ class LogFile {
     bool note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const;
 
     raft::Term highest_term_;
-    int last_gap_ = 0;                        // the last line that may be an event of any server
-    std::map<std::uint32_t, int> last_line_;  // of an event, by server; none after a gap
+    int last_gap_ = 0;                        // the last line that may be an unread event
+    std::map<std::uint32_t, int> last_line_;  // of each server's last event; erased by a gap
     std::map<ServerInGroup, std::pair<raft::Term, std::size_t>> spans_;  // first term, last event
 };
 

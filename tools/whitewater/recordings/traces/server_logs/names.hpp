@@ -14,7 +14,8 @@ std::optional<ServerEvent::Kind> server_event_named(std::string_view name);
 std::optional<ServerEvent::Kind> server_event_of(const linearizability::Datum& name,
                                                  const linearizability::Renamings& renamings);
 
-// Returns the value of the field "event", or null. The record then prefers the fields beside it.
+// Returns the value of the field "event", or null. If the record has nested objects, later lookups
+// prefer the one with this field.
 const linearizability::Datum* take_event_name(linearizability::FieldFinder& record);
 
 // Returns the field that holds the name of an event in place of "event", or null.

@@ -52,7 +52,8 @@ class EventLines {
 
     const Problem& problem() const { return problem_; }
 
-    // A line such as {"node":1,"term":2,"role":"leader"} is harmless if an event says the same.
+    // Notes a doubt for each line such as {"node":1,"term":2,"role":"leader"}, which names a leader
+    // without the key "event". It is harmless if a real event names the same leader.
     void finish() {
         if (claims_.empty()) return;
         for (const ServerEvent& event : file_.logs.events)
@@ -70,7 +71,8 @@ class EventLines {
                 {file_.logs.files.back(), file_.line, datum.column, 1}, std::move(message), ""};
     }
 
-    // Other loggers also write JSON, and some call their message "event".
+    // Reads a record, and returns true if it is meant as one of our events. The key "event" alone
+    // doesn't show that, because other loggers use it for their messages.
     bool take_record(const Datum& map) {
         map_ = &map;
         record_.assign(map);
@@ -170,7 +172,8 @@ class EventLines {
             event.state = hash_of(record_.take({"state"}, Reach::home));
     }
 
-    // The group is beside the event or the node. A shipper's labels.group is something else.
+    // Returns the record's Raft group, or 0. The field must be in the same object as "event" or
+    // "node", because the labels.group that a log shipper adds is something else.
     std::uint32_t take_group(const Datum* node = nullptr) {
         const Datum* group = record_.take({"group"}, Reach::home);
         for (const auto& field : record_.fields())
@@ -208,7 +211,7 @@ class EventLines {
     linearizability::FieldFinder record_;
     LineRecords records_;
     EtcdTrace trace_;
-    const Datum* map_ = nullptr;  // of record_
+    const Datum* map_ = nullptr;  // the object that `record_` is reading
     std::vector<Datum> unknown_;
     std::map<std::pair<std::string, std::uint64_t>, IgnoredInLogs> claims_;  // by server and term
     Problem problem_;

@@ -39,7 +39,7 @@ struct ServerEvent {
     bool is_out_of_order = false;  // of a leader: we know only that it led this term at some time
     std::uint32_t group = 0;       // a value of ServerLogs::groups, or 0 if the line names none
     std::uint32_t server = 0;      // position in ServerLogs::servers
-    std::uint32_t candidate = 0;   // of a vote: likewise
+    std::uint32_t candidate = 0;   // of a vote: who got it, as a position like `server`
     std::uint32_t file = 0;        // position in ServerLogs::files
     int line = 0;
     raft::Term term;                     // of the server at that time
@@ -50,7 +50,7 @@ struct ServerEvent {
 
 struct LoggedServer {
     std::string name;
-    std::optional<std::uint32_t> file;  // the last with its events; nullopt if only others name it
+    std::optional<std::uint32_t> file;  // the last file with its events; nullopt if it has none
 };
 
 // How often the reader ignored something, and where it first did.
@@ -65,7 +65,8 @@ struct IgnoredInLogs {
 
 using ServerInGroup = std::pair<std::uint32_t, std::uint32_t>;
 
-// The evidence so far on the role of an unknown field.
+// The values seen so far of a field that we don't know. They show whether it may name a Raft group,
+// or hold an entry's data.
 struct FieldInLogs {
     struct Group {
         std::uint32_t server = 0;  // the first with this value
@@ -75,13 +76,14 @@ struct FieldInLogs {
     IgnoredInLogs first;
     bool is_time = false;
     bool is_in_start = false;
-    bool is_of_logger = false;                // true if events without an index have it, too
-    bool is_shared = false;                   // true if two servers have the same value
-    bool differs = false;                     // true if one entry has two values
+    bool is_of_logger = false;  // true if votes or roles have it, so it is no entry's data
+    bool is_shared = false;     // true if two servers have the same value
+    bool differs = false;       // true if one entry has two values
     std::map<std::uint64_t, Group> groups{};  // by the hash of the value
     std::map<std::tuple<std::uint32_t, ServerEvent::Kind, raft::EntryId>, std::uint64_t> contents{};
 };
 
+// A server's vote, with the unknown flags of its line, such as "granted":false.
 struct FlaggedVote {
     raft::Term term;
     std::uint32_t candidate = 0;
@@ -91,7 +93,7 @@ struct FlaggedVote {
 // The name of lines that look like events, but can't be read.
 inline constexpr std::string_view damaged_lines = "damaged-lines";
 
-// The limit of one file.
+// The most lines that one file may have.
 inline constexpr std::size_t most_log_lines = 20'000'000;
 
 // The logs of one cluster. Only events of the same server in the same file are in order.
@@ -100,27 +102,27 @@ struct ServerLogs {
     std::vector<LoggedServer> servers;
     std::vector<ServerEvent> events;
     std::map<std::string, std::uint32_t> positions;  // in `servers`, by name
-    IgnoredInLogs lines;                             // that are neither blank nor events
-    IgnoredInLogs fields;                            // of events
-    std::vector<IgnoredInLogs> doubts;   // the first few of those that could change the verdict
-    std::vector<IgnoredInLogs> excuses;  // likewise, of those that could explain a violation
-    std::map<std::string, std::uint32_t> groups;  // their numbers, from 1
-    std::set<std::string_view> styles;            // other than our own events
+    IgnoredInLogs lines;                             // the ignored lines, apart from blank ones
+    IgnoredInLogs fields;                            // the ignored fields of events
+    std::vector<IgnoredInLogs> doubts;   // the first few ignored things that could hide a violation
+    std::vector<IgnoredInLogs> excuses;  // the first few that could explain a violation away
+    std::map<std::string, std::uint32_t> groups;  // the number of each Raft group, from 1
+    std::set<std::string_view> styles;  // the formats seen, such as "KRaft"; ours isn't listed
     std::uint64_t index_shift = 0;  // 1 if the logs count from 0, because the events count from 1
 
     // The reader remembers these from one file to the next.
-    std::set<std::pair<ServerInGroup, raft::Term>> wins;  // in the logs of hashicorp/raft
+    std::set<std::pair<ServerInGroup, raft::Term>> wins;  // elections that hashicorp/raft logged
     std::map<std::string, FieldInLogs, std::less<>> unknown;
-    std::map<ServerInGroup, FlaggedVote> votes;  // the latest
+    std::map<ServerInGroup, FlaggedVote> votes;  // each server's latest vote
     std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> terms_of_files;
     std::optional<IgnoredInLogs> without_group;
-    std::string cluster;  // etcd's ID
+    std::string cluster;  // the first cluster-id that etcd has logged
     bool has_start = false;
     bool has_leader = false;
 };
 
 struct LogOptions {
-    std::vector<std::string> ignore;  // names that cause no doubts
+    std::vector<std::string> ignore;  // the values of --ignore
     linearizability::Renamings renamings;
 };
 

@@ -28,7 +28,8 @@ void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event
     const bool lacks_content = event.kind == LogKind::apply
                                    ? !event.data || !event.state
                                    : event.kind == LogKind::append && !event.data;
-    // Beside the data, only a checksum can be missing, and the 14 of "took_us":14 is too small.
+    // If the event already has its data, an unknown field only matters if it is a checksum of the
+    // state. A small number, as in "took_us":14, is none.
     const bool is_measure = event.data && value.integer > 0 && value.integer < small_numbers;
     const bool may_be_content =
         lacks_content && !is_measure && !field.is_of_logger && !field.differs;
@@ -47,8 +48,9 @@ void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event
     field.is_shared |= group.server != event.server;
 }
 
-// n1 votes for n2 and then for n3 in one term. A flag such as "granted" may say that one of these
-// is no vote. With a restart between them, a flag such as "synced" may say that the first counts.
+// Reports unknown flags that could change the verdict on a double vote. Say n1 votes for n2 and
+// then for n3 in one term. "granted":false may mean that one of these is no vote. With a restart
+// between them, "synced":true may mean that n1 had to remember the first.
 void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, LogFile& file) {
     FlaggedVote now{vote.term, vote.candidate};
     for (std::size_t i = 0; i < fields.size(); i += 2)
@@ -93,8 +95,9 @@ void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
     }
 }
 
-// A field such as "pid" also differs between two leaders. But its value belongs to one server, and
-// that has it from its start. A field such as "caller" is shared, but few values have a leader.
+// A field may name a group if several of its values, and more than half, have a leader. That rules
+// out "caller", of which few values have one. It also must not belong to single servers, as "pid"
+// does: no two servers share a value, and each has its own from its start.
 void judge_unknown_fields(LogFile& file) {
     for (const auto& [name, field] : file.logs.unknown) {
         IgnoredInLogs ignored = field.first;

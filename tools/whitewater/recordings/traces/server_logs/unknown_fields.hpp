@@ -7,10 +7,12 @@
 
 namespace whitewater::tools {
 
-// Notes the unknown fields of the latest event, which are names and values in turn.
+// Notes the unknown fields of the event that was added last. `fields` alternates between names and
+// values.
 void note_unknown_fields(const std::vector<linearizability::Datum>& fields, LogFile& file);
 
-// Adds a doubt or an excuse for each field that fits a role. Call it after each file.
+// Reports each unknown field that may be an entry's data or name a Raft group, because it could
+// change the verdict. Call it after each file.
 void judge_unknown_fields(LogFile& file);
 
 }  // namespace whitewater::tools

@@ -16,7 +16,7 @@ struct ContainerLine {
     std::string_view stream;
     std::size_t begin = 0;
     std::size_t end = 0;
-    bool goes_on = false;  // in the next line of its stream
+    bool goes_on = false;  // true if the next line of its stream continues it
 };
 
 // Reads {"log":"TEXT\n","stream":"stderr"} or TIME stderr F TEXT. A line that goes on lacks the \n,
@@ -24,7 +24,8 @@ struct ContainerLine {
 std::optional<ContainerLine> container_line(std::string_view line) {
     constexpr std::string_view opening = R"({"log":")";
     constexpr std::string_view closing = R"(","stream":")";
-    constexpr std::size_t longest_part = 16'384;  // other programs write no \n at all
+    // Docker cuts lines at this size; a shorter one is whole even without \n.
+    constexpr std::size_t longest_part = 16'384;
     if (line.starts_with(opening)) {
         const std::size_t end = line.rfind(closing);
         if (end == std::string_view::npos || end < opening.size()) return std::nullopt;
@@ -71,7 +72,8 @@ std::string_view WholeLines::take() {
     return joined_with_rest(line);
 }
 
-// The result has the beginning of the first part's wrapper, and the end of the last one's.
+// Joins the parts of a line that a container has cut up, and returns them within one wrapper.
+// Returns any other line as it is.
 std::string_view WholeLines::joined_with_rest(std::string_view line) {
     std::optional<ContainerLine> part = container_line(line);
     if (!part || !part->goes_on) return line;

@@ -24,9 +24,9 @@ class WholeLines {
   private:
     std::string_view joined_with_rest(std::string_view line);
 
-    std::string_view text_;  // that is left
+    std::string_view text_;  // the part of the log that wasn't taken yet
     std::string restored_;
-    int taken_ = 0;  // lines of the file
+    int taken_ = 0;  // how many lines of the file were taken
     int number_ = 0;
     bool is_partial_ = false;
 };
