@@ -16,7 +16,7 @@ using scenarios::RunResult;
 namespace {
 
 // Returns options whose runs ignore Ctrl-C, so that a failure that was found is still saved.
-SimulationOptions despite_interrupts(SimulationOptions options) {
+SimulationOptions ignoring_interrupts(SimulationOptions options) {
     options.is_interrupted = [] { return false; };
     return options;
 }
@@ -157,7 +157,7 @@ void Pipeline::announce(const FailedRun& failed) {
     print_err("seed {}{} fails: {}\n", failed.run.seed,
               plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
               failed.finding.id);
-    last_named_ = failed.finding.id;
+    last_announced_id_ = failed.finding.id;
 }
 
 void Pipeline::save(const FailedRun& failed, const RunResult* found) {
@@ -169,7 +169,7 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     if (folder.has(failure_files::shrunk) ||
         (how_.is_resumed && folder.has(failure_files::report) && has_scenario_of(folder, failed)))
         return;
-    const SimulationOptions options = despite_interrupts(example.options);
+    const SimulationOptions options = ignoring_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_alone(scenario, options);
     result.raft = options.raft();
@@ -188,7 +188,7 @@ void Pipeline::add_report(const std::string& folder) {
     if (saved == examples_.end() || !saved->second.unreported) return;
     Example& example = saved->second;
     const RunResult result = *std::exchange(example.unreported, std::nullopt);
-    const SimulationOptions options = despite_interrupts(example.options);
+    const SimulationOptions options = ignoring_interrupts(example.options);
     line_.clear();
     WorkerFolderWriter(options, line_).add_report(FailureFolder(folder), example.scenario, result);
     if (how_.page) how_.page->forget(folder);
@@ -202,7 +202,7 @@ void Pipeline::shrink_gravest() {
     const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
     const std::string& id = failed.finding.id;
     line_.clear();
-    if (std::exchange(last_named_, id) != id && example_of(failed).options.verbose &&
+    if (std::exchange(last_announced_id_, id) != id && example_of(failed).options.verbose &&
         how_.has_causes)
         print_err("shrinking {}\n", id);
     shrink(failed);

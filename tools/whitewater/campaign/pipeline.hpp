@@ -121,7 +121,7 @@ class Pipeline {
     std::set<std::string> queued_ids_;
     std::multimap<Urgency, scenarios::FailedRun> unshrunk_;
     std::set<std::string> shrunk_folders_;  // including those whose shrinking has failed
-    std::string last_named_;                // the ID that was printed last
+    std::string last_announced_id_;         // the ID that was printed last
 };
 
 }  // namespace whitewater::tools

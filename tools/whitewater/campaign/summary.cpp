@@ -28,7 +28,7 @@ void Summary::add(const RunRecord& record) {
     for (const scenarios::FailedRun& each : record.failures) add_failure(each);
     for (const std::string& fault : record.faults) ++faults_[fault];
     is_search_ |= record.is_of_search;
-    if (record.has_feature_sample) ++watched_;
+    if (record.has_feature_sample) ++sampled_runs_;
     add_costs(record);
 }
 
@@ -67,14 +67,15 @@ void Summary::add_unmet_must(std::size_t scenario, const scenarios::MustViolate&
                              const std::string& command) {
     const std::string sentence =
         fmt::format("expected a run to violate {}, but none did", must.property);
-    others_.push_back(
+    other_problems_.push_back(
         {make_finding(Verdict::expectation, "must.not_violated", sentence), scenario, {command}});
 }
 
 void Summary::add_gap(Verdict verdict, const std::string& sentence, std::size_t scenario) {
-    const std::string before = gap_ ? gap_->finding.sentence + "; " : "runs are missing; ";
-    gap_ = {make_finding(verdict, "campaign.unfinished", before + sentence)};
-    finished_ = scenario;
+    const std::string before =
+        missing_runs_ ? missing_runs_->finding.sentence + "; " : "runs are missing; ";
+    missing_runs_ = {make_finding(verdict, "campaign.unfinished", before + sentence)};
+    finished_scenarios_ = scenario;
 }
 
 bool Summary::is_judged(std::size_t row) const {
@@ -114,9 +115,9 @@ bool Summary::is_far_over_a_budget() const {
 
 // If runs are missing, only the budgets are judged. The missing runs might have exercised what the
 // others never did.
-RunResult Summary::judge_together() const {
+RunResult Summary::judge_whole_campaign() const {
     RunResult all = judge_budgets(&BudgetTotals::is_over);
-    if (gap_) return all;
+    if (missing_runs_) return all;
     if (has_ended_early_ && all.findings.empty())
         all.findings.push_back(make_finding(Verdict::undecided, "campaign.unfinished",
                                             "a shard stopped at a budget that all shards together "
@@ -135,7 +136,7 @@ void Summary::judge_scenarios(std::vector<Problem>& problems) const {
                                          "this Raft can run none of the scenarios")});
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
         const scenarios::Tally& tally = tallies_[i];
-        if (tally.runs == 0 && total_.failed == 0 && !gap_)
+        if (tally.runs == 0 && total_.failed == 0 && !missing_runs_)
             problems.push_back({make_finding(Verdict::undecided, "campaign.never_ran",
                                              "it never ran; give the search more time or seeds"),
                                 i});
@@ -158,11 +159,11 @@ std::vector<Problem> Summary::problems() const {
     std::stable_sort(problems.begin(), problems.end(), [](const Problem& a, const Problem& b) {
         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
     });
-    problems.insert(problems.end(), others_.begin(), others_.end());
-    for (const scenarios::Finding& finding : judge_together().findings)
+    problems.insert(problems.end(), other_problems_.begin(), other_problems_.end());
+    for (const scenarios::Finding& finding : judge_whole_campaign().findings)
         problems.push_back({finding});
     judge_scenarios(problems);
-    if (gap_) problems.push_back(*gap_);
+    if (missing_runs_) problems.push_back(*missing_runs_);
     return problems;
 }
 
@@ -174,7 +175,7 @@ Verdict Summary::verdict() const {
 }
 
 int Summary::finish(const std::string& junit_file) const {
-    const std::set<std::string> excused = judge_together().known;
+    const std::set<std::string> excused = judge_whole_campaign().known;
     const std::vector<std::string_view> checks(raft::check_names().begin(),
                                                raft::check_names().end());
     std::string unused;

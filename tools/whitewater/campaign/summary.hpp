@@ -40,7 +40,9 @@ class Summary {
     void add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
                         const std::string& command);
     // Notes a reason why the campaign as a whole doesn't pass.
-    void add_problem(scenarios::Finding finding) { others_.push_back({std::move(finding)}); }
+    void add_problem(scenarios::Finding finding) {
+        other_problems_.push_back({std::move(finding)});
+    }
     void add_time(std::size_t scenario, Duration time) {
         times_[scenario] = times_[scenario] + time;
     }
@@ -91,7 +93,7 @@ class Summary {
     scenarios::Judge judge() const;
     scenarios::RunResult judge_budgets(IsExceeded is_exceeded) const;
     // Returns the findings, the advice, and the exemptions that only all runs together have.
-    scenarios::RunResult judge_together() const;
+    scenarios::RunResult judge_whole_campaign() const;
     void judge_scenarios(std::vector<Problem>& problems) const;
     // Returns the failures by their first runs, then the other problems.
     std::vector<Problem> problems() const;
@@ -123,14 +125,14 @@ class Summary {
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     scenarios::FailedRuns failed_runs_;
     std::optional<std::vector<ListedFailure>> causes_;
-    std::vector<Problem> others_;
-    std::optional<Problem> gap_;
-    std::size_t finished_ = tallies_.size();  // the scenarios that ran to their end
+    std::vector<Problem> other_problems_;
+    std::optional<Problem> missing_runs_;
+    std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
     bool is_search_ = false;        // true for a search, whose runs report faults and costs
     bool has_ended_early_ = false;  // --fail-fast stopped a shard at a budget
     std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
-    std::uint64_t watched_ = 0;                    // the runs that FeatureMeter has watched
+    std::uint64_t sampled_runs_ = 0;               // the runs that FeatureMeter has watched
     std::uint64_t simulated_us_ = 0;
 };
 

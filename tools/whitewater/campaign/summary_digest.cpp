@@ -25,7 +25,7 @@ bool is_same_rule(const std::string& id, const std::string& other) {
            (raft::check_in(id) == raft::check_in(other) && raft::check_named(raft::check_in(id)));
 }
 
-ListedFailure known_word(const scenarios::Tally& tally, const std::string& word) {
+ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::string& word) {
     ListedFailure known{ListedFailure::Status::known};
     known.finding.id = word;
     std::string& sentence = known.finding.sentence;
@@ -58,7 +58,7 @@ std::string counts_of(const scenarios::Tally& tally, const Digest& digest) {
 }
 
 // Adds a line for each thing that the adapter could report, with the checks that need it.
-void add_lacking(const scenarios::Tally& tally, Words& notes) {
+void add_adapter_remedies(const scenarios::Tally& tally, Words& notes) {
     constexpr std::size_t room = 90;
     std::map<std::string, Words> checks;  // by what the adapter would have to report
     for (const auto& each : tally.exemptions) {
@@ -135,14 +135,14 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
             each.resembles = resemblances(plan_.raft_name, each.finding.id, each.other_ids);
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;
-        list.push_back(known_word(total_, id.substr(known_prefix.size())));
+        list.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
         list.back().runs = group.runs;
         list.back().first_run = run_name(group.first);
         list.back().command = command_to_repeat(plan_, group.first);
     }
     if (stage == Stage::ended)
-        for (const std::string& word : judge_together().known)
-            list.push_back(known_word(total_, word));
+        for (const std::string& word : judge_whole_campaign().known)
+            list.push_back(entry_for_known_id(total_, word));
     return worst_first(std::move(list));
 }
 
@@ -158,7 +158,7 @@ void Summary::add_remarks(Digest& digest) const {
         digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first)});
     for (const auto& [id, group] : total_.exemptions)
         add_exemption(group.example, group.runs, run_name(group.first));
-    const scenarios::RunResult together = judge_together();
+    const scenarios::RunResult together = judge_whole_campaign();
     for (const scenarios::Finding& each : together.advice)
         digest.advice.push_back({each.id, each.sentence});
     for (const scenarios::Exemption& each : together.exemptions) add_exemption(each, 0, "");
@@ -178,7 +178,7 @@ void Summary::add_notes(Digest& digest) const {
     if (warned.size() == 1) digest.notes.push_back(warned.front());
     if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp.
-    if (!plan_.raft_option.starts_with("--raft @")) add_lacking(total_, digest.notes);
+    if (!plan_.raft_option.starts_with("--raft @")) add_adapter_remedies(total_, digest.notes);
     digest.counts = counts_of(total_, digest);
 }
 

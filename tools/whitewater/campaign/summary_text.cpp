@@ -112,7 +112,7 @@ std::string Summary::details_of_search() const {
 
 std::string Summary::details() const {
     const auto name = [this](RunId run) { return run_name(run); };
-    const scenarios::RunResult together = judge_together();
+    const scenarios::RunResult together = judge_whole_campaign();
     std::string text = is_search_ ? details_of_search() : "";
     for (const std::string& warning : warnings()) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);
@@ -163,7 +163,7 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem
         test.message = "a known failure ended " + counted(tally.ended, "run");
     else if (tally.inapplicable > 0 && tally.passed == 0)
         test.message = "not applicable in " + counted(tally.inapplicable, "run");
-    else if (index >= finished_)
+    else if (index >= finished_scenarios_)
         test.message = "unfinished after " + counted(tally.runs, "run");
     else
         test.outcome = passed;
@@ -192,7 +192,7 @@ std::string Summary::junit() const {
             cases.push_back({whole.name + ": " + scenarios::ended_by_known, skipped,
                              "a known failure ended " + counted(tally.ended, "run")});
     }
-    const scenarios::RunResult together = judge_together();
+    const scenarios::RunResult together = judge_whole_campaign();
     for (const scenarios::Finding& each : together.advice)
         cases.push_back({each.id, passed, "", "", line_for(each)});
     for (const scenarios::Exemption& each : together.exemptions)

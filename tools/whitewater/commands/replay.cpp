@@ -45,7 +45,7 @@ po::options_description replay_options() {
 
 // Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
 // this opens the Raft first.
-Result<FailureFile> draw(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
+Result<FailureFile> random_run(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
     if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
     for (const std::string& setting : options.setup)
         if (options.guest != nullptr && setting.starts_with("mutation"))
@@ -62,7 +62,7 @@ Result<FailureFile> draw(const Parsed& parsed, Seeds seed, SimulationOptions& op
 // Returns the run that the command line names.
 Result<FailureFile> named_run(const Parsed& parsed, std::optional<Seeds> seed,
                               SimulationOptions& options) {
-    if (parsed.files.empty()) return draw(parsed, seed.value(), options);
+    if (parsed.files.empty()) return random_run(parsed, seed.value(), options);
     Result<FailureFile> found = read_failure(parsed.files.front(), options.setup, seed);
     if (found && seed) found.value().scenario.setup.seed = seed->first;
     return found;

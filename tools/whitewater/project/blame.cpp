@@ -63,9 +63,9 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
     std::vector<Suspect*> suspects;
     for (const RunRecord& record : held_)
         for (const FailedRun& each : record.failures)
-            if (needs_comparison(each)) cases_.insert({key_of(each), {each, suspect_of(each)}});
-    for (auto& each : cases_) suspects.push_back(&each.second.suspect);
-    std::vector<std::pair<Suspect, Case*>> consequences = frequent_consequences();
+            if (needs_comparison(each)) failures_.insert({key_of(each), {each, suspect_of(each)}});
+    for (auto& each : failures_) suspects.push_back(&each.second.suspect);
+    std::vector<std::pair<Suspect, SuspectedFailure*>> consequences = frequent_consequences();
     for (auto& each : consequences) suspects.push_back(&each.first);
     comparison.attribute(suspects, budget);
     for (const auto& [consequence, origin] : consequences)
@@ -73,7 +73,7 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
             origin->suspect.attribution != Attribution::is_new)
             origin->suspect = consequence;
 
-    of_passed_ = comparison.count_altered(passed_);
+    altered_passed_ = comparison.count_altered(passed_);
     for (RunRecord& record : held_) take_out_excused(record);
     return std::exchange(held_, {});
 }
@@ -81,13 +81,14 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
 // Returns further suspects for the findings that followed at least three failures. A new bug may
 // begin with the same finding as an old one, but then go on to lose a write. Comparing only first
 // findings would call it old.
-std::vector<std::pair<Suspect, Blame::Case*>> Blame::frequent_consequences() {
+std::vector<std::pair<Suspect, Blame::SuspectedFailure*>> Blame::frequent_consequences() {
     constexpr std::size_t often = 3;
-    std::map<std::string, std::multimap<std::uint64_t, Case*>> cases;  // the shortest runs first
-    for (auto& [key, each] : cases_)
+    std::map<std::string, std::multimap<std::uint64_t, SuspectedFailure*>>
+        cases;  // the shortest runs first
+    for (auto& [key, each] : failures_)
         for (const std::string& id : each.failure.signs.later)
             cases[id].emplace(each.suspect.events, &each);
-    std::vector<std::pair<Suspect, Case*>> consequences;
+    std::vector<std::pair<Suspect, SuspectedFailure*>> consequences;
     for (const auto& [id, all] : cases)
         for (auto each = all.begin(); all.size() >= often && each != std::next(all.begin(), often);
              ++each) {
@@ -100,9 +101,9 @@ std::vector<std::pair<Suspect, Blame::Case*>> Blame::frequent_consequences() {
     return consequences;
 }
 
-AlteredRuns Blame::alteration_of_failed() const {
+AlteredRuns Blame::altered_failed_runs() const {
     std::map<RunId, bool> is_altered;
-    for (const auto& [key, each] : cases_)
+    for (const auto& [key, each] : failures_)
         is_altered[each.suspect.run] |= !each.suspect.is_in_same_run || each.suspect.is_moved;
     AlteredRuns sum{is_altered.size()};
     for (const auto& each : is_altered) sum.altered += each.second ? 1 : 0;
@@ -114,7 +115,7 @@ void Blame::take_out_excused(RunRecord& record) const {
     std::vector<scenarios::Exemption>& excuses = record.result.exemptions;
     for (const FailedRun& each : record.failures) {
         const Attribution attribution = needs_comparison(each)
-                                            ? cases_.at(key_of(each)).suspect.attribution
+                                            ? failures_.at(key_of(each)).suspect.attribution
                                             : Attribution::is_new;
         if (attribution == Attribution::is_new)
             rest.push_back(each);
@@ -128,11 +129,11 @@ void Blame::take_out_excused(RunRecord& record) const {
 }
 
 std::vector<AttributedFailures> Blame::excused() const {
-    std::map<std::pair<Attribution, std::string>, std::vector<const Case*>> groups;
-    for (const auto& [key, each] : cases_)
+    std::map<std::pair<Attribution, std::string>, std::vector<const SuspectedFailure*>> groups;
+    for (const auto& [key, each] : failures_)
         if (each.suspect.attribution != Attribution::is_new)
             groups[{each.suspect.attribution, each.failure.finding.id}].push_back(&each);
-    const auto rank = [](const Case* each) {
+    const auto rank = [](const SuspectedFailure* each) {
         return std::pair(urgency_of(each->failure.finding), -each->suspect.pairs.score());
     };
     std::vector<AttributedFailures> all;
@@ -140,7 +141,7 @@ std::vector<AttributedFailures> Blame::excused() const {
         const auto& [example, suspect] = **std::min_element(
             members.begin(), members.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
         std::set<std::string> ids;
-        for (const Case* each : members) ids.merge(ids_of(each->failure));
+        for (const SuspectedFailure* each : members) ids.merge(ids_of(each->failure));
         ids.erase(example.finding.id);
         const bool is_old = key.first == Attribution::old;
         all.push_back(
@@ -156,7 +157,7 @@ std::vector<AttributedFailures> Blame::excused() const {
 }
 
 std::string Blame::evidence_against(const std::string& symptom) const {
-    for (const auto& [key, each] : cases_) {
+    for (const auto& [key, each] : failures_) {
         const Suspect& suspect = each.suspect;
         if (suspect.attribution != Attribution::is_new || key.second != symptom) continue;
         const bool is_symptom = suspect.id == scenarios::id_in(symptom);
@@ -166,15 +167,15 @@ std::string Blame::evidence_against(const std::string& symptom) const {
 }
 
 std::string Blame::alteration() const {
-    const AlteredRuns of_failed = alteration_of_failed();
+    const AlteredRuns of_failed = altered_failed_runs();
     // If only a sample of the passed runs was repeated, count the failed runs apart. They are
     // altered more often, and would distort the share.
-    if (of_passed_.repeated < passed_.size() && of_failed.altered > 0)
+    if (altered_passed_.repeated < passed_.size() && of_failed.altered > 0)
         return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
                            of_failed.altered, counted(of_failed.repeated, "failed run"),
-                           of_passed_.altered, of_passed_.repeated);
-    const std::uint64_t repeated = of_passed_.repeated + of_failed.repeated;
-    const std::uint64_t altered = of_passed_.altered + of_failed.altered;
+                           altered_passed_.altered, altered_passed_.repeated);
+    const std::uint64_t repeated = altered_passed_.repeated + of_failed.repeated;
+    const std::uint64_t altered = altered_passed_.altered + of_failed.altered;
     const std::string runs =
         counted(repeated, "run") + (repeated < runs_ ? " that the base has repeated" : "");
     if (altered > 0 || has_kept_causes_ || repeated == 0)

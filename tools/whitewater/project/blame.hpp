@@ -39,19 +39,19 @@ class Blame {
     std::string alteration() const;
 
   private:
-    struct Case {
+    struct SuspectedFailure {
         scenarios::FailedRun failure;
         Suspect suspect;
     };
 
-    std::vector<std::pair<Suspect, Case*>> frequent_consequences();
-    AlteredRuns alteration_of_failed() const;
+    std::vector<std::pair<Suspect, SuspectedFailure*>> frequent_consequences();
+    AlteredRuns altered_failed_runs() const;
     void take_out_excused(RunRecord& record) const;
 
     std::vector<RunRecord> held_;
     std::vector<PassedRun> passed_;
-    std::map<std::pair<RunId, std::string>, Case> cases_;  // by run and symptom
-    AlteredRuns of_passed_;
+    std::map<std::pair<RunId, std::string>, SuspectedFailure> failures_;  // by run and symptom
+    AlteredRuns altered_passed_;
     std::uint64_t runs_ = 0;
     bool has_kept_causes_ = false;  // a run had a known failure, so its fingerprint wasn't compared
 };

@@ -30,7 +30,8 @@ std::string first_free(std::string first, const std::string& stem) {
 }
 
 // Returns the kept failure that already has this example, or null.
-const KeptFailure* holder_of(const KeptExample& example, const std::vector<KeptFailure>& all) {
+const KeptFailure* kept_failure_with(const KeptExample& example,
+                                     const std::vector<KeptFailure>& all) {
     const auto original_in = [](const std::string& folder) {
         return scenarios::FailureFolder(folder).text_of(scenarios::failure_files::scenario);
     };
@@ -111,7 +112,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     if (!all) return all.errors();
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
-    const KeptFailure* holder = holder_of(example.value(), all.value());
+    const KeptFailure* holder = kept_failure_with(example.value(), all.value());
     const std::string usual = folder_named_after(example.value().finding, parent);
     const std::string home = holder != nullptr      ? holder->folder
                              : request.name.empty() ? first_free(usual, usual + "-")

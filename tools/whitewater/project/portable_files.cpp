@@ -25,7 +25,7 @@ std::string without_paths(std::string_view text) {
     return plain;
 }
 
-Json only(const Json& json, std::initializer_list<const char*> fields) {
+Json with_only_fields(const Json& json, std::initializer_list<const char*> fields) {
     Json part = Json::object();
     for (const char* field : fields)
         if (json.contains(field))
@@ -69,11 +69,12 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
     for (const char* name : {failure_files::scenario, failure_files::shrunk, scenarios::cause_file})
         if (folder.has(name)) files[name] = without_paths_in_comments(folder.text_of(name));
     const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
-        Json verdict = only(json, {"format", "version", "raft", "seed", "options", "raft_flags",
-                                   "raft_options", "raft_defaults", "symptom"});
-        verdict["findings"].push_back(
-            only(json.at("findings").at(0),
-                 {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
+        Json verdict =
+            with_only_fields(json, {"format", "version", "raft", "seed", "options", "raft_flags",
+                                    "raft_options", "raft_defaults", "symptom"});
+        verdict["findings"].push_back(with_only_fields(
+            json.at("findings").at(0),
+            {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
         if (project.raft || project.command)
             verdict["raft_source"] = source_in_project(project, to);
         files[failure_files::verdict] = scenarios::readable_json(verdict);

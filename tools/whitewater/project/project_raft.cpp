@@ -15,7 +15,7 @@ using scenarios::ProjectValue;
 
 namespace {
 
-void supply(Parsed& parsed, const char* option, const std::string& value) {
+void supply_option(Parsed& parsed, const char* option, const std::string& value) {
     if (!value.empty()) parsed.options.try_emplace(option, value, false);
 }
 
@@ -31,7 +31,7 @@ Diagnostic in_file(const Project& project, const Diagnostic& error) {
 
 std::vector<Diagnostic> read_options_over(const Project& project, Parsed parsed,
                                           SimulationOptions& options) {
-    supply(parsed, "fail-on", project.fail_on.text);
+    supply_option(parsed, "fail-on", project.fail_on.text);
     for (const auto& [name, value] : project.options)
         options.add_settings({fmt::format("option {}={}", name, value.text)});
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
@@ -55,11 +55,11 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
     }
     const bool is_all_of_file = leaves_raft_to_file(parsed);
     const scenarios::RaftSource source = raft_of(project);
-    supply(parsed, "raft", source.file);
-    supply(parsed, "raft-command", source.command);
+    supply_option(parsed, "raft", source.file);
+    supply_option(parsed, "raft-command", source.command);
     if (is_all_of_file) {
-        supply(parsed, "raft-source", source.checkout);
-        supply(parsed, "raft-version", source.version);
+        supply_option(parsed, "raft-source", source.checkout);
+        supply_option(parsed, "raft-version", source.version);
     }
     const std::vector<Diagnostic> errors = open_named_raft(parsed, options, folder);
     return errors.empty() || !is_all_of_file ? errors : std::vector{in_file(project, errors[0])};

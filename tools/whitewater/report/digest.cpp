@@ -18,7 +18,7 @@ using scenarios::Verdict;
 namespace {
 
 // Shortens "It leads to ID: sentence" to the ID and its common name.
-std::string point_of_harm(const std::string& note) {
+std::string short_harm_note(const std::string& note) {
     constexpr std::string_view opening = "It leads to ";
     const std::size_t colon = note.find(": ");
     if (!note.starts_with(opening) || colon == std::string::npos) return note;
@@ -130,7 +130,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
         facts.push_back("Hint: " + failure.finding.hint);
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
-        facts.push_back(length == Length::brief ? point_of_harm(failure.harm) : failure.harm);
+        facts.push_back(length == Length::brief ? short_harm_note(failure.harm) : failure.harm);
     add("It also fails: ", failure.other_ids, Length::complete);  // never cut: any may be harm
     add("Also in: ", failure.other_scenarios, length);
     if (length == Length::complete) add("Advice on the same rule: ", failure.advice, length);

@@ -19,7 +19,7 @@ namespace whitewater::tools {
 
 namespace {
 
-std::string digits_of(std::uint64_t hash) {
+std::string short_hex(std::uint64_t hash) {
     return fmt::format("{:08x}", hash >> 32);
 }
 
@@ -33,7 +33,7 @@ std::string hash_of_files_in(const std::string& command, const std::filesystem::
         if (const Result<Bytes> file = read_file(directory / word))
             hash = combine(hash, hash_text(as_text(ByteView(file.value()))));
     }
-    return digits_of(hash);
+    return short_hex(hash);
 }
 
 // A suffix for the Raft's name in saved results. --saves-first hides bugs, so a result with it must
@@ -121,7 +121,7 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     const Result<const ww_raft*> raft = load_shared_object(file);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
-        new Guest(*raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
+        new Guest(*raft.value(), short_hex(hash_text(as_text(ByteView(content.value())))),
                   {.file = file}, terms));
 }
 
@@ -140,7 +140,7 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
         .version = version_to_save(manifest.value(), request, *raft.value()),
         .checkout = request.checkout};
     std::shared_ptr<Guest> guest(
-        new Guest(*raft.value(), digits_of(built.value().hash), source, terms));
+        new Guest(*raft.value(), short_hex(built.value().hash), source, terms));
     guest->built_ = built.value();
     return guest;
 }

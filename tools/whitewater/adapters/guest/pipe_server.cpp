@@ -10,8 +10,8 @@ namespace whitewater::tools {
 ww_entry read_entry(FrameReader& frame) {
     // Braces evaluate their items in order.
     return {.term = frame.number(),
-            .kind = frame.short_number(),
-            .tag = frame.short_number(),
+            .kind = frame.number32(),
+            .tag = frame.number32(),
             .data = frame.bytes()};
 }
 
@@ -22,7 +22,7 @@ void save(Program& program, FrameReader& frame, ww_harness& harness,
           void (*function)(ww_harness*, const ww_save*)) {
     ww_save save{};
     save.struct_size = sizeof save;
-    save.voted_for = frame.short_number();
+    save.voted_for = frame.number32();
     save.term = frame.number();
     save.id = frame.number();
     save.first_index = frame.number();
@@ -34,7 +34,7 @@ void save(Program& program, FrameReader& frame, ww_harness& harness,
     save.snapshot.metadata = frame.bytes();
     std::vector<ww_key> keys;
     frame.list(keys, [&] { return ww_key{frame.bytes(), frame.bytes()}; });
-    save.keeps_log = frame.short_number();
+    save.keeps_log = frame.number32();
     save.compact_index = frame.number();
     program.expect_end(frame);
     save.keys = keys.data();
@@ -47,9 +47,9 @@ void save(Program& program, FrameReader& frame, ww_harness& harness,
 void send(Program& program, FrameReader& frame, ww_harness& harness) {
     ww_message message{};
     message.struct_size = sizeof message;
-    message.to = frame.short_number();
-    message.kind = frame.short_number();
-    message.accepted = frame.short_number();
+    message.to = frame.number32();
+    message.kind = frame.number32();
+    message.accepted = frame.number32();
     message.data = frame.bytes();
     message.term = frame.number();
     message.index = frame.number();
@@ -63,7 +63,7 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.chunk_offset = frame.number();
     message.chunk_end = frame.number();
     message.snapshot_size = frame.number();
-    message.is_retransmission = frame.short_number();
+    message.is_retransmission = frame.number32();
     program.expect_end(frame);
     harness.send(&harness, &message);
 }
@@ -98,17 +98,15 @@ void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness
 void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     ww_status& status = server.status;
     status.struct_size = sizeof status;
-    status.role = frame.short_number();
-    status.leader = frame.short_number();
+    status.role = frame.number32();
+    status.leader = frame.number32();
     status.term = frame.number();
     status.commit_index = frame.number();
     status.applied_index = frame.number();
     status.next_tick_us = frame.number();
     frame.list(server.match_index, [&] { return frame.number(); });
     frame.list(server.votes_received, [&] { return frame.number() != 0; });
-    frame.list(server.members, [&] {
-        return ww_member{frame.short_number(), frame.short_number()};
-    });
+    frame.list(server.members, [&] { return ww_member{frame.number32(), frame.number32()}; });
     status.lease_end_us = frame.number();
     status.members_index = frame.number();
     program.expect_end(frame);
@@ -128,8 +126,8 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
 void change_file(Program& program, FrameReader& frame, ww_harness& harness) {
     ww_file_change change{};
     change.struct_size = sizeof change;
-    change.kind = frame.short_number();
-    change.error = frame.short_number();
+    change.kind = frame.number32();
+    change.error = frame.number32();
     change.file = frame.number();
     change.offset = frame.number();
     change.data = frame.bytes();
@@ -157,7 +155,7 @@ void end_call_of_store(Program& program, FrameReader& frame, ww_harness& harness
 }
 
 void answer_request(Program& program, FrameReader& frame, ww_harness& harness) {
-    const ww_answer answer{sizeof answer, frame.short_number(), frame.number(), frame.bytes(),
+    const ww_answer answer{sizeof answer, frame.number32(), frame.number(), frame.bytes(),
                            frame.number()};
     program.expect_end(frame);
     harness.answer(&harness, &answer);
@@ -165,14 +163,14 @@ void answer_request(Program& program, FrameReader& frame, ww_harness& harness) {
 
 void observe_position(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::string sequence = frame.text();
-    const ww_observation seen{sizeof seen,    sequence.c_str(), frame.number(),      frame.bytes(),
-                              frame.number(), frame.number(),   frame.short_number()};
+    const ww_observation seen{sizeof seen,    sequence.c_str(), frame.number(),  frame.bytes(),
+                              frame.number(), frame.number(),   frame.number32()};
     program.expect_end(frame);
     harness.observe(&harness, &seen);
 }
 
 // Executes the frames of adapters that keep their own files or state, or form their own cluster.
-void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
+void execute_storage_frame(Program& program, FrameReader& frame, ww_harness& harness) {
     switch (frame.letter()) {
         case 'W':
             return answer_request(program, frame, harness);
@@ -218,7 +216,7 @@ void execute_frames(Program& program, PipeServer& server) {
             }
             case 'X': {
                 const std::uint64_t id = frame.number();
-                harness.refuse(&harness, id, frame.short_number());
+                harness.refuse(&harness, id, frame.number32());
                 break;
             }
             case 'R': {
@@ -259,7 +257,7 @@ void execute_frames(Program& program, PipeServer& server) {
                 read_status(program, frame, server);
                 return program.end_answer();
             default:
-                execute_own(program, frame, harness);
+                execute_storage_frame(program, frame, harness);
         }
     }
 }

@@ -18,7 +18,7 @@ using raft::ConsensusFailure;
 namespace {
 
 // Returns the text that the bytes start with.
-std::string_view text_in_front(ByteView bytes) {
+std::string_view leading_text(ByteView bytes) {
     const auto end = std::find_if(bytes.begin(), bytes.end(), [](std::uint8_t byte) {
         return byte < ' ' && byte != '\n' && byte != '\t' && byte != '\r' && byte != '\033';
     });
@@ -30,7 +30,7 @@ constexpr std::uint32_t largest_frame = 1U << 27;
 
 bool starts_too_large_frame(ByteView bytes) {
     return load_le<std::uint32_t>(bytes.data()) > largest_frame && bytes.size() > 4 &&
-           bytes[4] >= 'A' && bytes[4] <= 'Z' && text_in_front(bytes.first(4)).size() < 4;
+           bytes[4] >= 'A' && bytes[4] <= 'Z' && leading_text(bytes.first(4)).size() < 4;
 }
 
 // Returns false if the bytes can't begin a frame. A program that prints "hello" to its standard
@@ -45,7 +45,7 @@ bool may_start_frame(ByteView bytes) {
 // Returns why no frame starts with these bytes.
 std::string problem_with_frame(ByteView bytes) {
     constexpr std::size_t longest_text = 200;
-    std::string_view text = text_in_front(bytes);
+    std::string_view text = leading_text(bytes);
     const std::size_t line_end = text.rfind('\n');
     if (line_end != std::string_view::npos || text.size() >= 4)
         return fmt::format(

@@ -19,7 +19,7 @@ namespace fs = std::filesystem;
 
 BuildCache::~BuildCache() {
     std::error_code next_time;
-    if (!unfinished_.empty()) fs::remove_all(unfinished_, next_time);
+    if (!build_folder_.empty()) fs::remove_all(build_folder_, next_time);
     if (lock_ >= 0) ::close(lock_);
 }
 
@@ -45,7 +45,7 @@ void BuildCache::lock(const std::string& build) {
     const fs::path file = folder_ / fmt::format(".lock-{:016x}", hash_text(build));
     if (::access(folder_.c_str(), W_OK) == 0)
         lock_ = ::open(file.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
-    if (lock_ < 0) return unwritable_.assign(errno, std::generic_category());
+    if (lock_ < 0) return write_error_.assign(errno, std::generic_category());
     if (::flock(lock_, LOCK_EX | LOCK_NB) == 0) return;
     print_err("waiting for another build in {}\n", folder_.string());
     if (::flock(lock_, LOCK_EX) != 0) throw std::system_error(errno, std::generic_category());
@@ -55,16 +55,16 @@ void BuildCache::lock(const std::string& build) {
 // the compiler keeps running. With a fixed name, it would write into the next build, which may be
 // that of @etcd.
 fs::path BuildCache::begin_entry() {
-    std::string name = (unwritable_ ? fs::temp_directory_path() : folder_) / "unfinished-XXXXXX";
+    std::string name = (write_error_ ? fs::temp_directory_path() : folder_) / "unfinished-XXXXXX";
     if (::mkdtemp(name.data()) == nullptr) throw std::system_error(errno, std::generic_category());
-    unfinished_ = name;
-    if (!unwritable_) fs::permissions(unfinished_, fs::status(folder_).permissions());
-    return unfinished_;
+    build_folder_ = name;
+    if (!write_error_) fs::permissions(build_folder_, fs::status(folder_).permissions());
+    return build_folder_;
 }
 
 fs::path BuildCache::end_entry(const std::string& name) const {
-    std::error_code problem = unwritable_;
-    if (!problem && !find(name)) fs::rename(unfinished_, folder_ / name, problem);
+    std::error_code problem = write_error_;
+    if (!problem && !find(name)) fs::rename(build_folder_, folder_ / name, problem);
     if (!find(name))
         throw std::system_error(problem);  // another build may have had the same result
     remove_unused();

@@ -37,9 +37,9 @@ class BuildCache {
     void remove_unused() const;
 
     std::filesystem::path folder_ = folder();
-    std::filesystem::path unfinished_;
+    std::filesystem::path build_folder_;
     int lock_ = -1;
-    std::error_code unwritable_;
+    std::error_code write_error_;
 };
 
 // Returns a hash of the names and contents of the files in the folder and below.

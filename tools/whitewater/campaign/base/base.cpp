@@ -58,19 +58,19 @@ class BaseOpener {
             warn_of_later_commits(*commit);
             const Result<BaseFiles> files = files_of_commit(*commit, folder_);
             if (!files) return files.errors();
-            return titled(open_in(files.value()), fmt::format("{} ({:.7})", name_, *commit));
+            return base_from(open_in(files.value()), fmt::format("{} ({:.7})", name_, *commit));
         }
         if (fs::equivalent(name_, folder_, none) || fs::equivalent(name_, change_.file, none))
             return about("--base", fmt::format("{} is the change itself", name_));
-        if (fs::is_directory(name_, none)) return titled(open_in(files_of_folder()), name_);
-        if (fs::is_regular_file(name_, none)) return titled(Guest::open(name_, terms_), name_);
+        if (fs::is_directory(name_, none)) return base_from(open_in(files_of_folder()), name_);
+        if (fs::is_regular_file(name_, none)) return base_from(Guest::open(name_, terms_), name_);
         if (is_library_ && looks_like_version(name_))
-            return titled(Guest::build(change_.file, {.version = name_}, terms_), name_);
+            return base_from(Guest::build(change_.file, {.version = name_}, terms_), name_);
         return about("--base", why_unknown());
     }
 
   private:
-    Result<Base> titled(const OpenedRaft& raft, const std::string& title) const {
+    Result<Base> base_from(const OpenedRaft& raft, const std::string& title) const {
         if (raft) return Base{raft.value(), title};
         const Diagnostic& error = raft.errors().front();
         if (error.place.file == "--base" || error.place.line != 0) return raft.errors();

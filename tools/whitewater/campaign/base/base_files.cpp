@@ -105,8 +105,8 @@ std::string content_of(const fs::path& file) {
 // Adds the donor's adapter to a base that has none. It takes only paths that look like an
 // adapter's, because any other file may be part of the changed Raft. It skips binary files, which
 // the build would mistake for up-to-date results.
-void add_lacking_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
-    for (const auto& [name, file] : sources_in(donor)) {
+void add_lacking_adapter(const fs::path& adapter_source, const fs::path& prefix, CopyPlan& plan) {
+    for (const auto& [name, file] : sources_in(adapter_source)) {
         const bool is_ours = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
         if (!is_ours || plan.contains(prefix / name)) continue;
         if (content_of(file).find('\0') == std::string::npos) plan.emplace(prefix / name, file);
@@ -151,13 +151,13 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
 // The build runs only after the cache entry has its final name, because tools such as CMake store
 // absolute paths.
 Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
-                             const fs::path& donor) {
+                             const fs::path& adapter_source) {
     CopyPlan plan;
     if (base.commit.empty())
         plan = sources_in(base.top);
     else
         add_all_files(base.top, "", plan);
-    if (!donor.empty()) add_lacking_adapter(donor, base.below, plan);
+    if (!adapter_source.empty()) add_lacking_adapter(adapter_source, base.below, plan);
     std::uint64_t hash = hash_text(fmt::format("{} {} {} {}", build, base.below.string(),
                                                variables_of_builds(), hash_of_sources()));
     for (const auto& [name, file] : plan)

@@ -37,6 +37,6 @@ struct BuiltCopy {
 // also gets the text files from there that it lacks, if their paths contain "whitewater" or
 // "adapter".
 Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
-                             const std::filesystem::path& donor);
+                             const std::filesystem::path& adapter_source);
 
 }  // namespace whitewater::tools

@@ -18,7 +18,7 @@ constexpr std::size_t pairs_of_a_round = 24;
 // The cost of starting and ending a run, in events.
 constexpr std::uint64_t overhead_of_a_run = 2'000;
 // A suspect that looks new may go on until this many times the budget is spent.
-constexpr std::uint64_t budgets_for_leaders = 3;
+constexpr std::uint64_t budgets_if_likely_new = 3;
 // A suspect gets at most one pair for this many events of the budget. Otherwise, the test of a
 // tiny Raft would spend all its time on a failure that doesn't repeat.
 constexpr std::uint64_t budget_per_pair = 30'000;
@@ -80,7 +80,7 @@ std::vector<std::pair<VersionComparison::OpenSuspect*, Trial>> VersionComparison
     std::vector<OpenSuspect>& undecided, const Scoreboard& board, std::uint64_t budget) {
     std::multimap<double, OpenSuspect*> queue;
     const auto budget_for = [&](const OpenSuspect& each) {
-        return budget * (board.is_leading(*each.suspect) ? budgets_for_leaders : 1);
+        return budget * (board.is_leading(*each.suspect) ? budgets_if_likely_new : 1);
     };
     const auto enqueue = [&](OpenSuspect& each) {
         if (board.is_open(*each.suspect) && each.pairs < budget_for(each) / budget_per_pair)

@@ -27,7 +27,7 @@ namespace {
 constexpr std::size_t longest_line = 160;
 
 // Returns the first few lines, indented, with `label` in front of the first one.
-std::string labelled(std::string_view label, const Words& lines) {
+std::string with_label(std::string_view label, const Words& lines) {
     constexpr std::size_t most_lines = 4;
     std::string text;
     for (std::size_t i = 0; i < std::min(lines.size(), most_lines + 1); ++i) {
@@ -54,9 +54,9 @@ FirstDifference in_words(TwinCall call, const sim::Record& event) {
         return scenarios::cut_to(fmt::format("{}", fmt::join(actions, "; ")), 2 * longest_line);
     };
     return {event.seq,
-            labelled("the call:", {input}) + labelled("both:", both) +
-                labelled("the change:", only_change) + labelled("  it logs:", call.change.log) +
-                labelled("the base:", only_base) + labelled("  it logs:", call.base.log),
+            with_label("the call:", {input}) + with_label("both:", both) +
+                with_label("the change:", only_change) + with_label("  it logs:", call.change.log) +
+                with_label("the base:", only_base) + with_label("  it logs:", call.base.log),
             fmt::format("The first difference from the base: {}. The change: {}. The base: {}.",
                         input, in_one_line(only_change), in_one_line(only_base))};
 }
@@ -81,17 +81,17 @@ class TwinRun {
     TwinRun(const scenarios::Scenario& scenario, const SimulationOptions& options)
         : scenario_(scenario), options_(options) {}
 
-    struct Found {
+    struct DifferingCall {
         FirstDifference difference;
         std::uint64_t call = 0;  // counted from 1
         bool is_tick = false;
     };
 
-    // Returns the first difference, or nullopt. From the call number `free_from` on, timers that
+    // Returns the first difference, or nullopt. From the call number `lenient_from` on, timers that
     // merely fire at other times don't count. If the change crashes the worker in a call, the run
     // is repeated, and only the base gets that call.
-    std::optional<Found> find(std::uint64_t free_from) {
-        const Task task = [&](const Assignment&) { return answer(free_from); };
+    std::optional<DifferingCall> find(std::uint64_t lenient_from) {
+        const Task task = [&](const Assignment&) { return answer(lenient_from); };
         const Assignment assignment{0, scenario_.setup.seed, nullptr};
         fatal_call_ = 0;
         Outcome outcome = outcome_alone(task, assignment);
@@ -102,11 +102,11 @@ class TwinRun {
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
         Reader from(outcome.answer);
         auto difference = read_value<FirstDifference>(from);
-        return Found{std::move(difference), counter_.count(), read_value<bool>(from)};
+        return DifferingCall{std::move(difference), counter_.count(), read_value<bool>(from)};
     }
 
   private:
-    Bytes answer(std::uint64_t free_from) const {
+    Bytes answer(std::uint64_t lenient_from) const {
         sim::Trace trace;  // without one, adapters don't log
         std::uint64_t calls = 0;
         sim::Record event;
@@ -117,8 +117,8 @@ class TwinRun {
             event = trace.records.back();
             counter_.set(++calls);
             if (calls == fatal_call_) return TwinAdapter::Turn::only_base;
-            return calls < free_from ? TwinAdapter::Turn::both
-                                     : TwinAdapter::Turn::both_in_their_own_time;
+            return calls < lenient_from ? TwinAdapter::Turn::both
+                                        : TwinAdapter::Turn::both_ignoring_timing;
         };
         TwinAdapter twins(options_.guest->raft(), options_.base->raft(), turn);
         scenarios::RunOptions how = run_options(options_);

@@ -22,7 +22,7 @@ namespace {
 
 // Raises the upper end of the delays by up to a quarter, which moves nearly every event. For half
 // of the values of `draw`, it adds less than 2%, so the run stays similar for longer.
-void stretch(Range<Duration>& delays, std::uint64_t draw) {
+void lengthen_delays(Range<Duration>& delays, std::uint64_t draw) {
     const auto share = static_cast<std::int64_t>(draw % 256) >> (draw / 256 % 2 * 4);
     delays.max.us += 1 + delays.max.us * share / 1'024;
 }
@@ -58,8 +58,8 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
     const std::uint64_t draw = combine(scenario.setup.seed, trial.number);
     if (trial.seeding == Seeding::fresh) scenario.setup.seed = draw;
     if (trial.seeding == Seeding::related || trial.seeding == Seeding::close) {
-        stretch(scenario.setup.network.latency, draw);
-        stretch(scenario.setup.disk.sync, draw >> 16U);
+        lengthen_delays(scenario.setup.network.latency, draw);
+        lengthen_delays(scenario.setup.disk.sync, draw >> 16U);
     }
     if (trial.seeding == Seeding::related)
         how.consensus = [create = how.consensus, draw](raft::Settings settings) {

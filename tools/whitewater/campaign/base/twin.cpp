@@ -156,7 +156,7 @@ void TwinAdapter::step_base(Server& server, ww_event event) {
     // Enough for a library that counts ticks of 10 ms to reach any election timeout.
     constexpr int most_ticks = 1'000;
     call_.is_tick = event.kind == WW_TICK;
-    const bool is_forgiven = present_turn_ == Turn::both_in_their_own_time && call_.is_tick;
+    const bool is_forgiven = present_turn_ == Turn::both_ignoring_timing && call_.is_tick;
     if (is_forgiven && call_.change.is_empty()) return;
     server.clock_us = std::max(server.clock_us, event.now_us);
     for (int ticks = 0; ticks < most_ticks; ++ticks) {

@@ -38,7 +38,7 @@ class TwinAdapter {
         // Both, but timers may fire at different times. If only the change acts on a tick, the
         // base's clock advances until it acts, too. If the change doesn't act, the base doesn't get
         // the tick.
-        both_in_their_own_time,
+        both_ignoring_timing,
         only_change,  // a server that starts in this way never runs the base
         only_base,    // for the call in which the change would crash the process
     };

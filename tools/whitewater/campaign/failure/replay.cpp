@@ -84,17 +84,17 @@ class Replay {
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
         const bool is_of_step = failure_.saved.is_of_step;
-        if (!of_shrunk || !is_the_same(*of_shrunk) || is_of_step) {
+        if (!of_shrunk || !has_saved_failure(*of_shrunk) || is_of_step) {
             result = result_alone(shown, options_);
             if (was_interrupted(result)) return false;
-            if (!is_the_same(result) && !is_excused(result) && !is_of_step &&
+            if (!has_saved_failure(result) && !is_excused(result) && !is_of_step &&
                 options_.scenarios.size() > 1)
                 try_other_forms(shown, result);
-            const bool agree =
-                of_shrunk && (is_the_same(result) ? is_the_same(*of_shrunk)
-                                                  : result.verdict == Verdict::passed &&
-                                                        of_shrunk->verdict == Verdict::passed);
-            if (of_shrunk && !agree && is_the_same(result))
+            const bool agree = of_shrunk && (has_saved_failure(result)
+                                                 ? has_saved_failure(*of_shrunk)
+                                                 : result.verdict == Verdict::passed &&
+                                                       of_shrunk->verdict == Verdict::passed);
+            if (of_shrunk && !agree && has_saved_failure(result))
                 remark_ =
                     "the shrunk run no longer fails in this way, but another form of it does\n";
             if (!agree) return false;
@@ -104,7 +104,7 @@ class Replay {
         return true;
     }
 
-    bool is_the_same(const RunResult& result) const {
+    bool has_saved_failure(const RunResult& result) const {
         return !result.findings.empty() && failure_.saved.is_about(result.findings.front());
     }
 
@@ -145,7 +145,7 @@ class Replay {
             return tried == forms.size() || (tried >= enough_long_runs && events >= enough_events);
         };
         executor_.run(forms, {}, [&](const RunResult& other) {
-            if (!is_the_same(other)) {
+            if (!has_saved_failure(other)) {
                 ++tried;
                 events += other.figures.records;
                 return !is_gone();
@@ -155,7 +155,7 @@ class Replay {
             result.raft = options_.raft();
             return false;
         });
-        if (is_the_same(result))
+        if (has_saved_failure(result))
             remark_ = "the original run no longer fails in this way, but a similar one does\n";
         else if (is_gone() && raft_ == ReplayedRaft::other)
             remark_ = printable_lines(
@@ -178,7 +178,7 @@ class Replay {
             files.print_failure(0, printed, command);
         else
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
-        if (has_failed && !is_the_same(result) && !failure_.saved.id.empty())
+        if (has_failed && !has_saved_failure(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && !options_.explain) next_ = next_step_to_explain(command);
         if (options_.explain && files.binary({result.seed, 0}).empty())

@@ -106,7 +106,7 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
         page.findings.push_back({advice, id, group.example.sentence, group.runs,
                                  run_name(group.first), command_to_repeat(plan_, group.first)});
     if (stage == Stage::ended)
-        for (const scenarios::Finding& each : judge_together().advice)
+        for (const scenarios::Finding& each : judge_whole_campaign().advice)
             page.findings.push_back({advice, each.id, each.sentence});
     for (const auto& [id, group] : total_.exemptions)
         if (!id.starts_with("known.") && !id.starts_with("not_checked."))
@@ -143,7 +143,7 @@ CampaignPage Summary::page(Stage stage) const {
     page.runs = total_.runs;
     add_findings(page, stage);
     page.coverage = {coverage_of_checks(total_), coverage_of_faults(faults_),
-                     coverage_of_features(total_, plan_, watched_)};
+                     coverage_of_features(total_, plan_, sampled_runs_)};
     add_budgets(page);
     for (const scenarios::Exemption& each : plan_.left_out)
         page.exemptions.push_back({each.what, "not applicable: " + each.reason});

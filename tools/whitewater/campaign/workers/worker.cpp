@@ -281,11 +281,11 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     using std::chrono::milliseconds;
     // Count at most this much for one call. After Ctrl-Z, the worker was probably stopped, too, and
     // not asleep.
-    constexpr milliseconds longest_look(250);
+    constexpr milliseconds longest_interval(250);
     const Clock::time_point now = Clock::now();
-    const auto looked = std::chrono::duration_cast<milliseconds>(now - last_look_);
-    if (looked < milliseconds(90)) return std::nullopt;
-    last_look_ = now;
+    const auto since_check = std::chrono::duration_cast<milliseconds>(now - last_check_);
+    if (since_check < milliseconds(90)) return std::nullopt;
+    last_check_ = now;
     output_.trim();
 
     // The worker changes these while we read them.
@@ -306,7 +306,7 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
         return Death::Cause::hang;
     if (std::all_of(programs.processes.begin(), programs.processes.end(), is_asleep))
-        idle_ += std::min(looked, longest_look);
+        idle_ += std::min(since_check, longest_interval);
     if (idle_ >= limits.idle) return Death::Cause::sleep;
     return std::nullopt;
 }

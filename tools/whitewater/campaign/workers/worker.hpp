@@ -138,7 +138,7 @@ class Worker {
     std::chrono::nanoseconds cpu_at_step_{};
     std::optional<std::chrono::milliseconds> programs_cpu_at_step_;
     std::chrono::milliseconds idle_{};
-    Clock::time_point last_look_ = Clock::now();
+    Clock::time_point last_check_ = Clock::now();
 };
 
 }  // namespace whitewater::tools

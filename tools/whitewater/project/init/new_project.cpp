@@ -39,7 +39,7 @@ std::string base_in_origin() {
 
 // The line of the template that is replaced to set a base. A new skeleton keeps it as a comment:
 // against a base with the same Raft, all failures would count as old, and pass.
-constexpr const char* unused_base = "# base = \"origin/main...\"";
+constexpr const char* commented_base_line = "# base = \"origin/main...\"";
 
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.
 Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {
@@ -136,7 +136,8 @@ Result<NewProject> project_for_checkout(const Manifest& library) {
          {"{library}", library.library},
          {"{build}\n", build},
          {"{seeds}", "1000"},
-         {unused_base, base.empty() ? unused_base : fmt::format("base  = \"{}\"", base)}});
+         {commented_base_line,
+          base.empty() ? commented_base_line : fmt::format("base  = \"{}\"", base)}});
 }
 
 Result<NewProject> project_with_skeleton(const Language& language) {

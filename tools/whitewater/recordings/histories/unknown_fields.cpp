@@ -58,8 +58,8 @@ void renumber_events(Log& part) {
 }
 
 // Returns true if the operations with one value of the field aren't linearizable by themselves.
-bool fails_apart(const Log& log, const UnknownField& field, const std::string& model,
-                 std::chrono::milliseconds budget) {
+bool fails_when_split(const Log& log, const UnknownField& field, const std::string& model,
+                      std::chrono::milliseconds budget) {
     std::map<std::uint32_t, std::vector<Logged>> parts;
     for (const Logged& each : log.operations) parts[field.values[each.number]].push_back(each);
     Log part;
@@ -94,7 +94,7 @@ std::string_view role_of(const UnknownField& field, const Log& log, const LogVer
         return "may be what the operation read (--field result=NAME)";
     if (fails && is_flag_in_core(log, field, verdict)) return "may change what the operation means";
     if (field.is_of_calls && (fails || is_seldom_switched(log, field)) &&
-        fails_apart(log, field, verdict.model, budget) != fails)
+        fails_when_split(log, field, verdict.model, budget) != fails)
         return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
                                                 : "may be a part of the key";
     return {};

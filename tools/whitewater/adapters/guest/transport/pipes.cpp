@@ -78,7 +78,7 @@ class Pipes final : public Transport {
         std::array<std::uint8_t, 65'536> part;
         const ssize_t count = ::read(from_, part.data(), part.size());
         if (count <= 0) return count < 0 && errno == EINTR;
-        core_->note_turn();
+        core_->count_wait();
         into.insert(into.end(), part.begin(), part.begin() + count);
         return true;
     }

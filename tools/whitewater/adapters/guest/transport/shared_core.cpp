@@ -10,7 +10,7 @@ namespace whitewater::tools {
 namespace {
 
 constexpr std::chrono::milliseconds time_on_a_core(500);
-constexpr int turns_to_move = 8;  // the kernel looks for an idle core whenever it wakes us
+constexpr int waits_while_unpinned = 8;  // the kernel looks for an idle core whenever it wakes us
 
 }  // namespace
 
@@ -20,15 +20,15 @@ SharedCore::SharedCore() {
 }
 
 SharedCore::~SharedCore() {
-    allow_all();
+    unpin();
 }
 
-void SharedCore::note_turn() {
-    if (free_turns_ == 0) {
+void SharedCore::count_wait() {
+    if (unpinned_waits_ == 0) {
         if (std::chrono::steady_clock::now() < next_choice_) return;
-        allow_all();
-        free_turns_ = turns_to_move;
-    } else if (--free_turns_ == 0) {
+        unpin();
+        unpinned_waits_ = waits_while_unpinned;
+    } else if (--unpinned_waits_ == 0) {
         const cpu_set_t before = chosen_;
         pin_to_current_core();
         if (CPU_EQUAL(&before, &chosen_)) return;
@@ -47,7 +47,7 @@ void SharedCore::pin_to_current_core() {
     ::sched_setaffinity(0, sizeof chosen_, &chosen_);
 }
 
-void SharedCore::allow_all() const {
+void SharedCore::unpin() const {
     ::sched_setaffinity(0, sizeof allowed_, &allowed_);
 }
 

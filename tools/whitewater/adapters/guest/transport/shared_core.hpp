@@ -21,16 +21,16 @@ class SharedCore {
 
     // Counts a wait for the program; call it after each. Twice per second, it unpins this process
     // for a few waits, and then pins it and its programs to the core that the kernel chose.
-    void note_turn();
+    void count_wait();
 
   private:
     void pin_to_current_core();
-    void allow_all() const;
+    void unpin() const;
 
     cpu_set_t allowed_{};
     cpu_set_t chosen_{};
     std::chrono::steady_clock::time_point next_choice_;
-    int free_turns_ = 0;  // waits until the process is pinned again; 0 while it is pinned
+    int unpinned_waits_ = 0;  // waits until the process is pinned again; 0 while it is pinned
 };
 
 }  // namespace whitewater::tools

@@ -23,7 +23,7 @@ struct Mailbox {
 };
 
 // Returns what the kernel would put on the stack: arguments, environment, and auxiliary vector.
-std::vector<std::uint64_t> first_words_for(const Executable& executable, const char* variable) {
+std::vector<std::uint64_t> initial_stack_for(const Executable& executable, const char* variable) {
     std::vector<std::uint64_t> words{executable.arguments().size()};
     const auto add = [&](const char* text) {
         words.push_back(reinterpret_cast<std::uint64_t>(text));
@@ -55,7 +55,7 @@ class SharedMemory final : public Transport {
     explicit SharedMemory(const Executable& executable)
         : executable_(executable), variable_(mailbox_variable) {
         variable_ += "=" + std::to_string(reinterpret_cast<std::uintptr_t>(&mailbox_));
-        turns::start_program(executable.entry(), first_words_for(executable, variable_.c_str()));
+        turns::start_program(executable.entry(), initial_stack_for(executable, variable_.c_str()));
     }
 
     ~SharedMemory() override {

@@ -92,7 +92,7 @@ class Comparer {
             if (is_same(pair)) {
                 ++result_.same;
                 is_same_a_[pair.a] = true;
-                reach(pair, explanation(pair));
+                reach(pair, root_behind(pair));
             } else {
                 differ(pair);
             }
@@ -127,10 +127,10 @@ class Comparer {
     bool is_same(const Pair& pair) const {
         return kind_of(pair) == Difference::Kind::moved &&
                a_.at(pair.a).time == b_.at(pair.b).time &&
-               (a_.name_of_cause(pair.a) == b_.name_of_cause(pair.b) || is_script(pair));
+               (a_.name_of_cause(pair.a) == b_.name_of_cause(pair.b) || is_step_or_fault(pair));
     }
     // Returns true if the event is a step or a fault of the scenario.
-    bool is_script(const Pair& pair) const {
+    bool is_step_or_fault(const Pair& pair) const {
         const Side& side = pair.a != 0 ? a_ : b_;
         const Kind kind = side.at(pair.a != 0 ? pair.a : pair.b).kind;
         return kind == Kind::fault_on || kind == Kind::fault_off ||
@@ -157,9 +157,9 @@ class Comparer {
     }
 
     void differ(const Pair& pair) {
-        Difference difference{kind_of(pair), pair.a, pair.b, explanation(pair)};
-        if (is_script(pair)) {
-            difference.root = explanation_of_script(pair, difference.root);
+        Difference difference{kind_of(pair), pair.a, pair.b, root_behind(pair)};
+        if (is_step_or_fault(pair)) {
+            difference.root = root_of_step_or_fault(pair, difference.root);
         } else if (difference.root == unreached || is_network_difference(pair)) {
             difference.root = static_cast<std::uint32_t>(result_.roots.size());
             result_.roots.push_back(result_.differences.size());
@@ -170,7 +170,7 @@ class Comparer {
 
     // Returns the root of a difference in a step or fault. An await that ends at a different time
     // follows from the first difference. The end of a fault has the same root as its start.
-    std::uint32_t explanation_of_script(const Pair& pair, std::uint32_t explained) {
+    std::uint32_t root_of_step_or_fault(const Pair& pair, std::uint32_t explained) {
         if (pair.a != 0 && pair.b != 0)
             return explained == unreached && !result_.roots.empty() ? 0 : explained;
         Side& side = pair.a != 0 ? a_ : b_;
@@ -182,12 +182,12 @@ class Comparer {
     }
 
     // Returns the earliest root that may have led to the event.
-    std::uint32_t explanation(const Pair& pair) const {
-        return std::min(explanation(a_, pair.a), explanation(b_, pair.b));
+    std::uint32_t root_behind(const Pair& pair) const {
+        return std::min(root_behind(a_, pair.a), root_behind(b_, pair.b));
     }
     // Returns the earliest root that has reached the event's cause or its node. An event without a
     // cause comes from the scenario, which may have waited for an event that differs.
-    std::uint32_t explanation(const Side& side, sim::Seq seq) const {
+    std::uint32_t root_behind(const Side& side, sim::Seq seq) const {
         if (seq == 0) return unreached;
         const Record& record = side.at(seq);
         const std::uint32_t cause =

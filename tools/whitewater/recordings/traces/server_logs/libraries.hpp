@@ -46,8 +46,8 @@ class LibraryLines {
     std::map<ServerInGroup, Server> servers_;
     // By group and term: the line of each "election won" of hashicorp/raft that no "entering leader
     // state" has followed yet.
-    std::multimap<std::pair<std::uint32_t, raft::Term>, int> wins_;
-    std::int64_t direction_ = 0;   // steps forward in time minus steps back
+    std::multimap<std::pair<std::uint32_t, raft::Term>, int> unclaimed_wins_;
+    std::int64_t time_trend_ = 0;  // steps forward in time minus steps back
     bool is_empty_start_ = false;  // true if the next follower starts without a log
 };
 

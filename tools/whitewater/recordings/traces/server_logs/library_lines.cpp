@@ -222,7 +222,8 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     event.term = logged_term(value_of_key(line_, "term")).value_or(raft::Term{});
     event.kind = role.empty() || role == "leader" ? LogKind::leader : LogKind::other_role;
     if (role.empty()) {
-        if (event.term != raft::Term{}) wins_.insert({{event.group, event.term}, file_.line});
+        if (event.term != raft::Term{})
+            unclaimed_wins_.insert({{event.group, event.term}, file_.line});
         return;
     }
     // Find the server's name. All servers may call themselves [::]:8300, and in JSON the address
@@ -265,10 +266,11 @@ void LibraryLines::doubt_second_win(const ServerEvent& win) {
 // term. In a merged log, the lines of other servers may come between them.
 bool LibraryLines::find_term_of_leader(ServerEvent& event) {
     event.term = servers_[{event.server, event.group}].candidacy;
-    const auto win = wins_.size() == 1 ? wins_.begin() : wins_.find({event.group, event.term});
-    if (win != wins_.end() && win->first.first == event.group) {
+    const auto win = unclaimed_wins_.size() == 1 ? unclaimed_wins_.begin()
+                                                 : unclaimed_wins_.find({event.group, event.term});
+    if (win != unclaimed_wins_.end() && win->first.first == event.group) {
         event.term = win->first.second;
-        wins_.erase(win);
+        unclaimed_wins_.erase(win);
     }
     return event.term != raft::Term{};
 }
@@ -278,7 +280,7 @@ void LibraryLines::add(ServerEvent event) {
     if (event.is_out_of_order) return file_.add(event);
     Server& server = servers_[{event.server, event.group}];
     const std::int64_t before = std::exchange(server.time, time_of_line(line_));
-    if (before != 0 && server.time != before) direction_ += server.time > before ? 1 : -1;
+    if (before != 0 && server.time != before) time_trend_ += server.time > before ? 1 : -1;
     const ServerEvent* last = file_.before(event);
     if (event.kind == LogKind::presence && last != nullptr) event.term = last->term;
     // A server's term went down. If its time went back, too, the lines are only out of order, as
@@ -302,9 +304,9 @@ void LibraryLines::excuse_new_run() {
 
 void LibraryLines::finish() {
     line_ = {};
-    if (direction_ < 0)
+    if (time_trend_ < 0)
         file_.excuse(file_.this_line("reversed", "its oldest line here, at the end"));
-    for (const auto& [win, line] : wins_) {
+    for (const auto& [win, line] : unclaimed_wins_) {
         ServerEvent event;
         event.kind = LogKind::leader;
         event.is_out_of_order = true;

@@ -55,11 +55,11 @@ class EventLines {
     // Notes a doubt for each line such as {"node":1,"term":2,"role":"leader"}, which names a leader
     // without the key "event". It is harmless if a real event names the same leader.
     void finish() {
-        if (claims_.empty()) return;
+        if (misnamed_leaders_.empty()) return;
         for (const ServerEvent& event : file_.logs.events)
             if (event.kind == LogKind::leader)
-                claims_.erase({file_.logs.servers[event.server].name, event.term.value});
-        for (const auto& [claim, ignored] : claims_) file_.doubt(ignored);
+                misnamed_leaders_.erase({file_.logs.servers[event.server].name, event.term.value});
+        for (const auto& [claim, ignored] : misnamed_leaders_) file_.doubt(ignored);
     }
 
   private:
@@ -112,7 +112,8 @@ class EventLines {
         const std::string node = server_name(record_.take({"node"}));
         const std::optional<LogKind> kind = server_event_named(field->value->text);
         if (kind == LogKind::leader)
-            claims_.try_emplace({node, raft_number(record_.take({"term"})).value_or(0)}, ignored);
+            misnamed_leaders_.try_emplace({node, raft_number(record_.take({"term"})).value_or(0)},
+                                          ignored);
         else if (file_.doubt(ignored))
             file_.add_gap(node);
         return false;
@@ -213,7 +214,8 @@ class EventLines {
     EtcdTrace trace_;
     const Datum* map_ = nullptr;  // the object that `record_` is reading
     std::vector<Datum> unknown_;
-    std::map<std::pair<std::string, std::uint64_t>, IgnoredInLogs> claims_;  // by server and term
+    std::map<std::pair<std::string, std::uint64_t>, IgnoredInLogs>
+        misnamed_leaders_;  // by server and term
     Problem problem_;
     bool is_damaged_ = false;
     bool is_understood_ = false;

@@ -67,7 +67,7 @@ using ServerInGroup = std::pair<std::uint32_t, std::uint32_t>;
 
 // The values seen so far of a field that we don't know. They show whether it may name a Raft group,
 // or hold an entry's data.
-struct FieldInLogs {
+struct UnknownFieldValues {
     struct Group {
         std::uint32_t server = 0;  // the first with this value
         bool has_leader = false;
@@ -112,7 +112,7 @@ struct ServerLogs {
 
     // The reader remembers these from one file to the next.
     std::set<std::pair<ServerInGroup, raft::Term>> wins;  // elections that hashicorp/raft logged
-    std::map<std::string, FieldInLogs, std::less<>> unknown;
+    std::map<std::string, UnknownFieldValues, std::less<>> unknown;
     std::map<ServerInGroup, FlaggedVote> votes;  // each server's latest vote
     std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> terms_of_files;
     std::optional<IgnoredInLogs> without_group;

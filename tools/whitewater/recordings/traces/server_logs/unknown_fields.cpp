@@ -20,7 +20,7 @@ bool is_date_or_fraction(const Datum& value) {
            (value.text.find('.') != std::string_view::npos && linearizability::exact_time(value));
 }
 
-void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event) {
+void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent& event) {
     constexpr std::size_t enough_values = 4'096;
     field.is_in_start |= event.kind == LogKind::start;
     field.is_of_logger |= event.kind < LogKind::append &&
@@ -42,8 +42,8 @@ void note_value(FieldInLogs& field, const Datum& value, const ServerEvent& event
         field.differs = field.contents.try_emplace({event.group, event.kind, event.entry}, hash)
                             .first->second != hash;
     if (field.groups.size() == enough_values) return;
-    FieldInLogs::Group& group =
-        field.groups.try_emplace(hash, FieldInLogs::Group{event.server}).first->second;
+    UnknownFieldValues::Group& group =
+        field.groups.try_emplace(hash, UnknownFieldValues::Group{event.server}).first->second;
     group.has_leader |= event.kind == LogKind::leader;
     field.is_shared |= group.server != event.server;
 }
@@ -86,10 +86,10 @@ void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
         if (logs.fields.count++ == 0) logs.fields = file.this_field(name);
         auto found = logs.unknown.find(name);
         if (found == logs.unknown.end() && logs.unknown.size() < most_names)
-            found =
-                logs.unknown
-                    .emplace(name, FieldInLogs{file.this_field(name), is_date_or_fraction(value)})
-                    .first;
+            found = logs.unknown
+                        .emplace(name, UnknownFieldValues{file.this_field(name),
+                                                          is_date_or_fraction(value)})
+                        .first;
         if (found != logs.unknown.end() && !found->second.is_time && !is_blank(value))
             note_value(found->second, value, event);
     }
