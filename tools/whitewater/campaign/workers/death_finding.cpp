@@ -84,7 +84,7 @@ std::optional<CrashReport> reason_in_output(const Death& death,
 
 // Adds the printed reason and the crashed function to the finding's sentence and ID.
 Finding with_reason(Finding finding, const Death& death) {
-    constexpr std::size_t longest_quote = 300;
+    constexpr std::size_t longest_reason = 300;
     const auto said = reason_in_output(death, scenarios::crash_at_end_of(death.output));
     const auto old = reason_in_output(death, scenarios::crash_in(death.output));
     // Use "Segmentation fault", and not word_for()'s "sigsegv". Otherwise, a crash in a function
@@ -92,7 +92,7 @@ Finding with_reason(Finding finding, const Death& death) {
     const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};
     const CrashReport crash = with_stack(said.value_or(signal), death);
     if (!crash.place.name.empty()) finding.sentence += " in " + crash.place.name;
-    if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_quote));
+    if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_reason));
     identify(finding, crash, with_stack(old.value_or(signal), death));
     return finding;
 }
