@@ -1,4 +1,4 @@
-// Stands between a replica and our own Raft, and counts the events of the trace.
+// Wraps our own Raft to report each call to it, and numbers the calls by the events of the trace.
 #include "scenarios/failure/call_tap.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +13,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns an empty string for an input that has its own event in the trace.
+// Describes an input of our Raft. Returns "" if the trace has its own event for that input.
 std::string input_words(const raft::Input& input) {
     if (const auto* compact = std::get_if<raft::Compact>(&input))
         return fmt::format("gets the state for a snapshot up to entry {}", compact->applied.value);
@@ -66,7 +66,8 @@ CallTap::CallTap(RunOptions& options, Listener listener)
 }
 
 void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
-    // An audited scenario first runs without a trace. Any other call follows an event.
+    // Skips the calls of a run without a trace, as an audited scenario makes first. In a traced
+    // run, an event precedes each call.
     if (last_ == 0) return;
     listener_({kind, node, last_, activity().now, in_terms_of(traits_, std::move(text)),
                std::move(words)});

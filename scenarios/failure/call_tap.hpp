@@ -11,8 +11,8 @@
 
 namespace whitewater::scenarios {
 
-// A call, or something that another Raft did during its server's latest call. What our own Raft
-// does is in the trace.
+// One item in the list of calls: a call to a server's Raft, or an action of a guest (another
+// library) during such a call. The actions of our own Raft are events of the trace instead.
 struct CallPart {
     enum class Kind : std::uint8_t {
         call,
@@ -23,24 +23,25 @@ struct CallPart {
 
     Kind kind{};
     NodeId node;
-    sim::Seq after = 0;  // the latest event of the trace
+    sim::Seq after = 0;  // the number of the last trace event before this item
     Time time;
-    std::string text;   // empty for a call that this event describes
-    std::string words;  // of a message, in the library's own words
+    std::string text;   // empty if the event `after` already describes the call
+    std::string words;  // the library's own description of a message
 };
 
 class CallTap final : public sim::Sink {
   public:
-    // Gets each call just before it is made, and each action at once. So it knows the last call of
-    // a run that ends its process.
+    // A function that gets each call just before it is made, and each action at once. It therefore
+    // sees the last call even if that call kills the process.
     using Listener = std::function<void(const CallPart&)>;
 
-    // Changes the options of one run, which this object must outlive. Its events still go to
-    // `options.recording`, or else to `options.trace`. REQUIRES: `options.trace` is set, and no
-    // other tap exists.
+    // Installs the tap in the options of one run, which this object must outlive. The run's events
+    // still go to `options.recording`, or else to `options.trace`. REQUIRES: `options.trace` is
+    // set, and no other tap exists.
     CallTap(RunOptions& options, Listener listener);
     CallTap(const CallTap&) = delete;
 
+    // Passes a call or an action to the listener, with the current event and time.
     void tell(CallPart::Kind kind, NodeId node, std::string text, std::string words = {}) const;
 
     void on_record(const sim::Record& record, std::string_view text) override;
@@ -56,14 +57,17 @@ class CallTap final : public sim::Sink {
     sim::Seq last_ = 0;
 };
 
-// An adapter that passes each call on to another one. It works while this object lives.
+// An adapter that reports each call, and passes it on to the real adapter. Its functions are valid
+// while this object lives.
 struct TappedAdapter {
-    ww_raft functions;  // their start() is that of the latest tap; the one below is this tap's
+    ww_raft functions;  // functions.start() uses the newest tap; `start` below uses this one
     std::function<void*(ww_harness*, const ww_start*)> start;
-    std::function<ww_bytes()> state_of_call;  // from state() in the present call; else empty
+    // The snapshot data that state() returned in this call.
+    std::function<ww_bytes()> state_of_call;
 };
 
-// The listener gets parts without their event and their time. `real` must outlive the result.
+// Wraps `real`, so that `listener` gets its calls and actions, without event numbers and times.
+// `real` must outlive the result.
 TappedAdapter tap_adapter(const ww_raft& real, CallTap::Listener listener);
 
 // Returns a factory for servers of the guest that tell `tap` about each call and each action. Both

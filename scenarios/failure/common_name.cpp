@@ -9,7 +9,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// If two rows have the same finding, the first is its name unless common_name() knows better.
+// The names of failures. If two rows list the same finding, the first one is its default name, and
+// common_name() chooses the other for special cases, such as a stale read.
 constexpr CommonName common_name_rows[] = {
     // Harm
     {"lost write", "durability", "a write was acknowledged to a client, and is gone"},
@@ -90,8 +91,8 @@ const CommonName* common_name_for(const std::string& word) {
     return nullptr;
 }
 
-// The checker uses these words only if it has proven that the value was outdated when the get
-// began. A value that nobody wrote, or a cas that failed, is a wrong answer of another kind.
+// Returns true if the linearizability checker has proven that a get returned a value that was
+// outdated before the get began. A value that nobody wrote, or a wrong cas, is no stale read.
 bool is_stale_read(const Finding& finding) {
     return finding.verdict == Verdict::not_linearizable &&
            finding.sentence.find(" before the get was called") != std::string::npos;

@@ -29,7 +29,7 @@ constexpr std::array<std::pair<char, std::string_view>, 5> lookalikes = {
 
 constexpr std::size_t longest_words = 110;  // longer ones would push the lifelines far apart
 
-// Returns the time of the failure, or Time::never() if the run did not fail at any event.
+// Returns the time of the trace's first finding, or Time::never() if no finding names an event.
 Time failed_at(const Trace& trace) {
     const bool has_time = !trace.findings.empty() && trace.findings.front().event != 0;
     return has_time ? trace.findings.front().at : Time::never();

@@ -15,8 +15,9 @@ struct MermaidSize {
 };
 
 struct DiagramContent {
-    std::vector<bool> wanted;  // for each event, the first at index 0
-    // If they don't all fit, the diagram shows the first ones, or the last ones before the failure.
+    std::vector<bool> wanted;  // whether to draw each event; event 1 is at index 0
+    // If the wanted events don't all fit, keep the last ones before the failure instead of the
+    // first.
     bool prefers_last = false;
 };
 

@@ -172,7 +172,8 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
         if (traits_.hides_log && record.msg != 0 && label.text == "other") label.text = "a message";
         if (record.msg != 0 && kv::last_term_of_fetch(record, trace_.details_of(record.msg)))
             label.text = "fetch";
-        // A guest's own state machine may say so long before the client's timeout.
+        // A guest with its own state machine may report an unknown outcome long before the client's
+        // timeout, so "timeout" would mislead.
         if (traits_.has_own_state && has_kind(record, kv::TraceKind::result) &&
             label.text == "timeout")
             label.text = "unknown";
@@ -241,7 +242,7 @@ EventFormatter::Value EventFormatter::operation(const Record& record, Naming nam
     return {names_client ? fmt::format("{}'s {}", name_of(client), words) : words, false};
 }
 
-// An empty value is shown as "".
+// Returns the value that a read has returned, for display. An empty value is shown as "".
 std::string EventFormatter::value_read(const Record& record) const {
     const std::string_view text = trace_.text_of(record.seq);
     if (const auto write = test_write_named(text);
@@ -257,8 +258,8 @@ EventFormatter::Value EventFormatter::subject(std::string_view words, const Reco
     return {expand(words, {.peer = its->vote, .term = its->term, .a = its->index}).text};
 }
 
-// Returns what follows a message's kind. For messages of clients, that is the operation, because
-// their numbers only count retries. If a guest doesn't name the kind, its own text does.
+// Returns the words that follow a message's kind. For a client's message, they name the operation,
+// because its numbers only count retries. For an unknown kind, they add the guest's own text.
 std::string EventFormatter::content(const Record& record) const {
     std::string words = message_words(record, trace_.details_of(record.msg), names_);
     if (record.op != OperationId{})

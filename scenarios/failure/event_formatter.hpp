@@ -40,12 +40,14 @@ struct FactWords {
 // Describes the events of one trace. Keeps a reference to it.
 class EventFormatter {
   public:
-    // A message is "n2 <- n1 append_entries", or "n2 receives append entries from n1".
+    // The style of a description: "n2 <- n1 append_entries", or "n2 receives append entries from
+    // n1".
     enum class Wording : std::uint8_t { brief, sentences };
 
     explicit EventFormatter(const sim::Trace& trace, Wording wording = Wording::brief);
 
-    // Call it whenever the trace holds its next part (see sim/trace/parts.hpp).
+    // Reads the records that the trace holds now. Call it after loading each part of a long trace
+    // (see sim/trace/parts.hpp).
     void follow_next_part() { context_.follow(trace_); }
 
     const sim::Names& names() const { return names_; }
@@ -54,8 +56,8 @@ class EventFormatter {
         return names_.kinds().word(static_cast<std::uint64_t>(record.kind));
     }
     Importance importance(const sim::Record& record) const;
-    // Returns true if the standard level shows the event. Messages don't count, because that
-    // depends on earlier ones.
+    // Returns true if the event is shown at the standard level of detail. Returns false for sends
+    // and drops, which are shown only if they don't repeat an earlier message.
     bool is_notable(const sim::Record& record) const;
     // Returns a description such as "n2 <- n1 append_entries" or "n1 becomes leader in term 2".
     std::string describe(const sim::Record& record) const;
@@ -72,7 +74,7 @@ class EventFormatter {
         std::string text;
         bool is_blank = false;
     };
-    // Returns null for an unknown kind.
+    // Returns the phrase for the event, or null if its kind is unknown.
     const EventPhrase* phrase_of(const sim::Record& record) const;
     Value value(std::string_view placeholder, const sim::Record& record) const;
     Value sentence_value(std::string_view placeholder, const sim::Record& record) const;

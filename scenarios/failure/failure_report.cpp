@@ -1,4 +1,5 @@
-// Puts the sections of a report in order. The story gets the words that the others leave.
+// Assembles the sections of REPORT.md. A report aims at 550 words, and the section "How it happens"
+// gets those that the other sections leave.
 #include "scenarios/failure/failure_report.hpp"
 
 #include <fmt/format.h>
@@ -29,9 +30,9 @@ constexpr std::size_t largest_scenario = 6'000;  // in bytes
 constexpr std::size_t largest_block = 3'000;
 constexpr std::size_t words_of_a_report = 550;
 constexpr std::size_t fewest_words_of_a_story = 150;
-constexpr std::size_t words_of_a_lone_story = 350;  // without a decision, logs, and a diagram
+constexpr std::size_t words_of_a_lone_story = 350;  // for a report without logs and a diagram
 
-// Names such as "n1" keep their case.
+// Returns the text with a capital first letter, unless it begins with a name such as "n1".
 std::string capitalized(std::string text) {
     if (text.size() > 1 && std::isdigit(static_cast<unsigned char>(text[1])) == 0)
         text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
@@ -83,10 +84,11 @@ class ReportText {
   private:
     const Finding& worst() const { return *leading_.front(); }
 
-    // Then the messages and the logs of other servers would only distract.
+    // Returns true if a server's storage code failed. The report then omits messages and the logs
+    // of other servers, which would only distract.
     bool is_of_store() const { return worst().name == "storage"; }
 
-    // The ID of the folder
+    // Returns the ID of the finding that the failure's folder is named after.
     const std::string& id() const {
         return context_.rule_id.empty() ? run_.result.findings.front().id : context_.rule_id;
     }
@@ -175,7 +177,9 @@ class ReportText {
         return lines.empty() ? "" : "\n" + fenced("text", lines, largest_block);
     }
 
-    // The call in which a store breaks has no effects, so the trace lacks its errors.
+    // Returns a row for a file operation that failed in the last call, or "". If a store gives up
+    // within a call, that call's effects never reach the trace, so only the list of calls has the
+    // error.
     std::string error_of_last_call() const {
         std::string row;
         for (auto part = run_.calls.rbegin();
@@ -229,7 +233,8 @@ class ReportText {
         return (note.empty() ? "" : note + "\n\n") + fenced("text", scenario_, largest_scenario);
     }
 
-    // A finding that names no server, such as a stall, may be the fault of any.
+    // Returns excerpts from the text logs of up to two servers, if Raft's logs can't explain the
+    // failure. If the finding names no server, as with a stall, any server may be quoted.
     std::string own_logs() const {
         constexpr std::size_t most_servers = 2;
         if (!is_beyond_raft(run_)) return {};

@@ -10,9 +10,9 @@ namespace whitewater::scenarios {
 
 // The contents of a report besides the run.
 struct ReportContext {
-    std::string scenario_file;  // for `command`; empty: that takes the folder
+    std::string scenario_file;  // the file that `command` runs; empty: it takes the folder
     std::string scenario_text;
-    std::string command{};    // that runs this file
+    std::string command{};    // the command line that repeats the failure
     bool has_paths = false;   // the command names files of the Raft, so its directory matters
     bool is_shrunk = true;    // false: this is the run as it was found
     std::string cutoff{};     // says why the shrinking is incomplete; may be empty
@@ -23,7 +23,7 @@ struct ReportContext {
     std::vector<std::string> found_files{};  // the folders that exist, such as "files/n1"
 };
 
-// Returns the report in GitHub's Markdown. Keys, values, and the Raft's own words stay text.
+// Returns the report in GitHub's Markdown. It escapes keys, values, and the Raft's own messages.
 // REQUIRES: the run has a finding.
 std::string failure_report(const RecordedRun& run, const ReportContext& context);
 

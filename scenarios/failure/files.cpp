@@ -52,7 +52,7 @@ std::string FailureFolder::lack() const {
     return text;
 }
 
-// The name is the first word of the ID, and a hash of all of it.
+// Names the folder with the first word of the ID and a hash of the whole ID: "durability-3fa91c".
 FailureFolder failure_in(const std::string& directory, const std::string& id) {
     const std::string word = id.substr(0, id.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
     return FailureFolder(std::filesystem::path(directory) / "failures" /

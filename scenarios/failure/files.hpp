@@ -16,18 +16,20 @@ inline constexpr std::uint64_t folder_format_version = 2;
 // The ID of a failure that a test's own property found.
 inline constexpr const char* failed_property = "property.failed";
 
-// The files in the folder. The last four are about the shrunk run, once there is one.
+// The names of the files in a failure's folder.
 namespace failure_files {
 inline constexpr const char* scenario = "failure.scenario";  // as it ran, with its seed
 inline constexpr const char* trace = "failure.trace";
 inline constexpr const char* verdict = "verdict.json";
 inline constexpr const char* standard_error = "stderr.txt";  // if the Raft wrote anything
-inline constexpr const char* plain = "plain.scenario";       // each fault is a step
+// The same run, with each fault written as a step.
+inline constexpr const char* plain = "plain.scenario";
 inline constexpr const char* shrunk = "shrunk.scenario";
 inline constexpr const char* shrunk_trace = "shrunk.trace";  // older folders lack it
 inline constexpr const char* harm_note = "harm.txt";  // one line: what a broken rule leads to
-inline constexpr const char* harm = "harm";  // the folder of that failure, if one was found
-inline constexpr const char* difference = "difference.txt";  // from a base, if there was one
+inline constexpr const char* harm = "harm";  // a subfolder with the run that shows this harm
+// Where a base version first acted otherwise.
+inline constexpr const char* difference = "difference.txt";
 inline constexpr const char* report = "REPORT.md";
 inline constexpr const char* calls = "calls.txt";
 inline constexpr const char* reproduce = "REPRODUCE";

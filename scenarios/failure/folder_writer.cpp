@@ -31,8 +31,9 @@ std::string bare_command(const Finder& finder, const std::string& file, std::uin
     return command;
 }
 
-// The folder may move alone, or together with the Raft. So this notes the working directory in both
-// ways, and the files by which it can be recognized.
+// Returns where the Raft under test is, for verdict.json. A user may move the failure's folder
+// alone, or together with the Raft. So this saves the working directory both as an absolute path
+// and relative to the folder, and lists the files by which a replay can recognize it.
 nlohmann::ordered_json source_json(const RaftSource& source, const std::string& folder) {
     std::error_code none;
     std::vector<std::string> files;
@@ -66,8 +67,8 @@ Json verdict_json(const Scenario& scenario, const RunResult& result, const Finde
     return json;
 }
 
-// Removes what tells of an earlier failure, apart from the files that are always replaced. Other
-// files in the folder of the harm are somebody's own, so they stay.
+// Removes the files of an earlier failure, except those that are always overwritten. Unknown files
+// in harm/ belong to the user, so they stay.
 void remove_earlier_failure(const FailureFolder& folder) {
     using namespace failure_files;
     std::error_code may_be_missing;
@@ -85,7 +86,8 @@ void remove_earlier_failure(const FailureFolder& folder) {
         std::filesystem::remove(inner.path(), may_be_missing);
 }
 
-// `shrink` has no base, so its report shows the first difference that the test has saved.
+// Loads difference.txt into the run if the run has no first difference itself. `whitewater shrink`
+// has no base version to compare with, so its report reuses what `whitewater test` saved.
 void recall_difference(const FailureFolder& folder, RecordedRun& run) {
     if (!run.first_difference.empty() || !folder.has(failure_files::difference)) return;
     run.first_difference =
@@ -105,8 +107,8 @@ std::string FolderWriter::command_for(const std::string& file, std::uint64_t see
     return command;
 }
 
-// Writes the two files that a replay needs. A new folder has both or doesn't exist, whenever the
-// process is killed.
+// Writes the two files that a replay needs. A new folder is filled under a temporary name and then
+// renamed, so a killed process leaves both files or no folder.
 bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenario,
                          const std::string& verdict) {
     namespace fs = std::filesystem;
@@ -119,7 +121,8 @@ bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenari
     remove_earlier_failure(place);
     if (!write(place.file(failure_files::verdict), verdict)) return false;
     fs::rename(place.path(), path, problem);
-    return !problem || write(folder.file(failure_files::verdict), verdict);  // which says why not
+    // A failing write() reports the reason.
+    return !problem || write(folder.file(failure_files::verdict), verdict);
 }
 
 bool FolderWriter::save_briefly(const FailureFolder& folder, const Scenario& scenario,
@@ -141,7 +144,7 @@ bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
 bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scenario,
                               const RunResult& result) {
     const std::string text = with_found_with(print(scenario), finder_.raft);
-    // Line numbers must refer to the file.
+    // Parse the saved text again, so that line numbers in the report refer to that file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
     ReportContext context{failure_files::scenario, text};
     context.is_shrunk = false;
@@ -152,7 +155,7 @@ bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scena
     return true;
 }
 
-// Writes the run as plain steps, if they fail in the same way.
+// Writes plain.scenario, in which each fault is a step, if that version fails with the same ID.
 void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun& run) {
     const auto save_as_plain = [&](const Scenario& scenario) {
         write(folder.file(failure_files::plain), with_found_with(print(scenario), finder_.raft));
@@ -172,7 +175,8 @@ void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun
 
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
     ReportContext context = context_of(shrunk);
-    // A search that ends replaces this report. One that is interrupted or killed leaves it.
+    // A finished search for harm replaces this report. The note stays if the search is interrupted
+    // or killed.
     if (may_lead_to_harm(shrunk.finding.id) && !finder_.needs_test)
         context.harm_note = "No search for the harm that this run can lead to has finished.";
     return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, context, "");
@@ -205,7 +209,8 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         note =
             printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence)) +
             cutoff;
-        // The harm convinces, so the rule's report tells that run, too.
+        // A lost write convinces a maintainer more than a broken rule, so the rule's report
+        // describes the run with the harm.
         of_harm.rule_id = shrunk.finding.id;
         of_harm.scenario_file = "harm.scenario";
         report = report_of(*run, of_harm);
@@ -214,8 +219,8 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
            write(folder.file(failure_files::harm_note), note + "\n");
 }
 
-// Somebody may have edited the shrunk scenario, so one that differs stays under another name.
-// Returns false if it could not be kept.
+// Copies an existing shrunk.scenario to earlier-N.scenario if it differs from the new one, because
+// the user may have edited it. Returns false if the copy fails.
 bool FolderWriter::keep_earlier(const FailureFolder& folder, const Shrunk& shrunk) {
     const char* const earlier = failure_files::shrunk;
     if (!folder.has(earlier) || folder.text_of(earlier) == text_of(shrunk)) return true;
@@ -233,7 +238,7 @@ std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder
     const std::optional<RunResult> result = result_of(saved);
     if (!result || result->findings.empty()) return std::nullopt;
     RecordedRun run{saved, *result};
-    // The scenario comes last, because it says that the folder is complete.
+    // Write the scenario last, because its presence marks the shrunk run's files as complete.
     const bool is_written = tell(folder, run, failure_files::shrunk_trace) &&
                             write(folder.file(failure_files::report),
                                   report.empty() ? report_of(run, context) : report) &&
@@ -245,7 +250,7 @@ bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const cha
     using namespace failure_files;
     const std::string command = command_for(run.scenario.source.file, run.result.seed);
     if (!write(folder.file(reproduce), command + "\n")) return false;
-    // An undecided run may have a hundred million events.
+    // Don't record an undecided run, which may have a hundred million events.
     const Bytes binary = run.result.verdict == Verdict::undecided ? Bytes() : record(run);
     if (!binary.empty()) {
         if (auto judged = judge(run.trace, folder.path(), ExplainMode::with_explanation))

@@ -16,16 +16,17 @@ namespace whitewater::scenarios {
 
 class FoundFiles;
 
-// The program that found the failure, as far as the folder remembers it.
+// How the failure was found: the options, the Raft, and the test program. The folder saves this, so
+// that the failure can be repeated.
 struct Finder {
     SavedOptions options;  // without the settings that the scenario has
-    std::string raft{};    // its title and hash; empty: ours
+    std::string raft{};    // the Raft's title and hash; empty for our own Raft
     RaftSource source{};   // relative to the working directory
     std::vector<std::string> raft_flags{};
     // The command of a test program that repeats the failure; empty for the command line.
     std::string test_command{};
-    bool needs_test = false;  // only that program has the Raft, or the property that failed
-    OptionValues defaults{};  // of the adapter's options
+    bool needs_test = false;  // only the test program can repeat the failure
+    OptionValues defaults{};  // the default values of the adapter's options
 };
 
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.
@@ -39,20 +40,24 @@ class FolderWriter {
     // if something could not be written.
     bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result,
               const std::string& symptom = "");
-    // Does the same, but writes only what other commands need to repeat the run. That takes no run.
+    // Like save(), but writes only the files that other commands need to repeat the run. It doesn't
+    // run the scenario.
     bool save_briefly(const FailureFolder& folder, const Scenario& scenario,
                       const RunResult& result, const std::string& symptom);
-    // Adds the other files to such a folder, which takes as long as several runs.
+    // Adds the report, the trace, and the page to a folder from save_briefly(). This takes several
+    // runs.
     bool add_report(const FailureFolder& folder, const Scenario& scenario, const RunResult& result);
-    // Adds the shrunk run, of which the report, the page, and the command then speak. Returns false
-    // if it doesn't fail again, after Ctrl-C, or if something could not be written.
+    // Adds the shrunk run, and rewrites the report, the page, and the command to describe it.
+    // Returns false if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const FailureFolder& folder, const Shrunk& shrunk);
-    // Does the same, and tells what a search of its futures has found. The harm gets a folder.
+    // Adds the shrunk run, and the result of a search for the harm that its broken rule leads to.
+    // If harm was found, that run is saved in harm/.
     bool add(const FailureFolder& folder, const Shrunk& shrunk, const HarmAnswer& answer);
 
     // Returns the text of the file with a shrunk scenario.
     std::string text_of(const Shrunk& shrunk) const;
-    // Returns the command that runs a scenario which was saved for this finder.
+    // Returns the command line that runs a saved scenario with the options and the Raft of the
+    // failure.
     std::string command_for(const std::string& file, std::uint64_t seed) const;
 
     // Replaces a file. Returns false if that fails.
@@ -61,8 +66,8 @@ class FolderWriter {
   private:
     // These run the scenario with its own seed. result_of() returns nullopt after Ctrl-C.
     virtual std::optional<RunResult> result_of(const Scenario& scenario) = 0;
-    // Fills in the trace and the calls. Returns the trace as a binary file, or nothing if the first
-    // event ended the process.
+    // Runs the scenario, and fills in the trace and the calls. Returns the trace in binary form,
+    // which is empty if the first event ended the process.
     virtual Bytes record(RecordedRun& run) = 0;
     // Runs the scenario once more, with the options of FoundFiles::watching().
     virtual void repeat(const Scenario& /*scenario*/, FoundFiles& /*files*/) {}
@@ -71,18 +76,20 @@ class FolderWriter {
                                 const std::string& /*command*/) {
         return {};
     }
-    // Copies an earlier shrunk scenario. A program that only adds to new folders has none.
+    // Copies an earlier shrunk scenario to `copy`. The default does nothing, which suits a program
+    // that writes only to new folders.
     virtual bool keep(const std::string& /*earlier*/, const std::string& /*copy*/) { return true; }
 
     bool begin(const FailureFolder& folder, const std::string& scenario,
                const std::string& verdict);
     bool keep_earlier(const FailureFolder& folder, const Shrunk& shrunk);
     void add_plain_form(const FailureFolder& folder, const RecordedRun& run);
-    // `context` says what a search for harm has found. `report` replaces the run's own, unless it
-    // is empty. Returns the run, or nullopt where add() returns false.
+    // Runs the shrunk scenario, and writes its files. If `report` isn't empty, it becomes REPORT.md
+    // in place of this run's report. Returns the run, or nullopt in the cases where add() returns
+    // false.
     std::optional<RecordedRun> save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,
                                            const ReportContext& context, const std::string& report);
-    // Records the run, and writes the files that tell of it, except for the report.
+    // Records the run, and writes its command, trace, page, and list of calls, but not the report.
     bool tell(const FailureFolder& folder, RecordedRun& run, const char* trace_name);
     ReportContext context_of(const Shrunk& shrunk) const;
     std::string report_of(const RecordedRun& run, ReportContext context) const;

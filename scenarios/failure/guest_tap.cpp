@@ -21,15 +21,17 @@ using PartKind = CallPart::Kind;
 
 struct GuestTap;
 
-// The real adapter gets it as its harness, and the real harness as its server.
+// One tapped server. The real adapter gets this object as its harness, and the real harness gets it
+// as its server.
 struct TappedServer : ww_harness {
     GuestTap* owner = nullptr;
     ww_harness* real_harness = nullptr;
     void* real_server = nullptr;
     NodeId id;
     std::vector<ww_member> first_members;
-    std::map<std::uint64_t, std::string> paths;  // of the files that it found at its start
-    std::string status;                          // the latest one, in words
+    // The paths of the files that it found at its start, by number.
+    std::map<std::uint64_t, std::string> paths;
+    std::string status;  // its latest status, as text
 };
 
 struct TappedMessage {
@@ -40,8 +42,9 @@ struct TappedMessage {
 struct GuestTap {
     const ww_raft& real;
     CallTap::Listener listener;
-    ww_bytes state{};  // from the present call
-    // All that ever started, because an adapter may keep its harness.
+    ww_bytes state{};  // the snapshot data that the current call has read
+    // Every server that ever started. None is removed, because an adapter may keep a pointer to its
+    // harness.
     std::deque<TappedServer> servers{};
     std::unordered_map<std::uint64_t, TappedMessage> sent{};  // by key_of_message()
 
@@ -51,15 +54,17 @@ struct GuestTap {
     }
 };
 
-// ww_raft::start has no parameter for it.
+// The tap for the next server that starts. It is global because ww_raft::start has no context
+// parameter.
 GuestTap* current_tap = nullptr;
 
-// The sender and the bytes are all that a receiver gets.
+// Returns a key that finds a sent message again at its delivery. A receiver gets only the sender
+// and the bytes, so the key hashes those and the receiver.
 std::uint64_t key_of_message(std::uint32_t from, std::uint32_t to, const ww_bytes& data) {
     return hash_bytes(raft::guest::view_of(data), combine(combine(0, from), to));
 }
 
-// Tells the tap, and returns the real harness.
+// Reports an action of the server to the tap. Returns the real harness, which then performs it.
 ww_harness* tell_action(ww_harness* tapped, CallPart::Kind kind, std::string text) {
     const TappedServer& server = *static_cast<TappedServer*>(tapped);
     server.owner->tell(kind, server.id, std::move(text));
@@ -175,7 +180,8 @@ void tap_files(ww_harness& harness) {
     };
     harness.recovered = [](ww_harness* h, const ww_save* found) {
         ww_save state = raft::guest::complete(*found);
-        if (state.entry_count == 0) state.first_index = 0;  // that is no truncation
+        // An empty log must not read as a truncation.
+        if (state.entry_count == 0) state.first_index = 0;
         h = tell_action(h, change, store_words("recover", state));
         h->recovered(h, found);
     };

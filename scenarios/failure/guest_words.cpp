@@ -1,4 +1,5 @@
-// Has the words for what an adapter gets and does. They leave out what it doesn't tell.
+// Describes the structs that an adapter gets and passes. Fields that it doesn't report are left
+// out.
 #include "scenarios/failure/guest_words.hpp"
 
 #include <fmt/format.h>
@@ -19,7 +20,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Both enumerations list the kinds of Raft's messages in the same order.
+// Returns the name of a WW_* message kind. This relies on raft::MessageKind having the same order.
 const char* guest_message_name(std::uint32_t kind) {
     static_assert(WW_TIMEOUT_NOW - WW_REQUEST_VOTE ==
                   static_cast<int>(raft::MessageKind::timeout_now));
@@ -28,11 +29,12 @@ const char* guest_message_name(std::uint32_t kind) {
     return raft::name_of(static_cast<raft::MessageKind>(kind - WW_REQUEST_VOTE));
 }
 
-// In the order of whitewater.h.
+// The names of the roles, in the order of their constants in whitewater.h.
 constexpr std::array guest_role_names = {"role unknown", "follower", "pre-candidate",
                                          "candidate",    "leader",   "learner"};
 
-// The harness has yet to check the entry, so a wrapper may be longer than the data.
+// Describes an entry's content. The harness hasn't validated the entry yet, so the length of its
+// wrapper may exceed its data.
 std::string content_words(const ww_entry& entry) {
     if (entry.kind == WW_COMMAND) return command_words(entry.data);
     if (entry.kind != WW_WRAPPED_COMMAND) return entry.kind == WW_NOOP ? "no-op" : "configuration";
@@ -40,7 +42,7 @@ std::string content_words(const ww_entry& entry) {
     return command_words(raft::guest::bytes_of(raft::guest::view_of(entry.data).subspan(wrapper)));
 }
 
-// Names the content of a few entries. Of more, it names each range with one term.
+// Describes up to three entries with their content. For more, it lists the range of each term.
 std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
     std::string text;
     for (std::size_t i = 0, end = 1; i < entries.size(); i = end++) {
@@ -69,7 +71,8 @@ std::string snapshot_and_keys(const ww_snapshot& snapshot, std::span<const ww_ke
     return text;
 }
 
-// Returns all but the term and the vote. Each part begins with a comma.
+// Describes a save without its term and vote: compaction, snapshot, keys, and entries. Each part
+// begins with a comma.
 std::string stored_words(const ww_save& save) {
     std::string text;
     if (save.compact_index != 0)
@@ -121,7 +124,7 @@ std::string field_text(const ww_bytes& field) {
     return std::string(as_text(raft::guest::view_of(field)));
 }
 
-// The bits of the kinds are in the order of kv::OperationKind.
+// Describes a request to a guest's own state machine. Bit n of its kind means kv::OperationKind n.
 std::string own_request_words(const ww_request& request) {
     return kv::words_of(kv::Request{static_cast<kv::OperationKind>(std::countr_zero(request.kind)),
                                     false, field_text(request.value), field_text(request.key),
@@ -198,7 +201,8 @@ std::string event_words(const ww_event& event) {
 std::string sent_words(const ww_message& message) {
     std::string text = guest_message_name(message.kind);
     if (message.term != 0) text += fmt::format(" term {}", message.term);
-    // The checks ignore this field of a request, so an adapter may leave anything there.
+    // Read `accepted` only in replies. The checks ignore it in a request, so an adapter may leave
+    // anything there.
     const bool is_reply =
         message.kind == WW_REQUEST_VOTE_REPLY || message.kind == WW_PRE_VOTE_REPLY ||
         message.kind == WW_APPEND_ENTRIES_REPLY || message.kind == WW_INSTALL_SNAPSHOT_REPLY;

@@ -9,17 +9,18 @@
 
 namespace whitewater::scenarios {
 
-// Returns "starts with term 2, voted for n1, log: entry 1 (term 1) no-op".
+// Describes how a server starts: its members, and the term, vote, and entries on its disk.
 std::string start_words(const ww_start& from);
-// Returns "tick". The words for a message end before its content.
+// Describes an input, such as "tick". For a message, it returns only "receives from n2: ", and the
+// caller appends the content.
 std::string event_words(const ww_event& event);
 // Returns "request_vote term 2, last entry 4 (term 1)".
 std::string sent_words(const ww_message& message);
 std::string save_words(const ww_save& save);
 // Returns "intend change 3, entry 4 (term 2) [no-op]".
 std::string store_words(const char* action, const ww_save& save);
-// Returns "write 14 bytes to file 3 at 0". For a failed call, it adds the file's path at the
-// start, unless that is empty, and `failed_call_ending`.
+// Describes a file operation, such as "write 14 bytes to file 3 at 0". For a failed one, it appends
+// `found_as` (the file's path when the server started) if that is known, and `failed_call_ending`.
 std::string file_words(const ww_file_change& change, std::string_view found_as);
 inline constexpr std::string_view failed_call_ending = ", which fails";
 // Returns "answer request 4: done, value 1".
@@ -28,7 +29,8 @@ std::string own_answer_words(const ww_answer& answer);
 std::string observation_words(const ww_observation& seen);
 // Returns "crash: panic: the log has a gap".
 std::string crash_words(const ww_crash& crash);
-// `first_members` are those of ww_start.
+// Describes a status, such as "leader, term 2, commit 5". It lists the members only if they differ
+// from `first_members`, which are those of ww_start.
 std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members);
 // Returns "put x 1 by c1".
 std::string command_words(const ww_bytes& command);

@@ -28,7 +28,7 @@ std::string prose(std::string_view text) {
     return cut_to(result, longest_prose);
 }
 
-// Indenting keeps a line of the text from ending it.
+// Indents each line that begins with a backtick, so that it can't close the block.
 std::string fenced(std::string_view language, std::string_view text, std::size_t most_bytes) {
     std::string lines;
     for (const char c : printable_lines(text)) {

@@ -1,4 +1,4 @@
-// Any text as GitHub's Markdown.
+// Embeds arbitrary text safely in GitHub's Markdown.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@ namespace whitewater::scenarios {
 // Cuts it after 1,200 bytes.
 std::string prose(std::string_view text);
 
-// Returns a block of code.
+// Returns the text as a fenced code block, truncated after `most_bytes`.
 std::string fenced(std::string_view language, std::string_view text, std::size_t most_bytes);
 
 }  // namespace whitewater::scenarios

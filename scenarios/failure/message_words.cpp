@@ -50,8 +50,8 @@ std::string answer_words(const sim::Record& sent, sim::Details details, const si
     if (has_reason) text += ", " + word(TraceDetail::reason);
     const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
     const auto term = details.find(TraceDetail::conflict_term);
-    // Only our own Raft gives a reason. Its hint names the first entry of a term, and etcd's the
-    // last.
+    // The hint of a rejection has two meanings. Our Raft, the only one that gives a reason, names
+    // the first entry of the conflicting term. etcd names the last.
     if (!has_reason && next != 0)
         text += fmt::format(" (hint: go on at {}{})", next,
                             term ? fmt::format(", term {}", *term) : "");

@@ -35,8 +35,9 @@ std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event)
         return last_call(run, [event](const CallPart& call) { return call.after < event; });
     const sim::Record& found = records[seq - 1];
     const auto is_there = [&found](const CallPart& call) { return call.node == found.node; };
-    // Another Raft gets a message late if it is waiting for its disk. The end of a write that it
-    // waited for is no call.
+    // A guest that waits for its disk gets a message late, so a later call may belong to a
+    // delivery. For other inputs, the call must follow at once, since the end of a blocking write
+    // causes no call.
     const bool may_come_late = found.kind == sim::Kind::deliver;
     for (std::size_t i = 0; is_input(found) && i < run.calls.size(); ++i) {
         const CallPart& call = run.calls[i];

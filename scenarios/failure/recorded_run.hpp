@@ -20,7 +20,7 @@ struct RecordedRun {
     sim::Trace trace{};  // if the run ended its process, this ends before the last call
     std::vector<CallPart> calls{};
     kv::Explanation explanation{};
-    std::string first_difference{};  // lines about the first call that a base answers otherwise
+    std::string first_difference{};  // the first call that a base version answers differently
 };
 
 // Returns the index in `run.calls` of the call in which the event happened. If it happened at no
@@ -34,17 +34,20 @@ const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call);
 // Returns whether `run.calls` has the actions of the Raft. If not, they are events of the trace.
 bool tells_actions(const RecordedRun& run);
 
-// Returns the faults and clock changes with which `elect` steps get their way.
+// Returns the events of the faults and clock changes that `elect` steps inject to make their
+// candidate win.
 std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace);
 
 // Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
 bool has_stopped_itself(const RecordedRun& run);
-// Returns whether it did, and the explanation names no input that led to that.
+// Returns true if the Raft ended the run itself, and the explanation names no input that led to it.
 bool has_stopped_unexplained(const RecordedRun& run);
-// Returns whether it did, and no earlier call is to blame. The fatal call may have left no event.
+// Returns true if the Raft ended the run itself, and the explanation blames no earlier call. The
+// fatal call may have left no event.
 bool is_last_call_to_blame(const RecordedRun& run);
 
-// Returns the call in which it did that, or else the one with the explanation's cause.
+// Returns the index of the call that caused the failure: the one with the explanation's cause, or
+// the last call if that is to blame or no cause is known.
 std::optional<std::size_t> call_of_cause(const RecordedRun& run);
 
 }  // namespace whitewater::scenarios

@@ -17,7 +17,8 @@ inline OptionValues defaults_of(const GuestRaft* guest) {
     return defaults;
 }
 
-// Gives the scenario each saved default that the adapter still offers, but no longer as a default.
+// Sets an option to its saved default if the adapter's default has changed since, the adapter still
+// offers the old value, and the scenario doesn't set the option.
 inline void keep_defaults(Scenario& scenario, const OptionValues& saved, const GuestRaft* guest) {
     if (guest == nullptr) return;
     for (const auto& option : guest->adapter().options())

@@ -12,7 +12,8 @@
 
 namespace whitewater::scenarios {
 
-// It is no line of the language, so older versions can run the file.
+// Begins the comment that names the Raft. It is a comment and not a statement, so that older
+// versions can still run the file.
 constexpr std::string_view found_with_prefix = "# found with: ";
 
 std::optional<std::string> raft_option_in(const std::string& setting) {

@@ -34,8 +34,8 @@ nlohmann::ordered_json json_of(const SavedOptions& options);
 // Returns the options for a shell, each after a space.
 std::string option_words(const SavedOptions& options);
 
-// Where the command line finds another Raft. All is empty for ours, and for one that is part of a
-// test program.
+// Where the command line finds the Raft under test. All fields are empty for our own Raft, and for
+// one that is linked into a test program.
 struct RaftSource {
     std::string file{};      // as for --raft
     std::string command{};   // as for --raft-command
@@ -48,11 +48,11 @@ struct RaftSource {
 // Returns the options that name the Raft: "--raft @etcd --raft-version v3.6.0".
 std::string raft_words(const RaftSource& source);
 
-// Returns the text of a scenario whose first line is a comment that names the Raft it was found
-// with, in place of an older one. If `raft` is empty, it is ours, and there is no comment.
+// Returns the scenario's text with "# found with: RAFT" as its first line, replacing an older such
+// line. An empty `raft` means our own, which gets no comment.
 std::string with_found_with(std::string_view scenario, std::string_view raft);
 
-// Returns the Raft that this comment names, such as "libmine 1.4.0, 5f0c21ab"; empty without one.
+// Returns the Raft in the "# found with:" comment, such as "libmine 1.4.0, 5f0c21ab", or "".
 std::string found_with(const std::vector<std::string>& lines);
 
 }  // namespace whitewater::scenarios

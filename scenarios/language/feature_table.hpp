@@ -51,7 +51,7 @@ using Requirements = std::optional<std::set<Feature>>;
 struct FeatureRow {
     Feature feature;
     std::string_view word;
-    std::string_view if_lacking;  // may follow the word "because"
+    std::string_view if_lacking;  // the reason to print if a Raft lacks it, after "because"
 };
 
 // clang-format off

@@ -5,11 +5,12 @@
 
 namespace whitewater::scenarios {
 
-// Stands before such a step. It isn't reserved, because no line begins with a name.
+// The keyword that marks a step as a quality of service: `ideally expect ...`. It needn't be
+// reserved, because no line begins with a name.
 inline constexpr const char* quality_word = "ideally";
 
-// Returns true if the step demands something, and the next steps can run although it has failed.
-// They can't after `await leader as boss`, because `boss` would name nobody.
+// Returns true if the step may have `ideally`: it demands something, and later steps can run even
+// if it fails. They can't after `await leader as boss`, because `boss` would name nobody.
 inline bool can_be_quality(const Action& action) {
     if (const auto* await = std::get_if<Await>(&action)) return !await->name.has_value();
     if (const auto* operation = std::get_if<ClientOperation>(&action))

@@ -35,7 +35,8 @@ enum class LivenessScope {
     all,
     core,  // a random quorum of the smallest size; the other members are crashed for good
     off,   // there is no liveness phase: the run ends with its last step
-    // These are like `all`. Then a majority must serve, while the other members have this fault:
+    // The next five repair everything, like `all`. Then a minority gets the named fault, and the
+    // majority must keep serving.
     cut_off,
     one_way,
     partial,
@@ -78,7 +79,7 @@ struct SettingRow {
         size,             // a count of bytes, such as 64KiB
         with_sign,        // durations that may be negative
         sector,           // 512B or 4KiB
-        server,           // the number of one, such as n3
+        server,           // a server's number, written as n3
     };
     // The values that a line may write.
     struct Values {
@@ -105,11 +106,11 @@ struct SettingRow {
         std::string_view key{};  // of the random draw, if that isn't the setting's last word
     };
 
-    // The feature that another Raft needs to obey the setting. See feature_for().
+    // The feature that a guest (another Raft) needs to obey the setting. See feature_for().
     struct Guests {
         std::optional<Feature> need{};
         std::optional<Feature> if_off{};  // replaces `need` for the value "off"
-        bool only_tunes = false;  // a step that relies on it must say so; see FittedScenario
+        bool only_tunes = false;  // only affects speed; a step that relies on it must say so
     };
     enum class Shrinker { resets_it, keeps_it };
     // How the other tools treat the setting.
@@ -120,7 +121,7 @@ struct SettingRow {
     };
 
     Setting setting{};
-    std::string_view words;  // "nodes" or "raft batch"; only "network" if it continues a row
+    std::string_view words;  // "nodes" or "raft batch"; just "network" for a row's second value
     Field field;
     Values values{};
     Uses uses{};

@@ -35,8 +35,9 @@ std::string remedy_for(raft::EvidenceSet missing) {
          "accepts (ww_message.kind, term, accepted)"},
         {{changes}, "report the status between two changes of members (ww_harness.report)"},
     };
-    // The rest follows from the design, and no field makes up for it. For example, a Raft that
-    // uses a configuration only once it is applied never gets `latest_configuration`.
+    // A check that lacks `configurations` or `recovery` is skipped because of the Raft's design,
+    // and no field can change that. For example, a Raft that uses a configuration only once it is
+    // applied never gets `latest_configuration`.
     if (!(missing & raft::EvidenceSet{configurations, recovery}).is_empty()) return {};
     std::vector<const char*> wanted;
     for (const auto& [evidence, field] : fields)
@@ -47,7 +48,8 @@ std::string remedy_for(raft::EvidenceSet missing) {
 }  // namespace
 
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
-    // A guest that shows neither its disk nor its votes is a whole server, and can show no more.
+    // A guest that shows neither its disk nor its votes is a whole server, such as etcd. Its
+    // adapter can't report more, so we suggest no remedy.
     const bool is_whole = std::any_of(skipped.begin(), skipped.end(), [](const auto& each) {
         return each.missing.contains(raft::Evidence::disk) &&
                each.missing.contains(raft::Evidence::votes);

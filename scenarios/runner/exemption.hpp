@@ -11,7 +11,7 @@
 namespace whitewater::scenarios {
 
 struct Exemption {
-    std::string id;        // never changes, such as "void.lost_disks"; many runs are counted by it
+    std::string id;        // a stable ID, such as "void.lost_disks", by which summaries count runs
     std::string what;      // a check, a finding's ID, or a part of a demand: "the recovery of n3"
     std::string reason;    // for people; it may follow the word "because"
     std::string remedy{};  // what a guest can report to be checked, in the words of whitewater.h
@@ -24,8 +24,8 @@ struct Exemption {
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list);
 void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list);
 
-// These add an exemption under that of the known `word`: for a finding that follows from it, or for
-// the part of the run that didn't happen.
+// These add an exemption that results from the known finding `word`: for a finding that follows
+// from it, or for the part of the run that it cut off.
 void exempt_consequence(const std::string& id, const std::string& word,
                         std::vector<Exemption>& list);
 void exempt_rest_of_run(const std::string& word, std::vector<Exemption>& list);

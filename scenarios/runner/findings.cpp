@@ -21,8 +21,9 @@ void add_once(std::vector<Item>& items, Item item) {
     if (std::find(items.begin(), items.end(), item) == items.end()) items.push_back(item);
 }
 
-// The relation is the guest's message. For a program that has ended, it is the standard error,
-// after one line with the message if the program has reported fields.
+// Gives the finding an ID from the crash's reason and place. `failure.relation` holds the guest's
+// message. If the guest's process has exited, it holds the standard error instead, preceded by one
+// line with the message if the guest reported a kind or frames.
 void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     const bool has_fields = !failure.kind.empty() || !failure.frames.empty();
     const bool has_ended = failure.name == "exit";

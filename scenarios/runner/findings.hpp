@@ -17,8 +17,8 @@
 
 namespace whitewater::scenarios {
 
-// An adapter begins its reason for fail() with this if the library goes on, but has broken a
-// promise of its interface. It names the failure, and is no part of the ID.
+// The prefix of an adapter's reason for fail() if the library keeps running, but has violated its
+// own interface. It selects the failure's common name, and is left out of the ID.
 inline constexpr std::string_view broken_promise = "broken promise: ";
 
 // The end of the sentence about a wrong answer that came after the recovery.
@@ -39,7 +39,7 @@ Finding finding_of(const CheckFailure& failure, Verdict verdict);
 Finding finding_of(const std::exception& failure);
 
 Finding finding_of(const raft::Violation& violation);
-// Returns the violations, first the one that names the verdict.
+// Returns the violations as findings, with the one that sets the verdict first.
 std::vector<Finding> findings_of(const raft::Findings& violations);
 
 // Returns the finding for a history without a linearization. Its time and event are those of the

@@ -14,7 +14,7 @@ inline Setup with_slow_saves(Setup setup) {
     return setup;
 }
 
-// Does the same only if the servers have their own files.
+// Returns with_slow_saves(setup) if the servers use their own files, and otherwise `setup`.
 inline Setup with_saves_of(const kv::Cluster& cluster, const Setup& setup) {
     for (const NodeId id : (cluster.servers() & cluster.world().machines()))
         if (cluster.world().files_at_start(id) != nullptr) return with_slow_saves(setup);

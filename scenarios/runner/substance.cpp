@@ -1,4 +1,4 @@
-// Finds what no run has done, and describes it.
+// Finds the checks and features that no run has exercised, and describes them.
 #include "scenarios/runner/substance.hpp"
 
 #include <fmt/format.h>

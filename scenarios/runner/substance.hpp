@@ -10,7 +10,8 @@
 
 namespace whitewater::scenarios {
 
-// A feature that never worked makes runs vacuous once their RunFigures::fairness adds up to this.
+// A declared feature that never worked makes a search vacuous once it has had enough chances: when
+// the RunFigures::fairness of the runs that requested it adds up to this.
 inline constexpr std::uint64_t enough_fairness = 10;
 
 // Returns a result with a vacuous finding for each reason why the runs prove too little: a known

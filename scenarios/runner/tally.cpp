@@ -15,7 +15,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns true if the run is now the first of the group.
+// Adds a run to the group. Returns true if it has the lowest seed so far, and so becomes the
+// example.
 template <class Example>
 bool join(Group<Example>& group, const Example& example, RunId run) {
     if (group.runs++ > 0 && group.first <= run) return false;
@@ -31,7 +32,8 @@ void excuse(RunResult& result, raft::Fact fact) {
     result.verdict = Verdict::passed;
 }
 
-// A run that didn't reach its end may not have had the time to do what it was asked.
+// Adds a run's statistics to the tally. Its requested features count only if it passed, because a
+// run that ended early may not have had time for them.
 void add_figures(const RunResult& result, Tally& tally) {
     const RunFigures& figures = result.figures;
     tally.operations += figures.operations;
@@ -50,7 +52,8 @@ std::string run_count(std::uint64_t runs) {
     return fmt::format("{} run{}", runs, runs == 1 ? "" : "s");
 }
 
-// Returns the lines under a known finding.
+// Returns the indented lines that say which findings a known one led to, and how many runs it
+// ended.
 std::string consequence_lines(const std::map<std::string, Group<Exemption>>& groups,
                               const std::function<std::string(RunId)>& name_of) {
     std::string text;

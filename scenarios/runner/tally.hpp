@@ -38,15 +38,15 @@ struct Tally {
 
     std::uint64_t runs = 0;
     std::uint64_t failed = 0;
-    std::uint64_t ended = 0;                         // by a known finding
-    std::uint64_t inapplicable = 0;                  // see inapplicable_step
-    std::uint64_t passed = 0;                        // none of these, and not vacuous
+    std::uint64_t ended = 0;         // runs that a known finding ended
+    std::uint64_t inapplicable = 0;  // runs in which a step needed a missing feature
+    std::uint64_t passed = 0;        // runs that passed and were not vacuous
     std::map<std::string, Group<Finding>> failures;  // each run counts with its first finding
     std::map<std::string, Group<Exemption>> exemptions;
     std::vector<std::string> warnings;  // that every run had
     Group<Finding> worst;               // the failure that outranks the others
     std::map<std::string, Group<Finding>> advice;
-    // The exemptions that are under another one, by the ID of that and then by their own.
+    // The exemptions that result from another one, by the ID of that one and then by their own.
     std::map<std::string, std::map<std::string, Group<Exemption>>> consequences;
 
     // These add up the figures of the runs.
@@ -56,7 +56,8 @@ struct Tally {
     std::map<std::string, Demand> asked;
     std::set<std::string> worked;
 
-    // Returns true if the run failed, and is now the first of its group.
+    // Counts a run. Returns true if it failed, and has the lowest seed so far among those with its
+    // ID.
     bool add(const RunResult& result, std::size_t scenario = 0);
 };
 
@@ -64,7 +65,8 @@ struct Tally {
 // with the same runs and the same reason share a line. What a known finding led to is under it.
 std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of);
 
-// The IDs of the exemptions that no run has by itself.
+// The IDs of exemptions that are added when many runs are judged together, and never by a run
+// itself.
 inline constexpr const char* expected_violation = "must.expected";
 inline constexpr const char* vacuous_run = "vacuous.run";
 inline constexpr const char* not_applicable = "not_applicable.scenario";
@@ -72,7 +74,7 @@ inline constexpr const char* not_applicable = "not_applicable.scenario";
 // Lets a run pass that shows what the scenario's `must violate` expects or allows, and gives it an
 // exemption for that. Changes nothing if there is no such line.
 void excuse_expected(const Scenario& scenario, RunResult& result);
-// Does the same for a vacuous run, in a search where other runs may test something.
+// Lets a vacuous run pass with an exemption, because other runs of a search may test something.
 void excuse_vacuous(RunResult& result);
 
 }  // namespace whitewater::scenarios

@@ -26,7 +26,8 @@ std::string folder_name_of(const std::string& test) {
     return "failure_of_" + test;
 }
 
-// A test may have set another consensus without a name for it.
+// Returns the name of the Raft for a report, or "" for ours. A test may have set its own consensus
+// without naming it.
 std::string raft_under_test() {
     using Function = decltype(&kv::our_raft);
     const Function* const function = run_options().consensus.target<Function>();
@@ -72,7 +73,8 @@ class TestFolderWriter final : public scenarios::FolderWriter {
     const PropertyExecutor& executor_;
 };
 
-// The count of seeds is part of the names of the tests.
+// Returns the command that repeats the current test's failure. It passes WHITEWATER_SEEDS on,
+// because the number of seeds is part of the tests' names.
 std::string command_of_test(const std::filesystem::path& folder) {
     std::error_code unknown;
     const std::string program = std::filesystem::read_symlink("/proc/self/exe", unknown);

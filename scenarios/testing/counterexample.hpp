@@ -12,7 +12,8 @@
 
 namespace whitewater::testing {
 
-// Runs the scenarios of a test in its own process, and adds a finding if they lack its property.
+// An executor that runs scenarios in the test's own process, and adds a finding if a run violates
+// the test's property.
 class PropertyExecutor : public scenarios::LocalExecutor {
   public:
     // `property` may be empty, and must outlive this object.

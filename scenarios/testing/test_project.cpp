@@ -14,13 +14,14 @@ using scenarios::KeptFailure;
 
 namespace {
 
-// A build folder may lie outside of the project, but the source of a test doesn't.
+// Returns the whitewater.toml found above a test's source file. It is the fallback if the working
+// directory, such as a build folder, lies outside of the project.
 std::string& project_of_sources() {
     static std::string file;
     return file;
 }
 
-// Returns an empty string if there is none.
+// Returns the path of the project's whitewater.toml, or "" if there is none.
 std::string file_of_project() {
     if (const char* given = std::getenv("WHITEWATER_PROJECT")) return given;
     return scenarios::find_project().value_or(project_of_sources());
@@ -93,7 +94,8 @@ const KeptFailure* TestProject::owner_of(const scenarios::FailedRun& failed) {
     };
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
-            // A known crash would end this process, so only a failure that could fit is tried.
+            // Retry a known failure only if it could match, because a known crash would kill this
+            // process.
             const bool may_fit =
                 explains_it(example.cause) || ids_of(failed).contains(example.finding.id);
             if (kept.entry && may_fit && explains_it(trial_of(example).cause)) return &kept;

@@ -23,11 +23,12 @@ class TestProject {
     const std::vector<std::string>& settings() const { return settings_; }
     void apply_settings(scenarios::Swarm& swarm) const;
 
-    // Lets known failures end the run, if each of its failures has the cause of one. Otherwise,
-    // returns the IDs that must be known for a new one to set the verdict. A single run can't show
-    // that a cause has become more frequent, so only `whitewater test` finds that.
+    // Marks the run as ended by a known failure if each of its failures has a known cause.
+    // Otherwise, returns the IDs to excuse so that the new failure sets the verdict. A single run
+    // can't show that a cause has become more frequent, so only `whitewater test` finds that.
     std::set<std::string> excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result);
-    // See kept_failures().
+    // Runs the kept failures that should be fixed. Returns the project's mistakes and the findings
+    // of those runs as text, or "" if there are none.
     std::string retry_kept();
 
   private:

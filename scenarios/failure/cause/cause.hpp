@@ -15,9 +15,9 @@
 namespace whitewater::scenarios {
 
 struct Cause {
-    std::set<std::string> symptoms{};  // several only in a file of version 0.3
-    Ingredients needs{};               // each of its runs had them, and so had the shrunk one
-    Rate rate{};                       // in the search that found it
+    std::set<std::string> symptoms{};  // IDs of first findings; only version 0.3 wrote several
+    Ingredients needs{};               // shared by all its failed runs, including the shrunk one
+    Rate rate{};                       // how often it occurred in the search that found it
     friend bool operator==(const Cause&, const Cause&) = default;
 };
 
@@ -29,7 +29,8 @@ Ingredients lacking(const Signs& run, const Cause& cause);
 // Returns true if the failure has the symptom of the cause, and lacks nothing.
 bool has_cause(const Signs& run, const Cause& cause);
 
-// Returns the cause as far as a single shrunk run shows it.
+// Returns the cause that one shrunk run suggests: its symptom, and its ingredients except for
+// options that have their default.
 Cause cause_of(const Signs& shrunk);
 
 // The file with the cause in a failure's folder.

@@ -1,4 +1,5 @@
-// Keeps as much of a run as its ingredients need, which costs far less than a whole trace.
+// A sink that keeps only the events from which a run's ingredients are read (see ingredients.hpp).
+// That costs far less than a whole trace.
 #pragma once
 
 #include "kv/trace_schema.hpp"

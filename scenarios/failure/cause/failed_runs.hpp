@@ -15,14 +15,15 @@ namespace whitewater::scenarios {
 // One failure of a run. A run may have several; see separation.hpp.
 struct FailedRun {
     RunId run{};
-    Finding finding{};  // the worst of those that belong to it
+    Finding finding{};  // the worst finding of this failure
     Signs signs{};
-    std::set<std::string> behind{};  // with these IDs known, `finding` sets the run's verdict
-    bool is_drawn = true;            // by the swarm alone
-    bool is_kept = false;            // a project's folder already has an example of it
-    std::string command{};           // that repeats it
-    std::string folder{};            // that it has, or would have as an example; may be empty
-    std::uint64_t count = 1;         // of the runs that it stands for
+    // The IDs that --known must excuse before `finding` sets the run's verdict.
+    std::set<std::string> behind{};
+    bool is_drawn = true;     // the swarm generated the whole scenario
+    bool is_kept = false;     // a project's folder already has an example of it
+    std::string command{};    // the command line that repeats the run
+    std::string folder{};     // where its files are, or would be saved; may be empty
+    std::uint64_t count = 1;  // the number of similar runs that this one represents
 };
 
 // Returns RunOptions or SavedOptions with these IDs as further known findings.
@@ -39,8 +40,8 @@ inline std::set<std::string> ids_of(const FailedRun& failed) {
     return ids;
 }
 
-// Keeps the first runs of each sort, and only counts the others. Runs are of one sort if they agree
-// in their scenario, IDs, and features.
+// A sample of the failed runs. It keeps the first 200 runs of each sort, and only counts the rest.
+// Two runs are of one sort if they have the same scenario, finding IDs, and features.
 class FailedRuns {
   public:
     void add(FailedRun failed) {
@@ -53,12 +54,12 @@ class FailedRuns {
         Sort& alike = sorts_[{run.scenario, sort}];
         ++alike.count;
         alike.first.emplace(run, std::move(failed));
-        // The runs of shards come in any order.
+        // Shards deliver their runs in any order, so drop the highest seed, not the latest arrival.
         if (alike.first.size() > enough) alike.first.erase(std::prev(alike.first.end()));
     }
 
-    // Returns the kept runs, of which each stands for an equal part of its sort.
-    // The pointers are valid until the next call of add().
+    // Returns the kept runs, and sets each one's `count` so that those of a sort add up to its
+    // total. The pointers are valid until the next call of add().
     std::vector<const FailedRun*> all() {
         std::vector<const FailedRun*> runs;
         for (auto& [key, sort] : sorts_) {

@@ -10,20 +10,21 @@ namespace {
 
 constexpr std::size_t most_causes_per_symptom = 5;
 
-// The swarm draws each option's default half of the time, so this many runs hardly share one by
-// chance.
+// An option's default counts as part of a cause only if this many runs share it. The swarm picks
+// the default half of the time, so fewer runs could share it by chance.
 constexpr std::size_t runs_to_trust_a_default = 16;
 
-// No bug needs more. If more are left, the shrinker has reached its limit before it got to them.
+// The most options that a cause may need. If a shrunk run still has more, we assume that the
+// shrinker ran out of time before removing them, and ignore them all.
 constexpr std::ptrdiff_t most_needed_options = 3;
 
 bool has_ingredient(const FailedRun* run, const std::string& name) {
     return run->signs.ingredients.contains(name);
 }
 
-// Returns those that can tell two causes of the symptom apart. A broken rule is already close to
-// its cause, and options are just other ways to get there: hashicorp/raft saves half of a vote
-// after a crash, or with `store-errors on`.
+// Returns the ingredients that can tell two causes of the symptom apart: features and options. If
+// the symptom is a broken rule, options don't count, because they are only different ways to reach
+// one bug. hashicorp/raft saves half of a vote after a crash, and also with `store-errors on`.
 Ingredients separating(Ingredients all, const std::string& symptom) {
     std::erase_if(all, [is_rule = is_broken_rule(symptom)](const std::string& name) {
         const IngredientKind kind = kind_of_ingredient(name);
@@ -32,7 +33,8 @@ Ingredients separating(Ingredients all, const std::string& symptom) {
     return all;
 }
 
-// Returns the ingredient of the example that most of the runs have; empty if it has none.
+// Returns the separating ingredient of the group's shrunk example that most of `runs` have, or ""
+// if the example has none.
 std::string core_of(const CauseGroup& group, const RunList& runs) {
     std::string core;
     std::ptrdiff_t most = 0;
@@ -47,7 +49,7 @@ std::string core_of(const CauseGroup& group, const RunList& runs) {
     return core;
 }
 
-// Fills in the cause from the runs.
+// Sets the group's cause to the symptom and the ingredients that all its runs share.
 void describe(CauseGroup& group) {
     Cause& cause = group.cause = {{group.example->signs.symptom}, group.example->signs.ingredients};
     std::erase_if(cause.needs, [&group](const std::string& name) {
@@ -65,10 +67,11 @@ void describe(CauseGroup& group) {
         });
 }
 
-// REQUIRES: the runs have the same symptom.
+// Divides runs into one group for each cause. REQUIRES: the runs have the same symptom.
 std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shrink) {
     const std::string& symptom = runs.front()->signs.symptom;
-    // If a rule breaks without any feature, the features of other runs only gave the occasion.
+    // If one run breaks the rule without any optional feature, the bug needs none. Then all runs
+    // have one cause, even if some of them happen to use snapshots.
     const auto is_plain_breach = [&symptom](const Ingredients& ingredients) {
         return is_broken_rule(symptom) && separating(ingredients, symptom).empty();
     };

@@ -1,8 +1,8 @@
 // Sorts failed runs by their causes, and needs only one shrunk run for each.
 //
-// A random run has many ingredients that its failure doesn't need, and a shrunk one has few. So a
-// shrunk run claims all runs with its symptom and its most widespread feature. If runs are left,
-// they fail without that feature, and one of them becomes the next example.
+// A random run has many ingredients that its failure doesn't need, and a shrunk one has few. So we
+// shrink one run, and take its feature that is most common among the runs with the same symptom.
+// All runs with that feature form a group. One of the remaining runs becomes the next example.
 #pragma once
 
 #include <functional>
@@ -15,16 +15,17 @@
 namespace whitewater::scenarios {
 
 struct CauseGroup {
-    Cause cause{};  // without `rate.of`
+    Cause cause{};  // the caller fills in `rate.of`
     RunList runs{};
     const FailedRun* example = nullptr;
-    std::optional<Ingredients> shrunk{};  // those of the shrunk example
+    std::optional<Ingredients> shrunk{};  // the example's ingredients after shrinking
 };
 
 // Returns the ingredients of the run after shrinking it, or nullopt if that isn't possible.
 using ShrunkIngredients = std::function<std::optional<Ingredients>(const FailedRun&)>;
 
-// `runs` has the best examples first.
+// Returns one group for each cause, the most frequent symptom first. Examples are taken from the
+// front of `runs`, so put the best ones there.
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink);
 
 }  // namespace whitewater::scenarios

@@ -20,10 +20,10 @@ struct IngredientRow {
     std::string_view name;
     IngredientKind kind;
     std::string_view words;
-    std::string_view implied_by{};  // then a reader doesn't need this one, too
+    std::string_view implied_by{};  // a report omits this row if the run also has that ingredient
 };
 
-// The most telling ones come first.
+// The known ingredients, with those that tell a reader most at the top.
 constexpr auto ingredient_rows = [] {
     using enum IngredientKind;
     return std::to_array<IngredientRow>({

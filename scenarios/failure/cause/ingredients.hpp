@@ -1,7 +1,8 @@
 // The ingredients of a failed run: what had happened in it, and how it was set up.
 //
-// They say what Raft went through, and not which fault did it. A follower falls behind through a
-// partition, a pause, or a crash, so none of these is needed. But each time it gets a snapshot.
+// Ingredients say what Raft went through, and not which fault caused it. A follower may fall behind
+// through a partition, a pause, or a crash, so none of these is an ingredient. The snapshot that it
+// gets in all three cases is one.
 #pragma once
 
 #include <cstdint>
@@ -18,23 +19,25 @@ namespace whitewater::scenarios {
 // its meaning.
 using Ingredients = std::set<std::string>;
 
-// Returns what the recorded run had up to its finding `first`.
+// Returns the ingredients that occur in the trace up to the finding `first`.
 Ingredients ingredients_of(const sim::Trace& trace, const Finding& first);
-// Returns those of the settings. Without `guest`, it leaves out the options with their defaults.
+// Returns the ingredients that follow from the settings, such as leases and options. If `guest` is
+// null, the adapter's defaults are unknown, so it lists only the options that the setup names.
 Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest);
 
 enum class IngredientKind : std::uint8_t {
     feature,         // a part of Raft with code of its own, which most runs never reach
-    option,          // a switch that doesn't have its default
-    default_option,  // a switch that has; shrinking can't tell whether that matters
+    option,          // a setting or option with another value than its default
+    default_option,  // one with its default; shrinking can't tell whether that matters
     circumstance,    // anything else; many runs have it by chance
 };
 IngredientKind kind_of_ingredient(std::string_view name);
 std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind);
 
-// Returns "a crash during a save".
+// Returns a phrase for an ingredient, such as "a crash during a save" for "crash_during_save".
 std::string ingredient_words(std::string_view name);
-// Returns the words of the few that tell a reader most.
+// Returns phrases for the ingredients that tell a reader most: options, operations, and features,
+// and then circumstances until there are three phrases.
 std::vector<std::string> telling_words(const Ingredients& ingredients);
 
 }  // namespace whitewater::scenarios

@@ -26,7 +26,8 @@ class IngredientReader {
             read_raft(event(seq));
             if (traits_.has_own_state) read_moment_of_crash(event(seq));
         }
-        if (servers_.size() == 1) note("one_voter");  // its trace needs no `members`
+        // A trace of one server may lack a `members` event.
+        if (servers_.size() == 1) note("one_voter");
         return {seen_.begin(), seen_.end()};
     }
 
@@ -34,7 +35,7 @@ class IngredientReader {
     struct Server {
         std::uint64_t saving = 0;  // the token of its last write, until that is durable
         std::uint64_t starts = 0;
-        Time answered = Time::never();  // a client, for the last time
+        Time answered = Time::never();  // when it last answered a client
         Time stalled_until{};
     };
 

@@ -7,17 +7,18 @@ namespace whitewater::scenarios {
 
 struct Rate {
     std::uint64_t runs = 0;
-    std::uint64_t of = 0;  // 0: unknown
+    std::uint64_t of = 0;  // the number of all runs, of which `runs` were hits; 0: unknown
     friend bool operator==(const Rate&, const Rate&) = default;
 };
 
-// How clear a rise must be.
+// The thresholds above which a higher failure rate counts as a real increase.
 struct Rise {
-    double factor = 1;  // a long search can prove a rise that is too small to matter
-    double chance = 0;  // of so large a difference, if nothing has changed
+    double factor = 1;  // the new rate must exceed the old one by this factor
+    double chance = 0;  // the significance level: the p-value must be below it
 };
 
-// Returns false if a rate is unknown.
+// Returns true if `now` is significantly higher than `before`, by Fisher's exact test. Returns
+// false if either rate is unknown.
 bool has_risen(Rate before, Rate now, Rise least);
 
 }  // namespace whitewater::scenarios

@@ -1,4 +1,4 @@
-// Makes one finding after the other known, until the run has none left.
+// Repeats a failed run with one more of its findings excused each time, until none is left.
 #include "scenarios/failure/cause/separation.hpp"
 
 #include <algorithm>
@@ -15,20 +15,23 @@ bool has_id(const RunResult& result, const std::string& id) {
                        [&id](const Finding& each) { return each.id == id; });
 }
 
-// Returns the run with its findings of this ID excused, but without what may follow from them.
+// Returns the run with the findings of this ID excused. Their consequences stay, because only a
+// repetition can identify those.
 ObservedRun without_id(ObservedRun run, const std::string& id) {
     ignore_known(run.result, {id});
     return run;
 }
 
-// Returns false if a repetition could show nothing new: the run has no other finding, and either
-// can't go on or needn't.
+// Returns true if repeating the run could reveal more. `rest` is its result with the latest symptom
+// excused. If no finding is left, only Reach::whole_run looks further. If the excused finding ended
+// the run, a repetition would end there, too.
 bool is_worth_repeating(const RunResult& rest, Reach reach) {
     return rest.findings.empty() ? reach == Reach::whole_run : !was_ended_by_known(rest);
 }
 
-// Once logs have diverged, a cluster may quarrel for millions of events, and the judge excuses
-// nearly all of it. So only a run that has done no such harm goes on without a limit.
+// Returns the limit of events for a repetition. Once logs have diverged, servers may reject each
+// other's entries for millions of events, and the judge excuses nearly all of it. So a repetition
+// is unlimited only if the run has no harm that leads to diverged state.
 std::uint64_t events_to_repeat(const RunResult& result, Reach reach) {
     if (reach == Reach::as_run) return result.figures.records + 1'000;
     const auto diverges = [](const Finding& each) {
@@ -41,7 +44,8 @@ std::uint64_t events_to_repeat(const RunResult& result, Reach reach) {
                : UINT64_MAX;
 }
 
-// Our own limit is no finding about the Raft.
+// Repeats the run. If it reaches the limit of `events`, this drops the resulting "undecided"
+// finding, which says nothing about the Raft.
 ObservedRun repeated(const Repetition& repeat, const std::set<std::string>& known,
                      std::uint64_t events) {
     ObservedRun run = repeat(known, events);
@@ -60,7 +64,8 @@ void add_consequences(const RunResult& result, std::vector<FailedRun>& failures)
                 failure.signs.later.insert(each.finding.id);
 }
 
-// `before` has the failure, and in `after`, its symptom is known.
+// Returns the worst finding of a failure: its symptom or one of its consequences. `before` is the
+// run with the failure, and `after` is the same run with the symptom excused.
 const Finding& worst_of(const Signs& signs, const RunResult& before, const RunResult& after) {
     return *std::find_if(before.findings.begin(), before.findings.end(), [&](const Finding& each) {
         return each.id == signs.symptom ||
@@ -68,8 +73,8 @@ const Finding& worst_of(const Signs& signs, const RunResult& before, const RunRe
     });
 }
 
-// A repetition can lack a finding without any excuse, for example if the Raft keeps state between
-// runs. That finding was still seen.
+// Adds a failure for each finding of the original run that no failure covers yet. A repetition can
+// lose a finding without excusing it, for example if the Raft keeps state between runs.
 void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
     std::set<std::string> listed;
     for (const FailedRun& each : failures) listed.merge(ids_of(each));
@@ -85,11 +90,11 @@ void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
 std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& repeat, Reach reach) {
     std::vector<FailedRun> failures;
     std::set<std::string> known;
-    std::set<std::size_t> outranked;  // the positions of those that a later one hides
+    std::set<std::size_t> outranked;  // indexes of failures that a later, worse one hides
     std::uint64_t events = UINT64_MAX;
     for (ObservedRun now = run; !now.result.findings.empty() && !is_inconclusive(now.result);) {
         const std::string symptom = symptom_in(now.result);
-        // A run that is vacuous without its failures has no further one.
+        // If the run is only vacuous once its failures are excused, that is no further failure.
         if (!known.empty() && now.result.verdict == Verdict::vacuous) break;
         const auto was_there = [&run](const Finding& each) { return has_id(run.result, each.id); };
         if (reach == Reach::as_run &&
@@ -113,7 +118,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
         now = std::move(next);
     }
     if (!failures.empty()) add_unexplained(run, failures);
-    // The worst finding of the run needs no help to show.
+    // The run's worst finding sets the verdict even if nothing is excused.
     for (FailedRun& each : failures)
         if (each.finding.id == run.result.findings.front().id) each.behind.clear();
     return failures;

@@ -17,21 +17,22 @@ namespace whitewater::scenarios {
 
 struct ObservedRun {
     RunResult result{};
-    Ingredients ingredients{};  // up to its earliest finding
+    Ingredients ingredients{};  // what the run had up to its earliest finding
 };
 
 // Repeats the run with these IDs as further known findings, and with no more than this many events.
 using Repetition =
     std::function<ObservedRun(const std::set<std::string>& known, std::uint64_t events)>;
 
+// How far failures_in() looks.
 enum class Reach : std::uint8_t {
-    as_run,     // until each finding of the run is accounted for
-    whole_run,  // also those that it would have had if no finding had cut it short
+    as_run,     // stop once each finding of the original run belongs to a failure
+    whole_run,  // also look for failures after the finding that ended the original run
 };
 
-// Returns the failures in the order in which they began. Each has its finding, its signs, and what
-// it is behind. The last call of `repeat` is the run that got furthest. If `repeat` is empty,
-// nothing follows from anything, so each ID is a failure.
+// Returns the separate failures of a run in the order in which they began, with `finding`, `signs`,
+// and `behind` filled in. The last call of `repeat` is the run that got furthest. If `repeat` is
+// empty, consequences can't be identified, so each finding ID becomes a failure of its own.
 std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& repeat, Reach reach);
 
 }  // namespace whitewater::scenarios

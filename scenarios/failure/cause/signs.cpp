@@ -23,8 +23,9 @@ bool is_broken_rule(const std::string& symptom) {
     return check && !is_property(*check);
 }
 
-// Within one instant, the checks report in no useful order. A store that loses an entry goes before
-// the rule that notices the loss, and a rule goes before what it can break.
+// Several findings of one instant are reported in no useful order, so this puts causes first. A
+// store that loses an entry comes before the rule that notices the loss, and a broken rule comes
+// before the properties that it can break.
 const Finding& earliest_finding(const RunResult& result) {
     const auto order = [](const Finding& each) {
         return std::tuple(each.at, each.name != "storage", !is_broken_rule(each.id), each.event);
@@ -58,7 +59,8 @@ Signs within(const Scenario& scenario, const Finding& finding, Signs signs) {
     return {fmt::format("{} in {:016x}", signs.symptom, hash_text(print(scenario_of(steps))))};
 }
 
-// A journal of format 1 has signatures instead of IDs, and those have spaces of their own.
+// Looks for the exact form of the suffix, because a journal of format 1 has signatures instead of
+// IDs, and a signature may contain " in ", too.
 std::string id_in(const std::string& symptom) {
     const std::size_t start = symptom.rfind(" in ");
     const bool has_steps =

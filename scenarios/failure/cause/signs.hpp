@@ -1,4 +1,4 @@
-// The signs of a failure, by which its cause is recognized.
+// The pattern of a failure, by which runs with the same cause are recognized.
 //
 // A run ends with a lost write. But earlier, n2 sent a vote that wasn't on its disk, and the judge
 // says that the loss follows from it. So the unsaved vote is the symptom, as in all runs in which
@@ -14,12 +14,13 @@ namespace whitewater::scenarios {
 
 struct Signs {
     std::string symptom{};          // the ID of the finding with which the failure began
-    std::set<std::string> later{};  // the IDs of those that follow from it
+    std::set<std::string> later{};  // the IDs of the findings that follow from the symptom
     Ingredients ingredients{};
-    std::uint64_t events = 0;  // of the run; a short one is quick to shrink
+    std::uint64_t events = 0;  // the length of the run; a short one is quick to shrink
 };
 
-// Returns true if the symptom is a broken rule, which names the wrong decision itself.
+// Returns true if the symptom is the ID of a broken Raft rule, such as an unsaved vote. Returns
+// false for a broken property, such as two leaders, and for all other findings.
 bool is_broken_rule(const std::string& symptom);
 
 // Returns the finding that came first. REQUIRES: the run has one.
@@ -28,16 +29,18 @@ inline std::string symptom_in(const RunResult& result) {
     return earliest_finding(result).id;
 }
 
-// Returns what the run had up to that finding, and its settings. `guest` is null for our Raft.
+// Returns the ingredients of the run up to its earliest finding, and those of its settings. `guest`
+// is null for our Raft.
 Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
                            const GuestRaft* guest);
 
 // Returns true if the finding is about what its scenario expects, and not about a check.
 bool is_about_steps(const Finding& finding);
-// `expect leaders = 1` has the same ID in each scenario, but means something else. So if the
-// failure began with such a finding, this adds the scenario's steps to the symptom.
+// Returns `signs`, with a hash of the scenario's steps appended to the symptom if the failure began
+// with a failed step. `expect leaders = 1` has the same ID in every scenario, but its failures in
+// two scenarios are unrelated.
 Signs within(const Scenario& scenario, const Finding& finding, Signs signs);
-// Returns the symptom without that addition.
+// Returns the finding ID in a symptom, without the hash of steps that within() may have appended.
 std::string id_in(const std::string& symptom);
 
 }  // namespace whitewater::scenarios

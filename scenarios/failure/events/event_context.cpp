@@ -24,7 +24,8 @@ void EventContext::follow(const sim::Trace& trace) {
     }
 }
 
-// One sync may end several writes, and its event has the token of the last one.
+// Matches each `persisted` event with the write that it completes. One sync may complete several
+// writes, and its event has the token of the last one.
 inline void EventContext::follow_writes(const sim::Record& record) {
     auto& writes = servers_[record.node.value].writes;
     if (record.kind == sim::Kind::boot) writes.clear();

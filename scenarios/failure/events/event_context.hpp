@@ -15,7 +15,7 @@ namespace whitewater::scenarios {
 class EventContext {
   public:
     struct Request {
-        sim::Seq seq = 0;  // its text says what was asked
+        sim::Seq seq = 0;  // the event whose text describes the request
         NodeId client;
     };
     // The write that an event `persisted` ends, or the first entry that a truncation removes.
@@ -28,10 +28,11 @@ class EventContext {
     // Follows the records that `trace` holds. REQUIRES: they continue those of the last call.
     void follow(const sim::Trace& trace);
 
-    // These return null if the trace doesn't tell.
+    // These return the request of an operation, and the subject of an event, or null if the trace
+    // lacks it.
     const Request* request_of(OperationId operation) const;
     const Subject* subject_of(sim::Seq seq) const;
-    // Returns the operation in an entry, or none.
+    // Returns the client operation in the entry, or OperationId{} if it has none.
     OperationId operation_in(std::uint64_t index, std::uint64_t term) const;
     // Returns the first event of the liveness phase, or a number above all events.
     sim::Seq liveness_phase() const { return liveness_phase_; }
@@ -39,7 +40,7 @@ class EventContext {
   private:
     struct Server {
         std::deque<std::pair<std::uint64_t, Subject>> writes;  // unfinished, with their tokens
-        std::vector<Subject> terms;                            // the first entry of each in its log
+        std::vector<Subject> terms;  // the first entry of each term in its log
     };
     void follow_writes(const sim::Record& record);
     void follow_log(const sim::Record& record);

@@ -104,14 +104,15 @@ constexpr std::array phrases = {
     EventPhrase{"violation", Importance::milestone, "VIOLATION {text}", "violation of {text}"},
 };
 
-// Take the place of "apply" if the entry has no effect. Their `kind` is the word for the reason.
+// Phrases that replace "apply" for an entry without effect. Their `kind` names the reason.
 constexpr std::array skips = {
     EventPhrase{"duplicate", Importance::standard, "{node} skips {entry} as a retry"},
     EventPhrase{"outdated", Importance::standard, "{node} skips {entry} as an old retry"},
     EventPhrase{"expired", Importance::standard, "{node} skips {entry}: its session has expired"},
 };
 
-// Take the place of the phrase of their kind, for one label, or for a hidden log.
+// Phrases that replace the usual one of a kind: for one label ("crash killed"), or for a Raft whose
+// log is hidden ("hidden commit").
 constexpr std::array label_phrases = {
     EventPhrase{"hidden recovered", Importance::minor, "{node} begins to recover"},
     EventPhrase{"hidden commit", Importance::minor, "{node} reports the commit index {a}"},

@@ -8,10 +8,10 @@ namespace whitewater::scenarios {
 
 // Decides at which level of detail events of a kind are shown.
 enum class Importance : std::uint8_t {
-    milestone,        // always
+    milestone,        // shown at every level
     standard,         // at the standard level
-    unless_repeated,  // likewise, but not if an equal message was sent before, as in a heartbeat
-    with_peer,        // likewise, but only if it names a peer, which a cleared vote does not
+    unless_repeated,  // at the standard level, unless it repeats a message, as heartbeats do
+    with_peer,        // at the standard level, if it names a peer; a cleared vote names none
     minor,            // only among all events, because other events imply it
 };
 
@@ -24,9 +24,9 @@ struct EventPhrase {
     std::string_view kind;  // its name in the schema, with _ instead of spaces
     Importance importance = Importance::standard;
     std::string_view words;
-    // The same as a sentence, for a place that has room for one; empty if `words` is one already.
-    // It also uses {content} (of a message), {held} (the operation in the entry), {removed} (the
-    // first truncated entry), {offset} (of a clock), and {label_meaning} and {b_meaning}.
+    // A full sentence for places with more room; empty if `words` is a sentence already. It may
+    // also use {content} (of a message), {held} (the operation in the entry), {removed} (the first
+    // truncated entry), {offset} (of a clock), {label_meaning}, and {b_meaning}.
     std::string_view sentence{};
 };
 

@@ -11,8 +11,8 @@ namespace {
 
 using Answer = Script::Answer;
 
-// Lets the mistake take effect: a promise arrives, and a client gets its answer. Meanwhile, the
-// entry must reach neither another server nor the culprit's disk.
+// Adds steps that let the broken rule take effect: the unsafe message arrives, and a client gets
+// its answer. Meanwhile, they may keep the entry from other servers and from the culprit's disk.
 void let_it_spread(const Past& past, Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = past.position.leader;
@@ -25,7 +25,8 @@ void let_it_spread(const Past& past, Script& script) {
         script.wait_up_to(script.trip());
 }
 
-// The followers have a new entry only in memory, and must answer an append after a lost one.
+// Adds steps in which followers with slow disks must answer an append after a lost one, while a new
+// entry is only in their memory. Then they restart, and the leader is isolated.
 void outrun_the_disks(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeSet followers = script.servers() - NodeSet::of(leader);
@@ -42,7 +43,8 @@ void outrun_the_disks(Script& script) {
     script.wait(script.timeout() * 2);
 }
 
-// Takes away what isn't durable, and the servers that have the entry. The others elect a leader.
+// Adds steps that restart servers to drop unsynced data, and then elect a leader among servers that
+// lack the entry at risk, as far as possible.
 void elect_without_holders(const Past& past, Script& script) {
     const Draws draws = script.draw();
     const NodeSet lacking = script.servers() - past.holders - NodeSet::of(past.position.leader);
@@ -62,7 +64,8 @@ void elect_without_holders(const Past& past, Script& script) {
     script.position.replicate(group);
 }
 
-// The culprit and a rival each work with the voters that they believe in.
+// Adds steps for a split brain: first the culprit leads and writes with a majority of the voters
+// that it knows, and then a rival does so with the other servers.
 void let_both_sides_serve(const Past& past, Script& script) {
     const Position& position = past.position;
     const NodeSet side = script.filled(NodeSet::of(past.culprit), position[past.culprit].voters,
@@ -78,7 +81,8 @@ void let_both_sides_serve(const Past& past, Script& script) {
     }
 }
 
-// An earlier leader still answers reads.
+// Adds steps that isolate an earlier leader, write through the current one, and then read from the
+// earlier one.
 void read_behind_the_leader(const Past& past, Script& script) {
     const NodeSet leader = NodeSet::of(past.position.leader);
     const NodeId stale = script.one_of((past.leaders | past.involved) - leader);

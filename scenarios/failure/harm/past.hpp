@@ -11,17 +11,21 @@
 namespace whitewater::scenarios {
 
 struct Past {
-    // Its steps end right after the finding, and further steps change nothing before that.
+    // The steps up to right after the finding. Appending steps doesn't change the run before that
+    // point.
     Scenario scenario;
-    std::uint32_t first_idle_client = 1;  // no step uses this one, or the later ones
+    std::uint32_t first_idle_client = 1;  // this client and all higher ones are unused so far
     Position position;
     NodeSet involved{};
-    NodeId culprit{};   // the server that broke the rule
-    NodeSet holders{};  // of the finding's entry on disk, or else of the culprit's last one
-    NodeSet leaders{};  // by their own belief
+    NodeId culprit{};  // the server that broke the rule
+    // The servers that have the entry at risk on disk: the finding's entry, or else the culprit's
+    // last one.
+    NodeSet holders{};
+    NodeSet leaders{};  // the servers that believe that they lead
 };
 
-// Returns nullopt if the language can't express the run.
+// Returns the run up to the finding as plain steps, with the servers' state at that moment. Returns
+// nullopt if the scenario language can't express the run.
 std::optional<Past> past_of(const Scenario& scenario, const sim::Trace& trace,
                             const Finding& finding);
 

@@ -1,4 +1,4 @@
-// Decides which past to continue next, and which harm to keep.
+// Decides which run with a broken rule to continue next, and which harm to keep.
 #include "scenarios/failure/harm/search.hpp"
 
 #include <algorithm>
@@ -21,7 +21,7 @@ constexpr std::uint64_t runs_per_round = 32;
 constexpr std::uint64_t futures_per_past = 16;
 // After harm that no client has seen, the search goes on for this many runs.
 constexpr std::uint64_t runs_for_clearer_harm = 600;
-// A Raft that has diverged may flood the network.
+// The limit of events for each run of the search, because a diverged Raft may flood the network.
 constexpr std::uint64_t most_events_of_a_future = 100'000;
 
 // How well a finding convinces, from least to most.
@@ -38,7 +38,8 @@ Clarity clarity_of(const Finding& finding) {
     return has_stopped ? Clarity::stop : Clarity::no_harm;
 }
 
-// Returns true if a rule that doesn't follow from a known one has put the same entry at risk.
+// Returns true if an earlier broken rule, other than the one under search and its consequences,
+// concerns an entry of the harm. Then that other rule may be to blame.
 bool has_other_cause(const Finding& harm, const RunResult& result) {
     return std::any_of(result.findings.begin(), result.findings.end(), [&](const Finding& other) {
         return other.gravity == raft::Gravity::hazard && other.event <= harm.event &&
@@ -47,9 +48,10 @@ bool has_other_cause(const Finding& harm, const RunResult& result) {
     });
 }
 
-// Returns the clearest harm that follows from `word`, or null.
+// Returns the clearest harm that follows from the known finding `word`, or null.
 const Finding* harm_in(const RunResult& result, const std::string& word) {
-    if (has_forgetful_start(result)) return nullptr;  // that can harm any Raft
+    // A server that returns without its disk can harm any Raft.
+    if (has_forgetful_start(result)) return nullptr;
     for (const ExcusedFinding& each : result.excused)
         if (each.finding.gravity == raft::Gravity::harm && has_other_cause(each.finding, result))
             return nullptr;
@@ -60,7 +62,8 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
         if (each.word == word &&
             raft::check_named(each.finding.name) == raft::Check::leader_completeness)
             last = std::min(last, each.finding.event);
-    // After the harm of another bug, the run proves nothing, and its report would tell that harm.
+    // Ignore harm that comes after the harm of another bug. It proves nothing about this rule, and
+    // the report would describe the other bug.
     for (const Finding& each : result.findings)
         if (each.gravity == raft::Gravity::harm && each.event != 0)
             last = std::min(last, each.event);
@@ -80,7 +83,8 @@ class HarmSearch {
             scenario.setup.raft.audit = false;  // it would end each run before the harm
             scenario.setup.must.reset();
         }
-        // The hazard needs no other features, and they could bring in another bug.
+        // Don't use optional features that the failing scenario lacks. The broken rule doesn't need
+        // them, and they could trigger another bug.
         const std::set<Feature> used = features_of(question_.failing.back());
         if (!used.contains(Feature::joint_consensus) && !used.contains(Feature::membership) &&
             !used.contains(Feature::learners))
@@ -103,7 +107,7 @@ class HarmSearch {
     }
 
   private:
-    // A run with a broken rule.
+    // A run with a broken rule, from which the search can try other continuations.
     struct Lead {
         Scenario scenario;
         Finding finding;
@@ -130,7 +134,7 @@ class HarmSearch {
         try_all(std::move(others), {});
     }
 
-    // Returns a failing scenario with another seed, or a new game with the settings that it needs.
+    // Returns a failing scenario with another seed, or a new opponent's game with similar settings.
     Scenario other_run(const Draws& draws) const {
         const std::uint64_t seed = draws["seed"].between(1, 1'000'000'000);
         Scenario other = question_.failing[draws.index_below(question_.failing.size())];
@@ -146,7 +150,8 @@ class HarmSearch {
         setup.raft.session_expiry = 0;
         setup.timeout = setup.attempt * 3;
         if (setup.machines() < 16) setup.nodes = draws["nodes"].any_of({3U, 3U, 4U, 5U, 5U});
-        // Without these, a server with a stale log or term gets further.
+        // Without pre-vote, check-quorum, or batching, a server with a stale log or term gets
+        // further.
         const auto may_drop = [&](Feature feature) {
             return !question_.missing.contains(feature) && draws[row_of(feature).word].one_in(2);
         };
@@ -157,7 +162,8 @@ class HarmSearch {
         return game_of_opponent(draws, setup, question_.missing);
     }
 
-    // Rules that break after `since` are new leads.
+    // Runs the scenarios, and notes their harm. Each rule that breaks after `since` becomes a new
+    // lead.
     void try_all(std::vector<Scenario> scenarios, Time since) {
         std::erase_if(scenarios, [&](const auto& each) { return !executor_.is_applicable(each); });
         std::size_t next = 0;
@@ -173,8 +179,9 @@ class HarmSearch {
         const Finding* harm = harm_in(result, question_.word);
         if (harm == nullptr) return;
         const Clarity clarity = clarity_of(*harm);
-        // Logs that a scenario hands out leave the doubt whether Raft can get there, and a second
-        // broken rule leaves the doubt which one is to blame.
+        // Prefer a run without initial logs and without a second broken rule. With initial logs, a
+        // reader may doubt that Raft can reach that state. With a second rule, it is unclear which
+        // is to blame.
         const bool is_pure =
             scenario.setup.logs.empty() &&
             std::none_of(result.findings.begin(), result.findings.end(), [&](const Finding& each) {
@@ -189,7 +196,8 @@ class HarmSearch {
         if (clarity == Clarity::broken_property) leads_.push_front({scenario, *harm});
     }
 
-    // A consequence is closer to the harm than the hazard itself, so it goes first.
+    // Queues the run's broken rules as leads. A rule that broke as a consequence of the searched
+    // one is closer to the harm, so it goes to the front.
     void note_leads(const Scenario& scenario, const RunResult& result, Time since) {
         constexpr std::size_t most_leads = 8;
         for (const ExcusedFinding& each : result.excused) {
@@ -209,7 +217,8 @@ class HarmSearch {
     std::uint64_t last_run_;
     std::deque<Lead> leads_;
     HarmAnswer answer_;
-    std::pair<Clarity, bool> best_{};  // of its harm; see note_harm()
+    // The best harm so far: its clarity, and `is_pure` of note_harm().
+    std::pair<Clarity, bool> best_{};
 };
 
 // Shows a shrinker only the harm that follows from a hazard.
@@ -225,7 +234,8 @@ class HarmExecutor final : public Executor {
             if (const Finding* harm = harm_in(result, word_)) {
                 seen.findings = {*harm};
                 seen.verdict = harm->verdict;
-                // The shrinker looks at the hazards, and at wrong answers.
+                // Keep the broken rules and the other consequences, because the shrinker compares
+                // them, too.
                 for (const ExcusedFinding& each : result.excused)
                     if (each.word == word_) seen.findings.push_back(each.finding);
                 for (const Finding& each : result.findings)

@@ -1,9 +1,10 @@
-// Searches the futures of a broken rule for the harm that it leads to.
+// Searches for a run in which a broken rule, such as an unsaved vote, leads to real harm.
 //
-// A maintainer shrugs at a broken rule, and fixes a lost write. Random runs rarely get from the one
-// to the other, because Raft repairs most damage within a heartbeat. So the search keeps the run up
-// to the finding, and tries other steps from there on. Each further rule that breaks on the way
-// is a new start. Not every breach can do harm, so it also looks for other runs with the finding.
+// A maintainer may dismiss a broken rule, but will fix a lost write. Random runs rarely get from
+// one to the other, because Raft repairs most damage within a heartbeat. So the search keeps the
+// run up to the finding, and tries other steps from there. If another rule breaks on the way, it
+// continues from that point, too. Not every breach can do harm, so it also looks for other runs
+// with the finding.
 //
 // Harm counts only if it follows from this rule, in the sense of `--known`. So a second bug of the
 // same Raft isn't taken for a consequence.
@@ -23,14 +24,14 @@ namespace whitewater::scenarios {
 // Returns true if the ID is that of a rule which can lead to harm.
 bool may_lead_to_harm(std::string_view id);
 
-// Returns the word for `--known` that names the finding. Advice is a harmless case of its rule, so
-// it stands for the whole rule.
+// Returns the word with which `--known` excuses the finding: its ID or, for advice, the name of its
+// check. Advice is a harmless case of a rule, so the search must cover the whole rule.
 std::string hazard_word(const Finding& finding);
 
 struct HarmQuestion {
-    std::string word;               // see hazard_word()
+    std::string word;               // the broken rule, as hazard_word() names it
     std::vector<Scenario> failing;  // each has the finding with its seed; the longest is last
-    std::set<Feature> missing{};    // those that the Raft lacks
+    std::set<Feature> missing{};    // the features that the Raft lacks
     std::uint64_t most_runs = 20'000;
 };
 
@@ -40,8 +41,9 @@ struct HarmAnswer {
     Cutoff cutoff = Cutoff::none;
 };
 
-// Returns the first harm that a client sees. If none follows soon after other harm, returns that.
-// REQUIRES for both: the executor's runs have `word` among their known findings.
+// Searches for harm that follows from the rule. It prefers harm that a client sees, and returns
+// other harm if that doesn't turn up soon. REQUIRES, as does shrink_harm(): the executor's runs
+// have `word` among their known findings.
 HarmAnswer search_harm(const HarmQuestion& question, Executor& executor);
 // Returns the shortest run in which the same harm, or one that a client sees, follows from `word`.
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor);

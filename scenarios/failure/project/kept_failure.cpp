@@ -40,7 +40,8 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
     });
 }
 
-// Version 0.3 wrote one symptom for several IDs of a stall.
+// Adds the IDs that a stall may have today to a cause from version 0.3, which used one ID for
+// several kinds of stalls.
 void add_variants_of_stalls(Cause& cause) {
     if (cause.symptoms.contains("recovery.no_leader"))
         cause.symptoms.insert("recovery.no_leader_in_change");
@@ -60,9 +61,9 @@ std::set<std::string> folders_in(const std::string& parent) {
     return folders;
 }
 
-// A known failure that seems gone excuses nothing, so the search would call its runs new. After an
-// unrelated fix, a stall of hashicorp/raft returned with only one seed in 250. So known failures
-// get more seeds, from a supply that they share.
+// Returns the factor by which a known failure gets more seeds. If its retry doesn't reproduce it,
+// it excuses nothing, and the search reports its runs as new. After an unrelated fix, a stall of
+// hashicorp/raft returned with only one seed in 250. The factor falls as the known failures grow.
 std::uint64_t patience_with_known(const Project& project) {
     return std::clamp<std::uint64_t>(150 / project.known.size(), 1, 15);
 }
@@ -95,7 +96,8 @@ Result<KeptExample> read_example(const std::string& folder) {
     KeptExample example{folder};
     if (const auto errors = read_finding(files, example); !errors.empty()) return errors;
     std::vector<const char*> names{failure_files::scenario};
-    // Without the steps before it, a step may fail with any Raft.
+    // Don't use the shrunk scenario if a step failed. Shrinking removed earlier steps, and without
+    // those, the step may fail with any Raft.
     if (files.has(failure_files::shrunk) && !is_about_steps(example.finding))
         names.insert(names.begin(), failure_files::shrunk);
     for (const char* name : names) {

@@ -18,13 +18,13 @@ inline constexpr const char* kept_failures_folder = "whitewater/failures";
 struct KeptExample {
     std::string folder{};
     Finding finding{};
-    std::string raft{};             // with which it was found; empty: ours
+    std::string raft{};             // the Raft with which it was found; empty for our own
     SavedOptions options{};         // only `known`, `strict`, and `fail_on`
-    std::vector<Scenario> forms{};  // the shortest first, with the options of the project
-    std::optional<Cause> cause{};   // only a search can tell
+    std::vector<Scenario> forms{};  // its shrunk and original scenario, with the project's options
+    std::optional<Cause> cause{};   // nullopt unless a search has determined it
     std::uint64_t patience = 1;     // multiplies the number of other seeds that it gets
-    std::string symptom{};          // empty if no judge has said what `finding` follows from
-    OptionValues defaults{};        // of its adapter, when it was found
+    std::string symptom{};          // the ID with which the failure began; empty if unknown
+    OptionValues defaults{};        // the defaults of the adapter's options when it was found
 
     // Adds what the example needs to fail, to RunOptions or SavedOptions.
     template <class Options>
@@ -38,11 +38,11 @@ struct KeptExample {
 struct KeptFailure {
     std::string folder{};
     std::vector<KeptExample> examples{};
-    std::optional<Project::Known> entry{};  // nullopt: it must pass
+    std::optional<Project::Known> entry{};  // its [[known]] entry; nullopt: it counts as fixed
 };
 
 Result<KeptExample> read_example(const std::string& folder);
-// Returns those in the project's folder of failures, and those that its entries name.
+// Returns the failures in whitewater/failures, and those that [[known]] entries name elsewhere.
 Result<std::vector<KeptFailure>> read_kept_failures(const Project& project);
 // Returns the wrong settings, and the options and failures that don't fit this Raft. `guest` is
 // null for ours.

@@ -1,4 +1,4 @@
-// Looks for a kept failure in its own scenarios, and notes whatever else goes wrong in them.
+// Reruns the scenarios of a kept failure, and also notes any other failure that they show.
 #include "scenarios/failure/project/retrial.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +13,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// A mended failure gets all of these in each test, so a long scenario gets fewer.
+// The limits for trying other seeds. A fixed failure uses them up in every test, so a long scenario
+// gets fewer seeds.
 constexpr std::uint64_t most_other_seeds = 200;
 constexpr std::uint64_t events_of_other_seeds = 200'000;
 
@@ -65,8 +66,8 @@ class Retrier {
         JudgedRun run = venue_.judge(form, result);
         std::erase_if(run.failures, [this](const auto& each) { return !counts(each.finding); });
         for (const FailedRun& each : run.failures) recognize(each, result);
-        // Without a feature that its cause needs, the same symptom is new only if the cause is
-        // gone.
+        // A lookalike has the kept symptom, but lacks a feature that the kept cause needs. It is
+        // reported only if no other run shows the kept cause.
         const bool is_lookalike = example_.cause && !trial_.cause && run.failures.size() == 1 &&
                                   example_.cause->symptoms.contains(run.failures[0].signs.symptom);
         if (is_lookalike && !lookalike_) lookalike_ = run;
@@ -74,7 +75,8 @@ class Retrier {
             trial_.runs.push_back(std::move(run));
     }
 
-    // The steps of a shrunk scenario only fit its own run. So it means nothing if one fails.
+    // Returns false for a failed step, unless that is the kept failure. The steps of a shrunk
+    // scenario fit only its original run, so they may fail with other seeds or other code.
     bool counts(const Finding& finding) const { return !is_about_steps(finding) || is_it(finding); }
 
     bool is_it(const Finding& finding) const {
@@ -87,8 +89,8 @@ class Retrier {
                (example_.cause && example_.cause->symptoms.contains(finding.id));
     }
 
-    // Notes the cause if this failure is the kept one. It has to begin as that did: the same harm
-    // after another broken rule is another bug.
+    // Records the cause if this failure is the kept one. It must begin with the same finding,
+    // because the same harm after another broken rule is another bug.
     void recognize(const FailedRun& failure, const RunResult& result) {
         const Signs& signs = failure.signs;
         const auto begins_it = [&](const Finding& each) {
@@ -104,7 +106,8 @@ class Retrier {
         trial_.cause = cause;
     }
 
-    // Returns true if a word of --known has ended the run, or has excused the kept finding.
+    // Returns true if --known has ended the run or excused the kept finding, so that the run can't
+    // show whether the failure is fixed.
     bool hides_it(const RunResult& result) const {
         return was_ended_by_known(result) ||
                std::any_of(result.excused.begin(), result.excused.end(),
@@ -117,13 +120,13 @@ class Retrier {
     RunResult first_pass_;
     std::optional<JudgedRun> lookalike_;
     std::set<std::set<std::string>> ways_;  // the IDs of each run that has failed
-    std::uint64_t events_ = 0;              // of the last run
+    std::uint64_t events_ = 0;              // the number of events of the last run
 };
 
 }  // namespace
 
 JudgedRun Venue::judge(const Scenario& scenario, const RunResult& result) const {
-    // A repetition has the same events as far as they matter, so one recording serves all.
+    // The repetitions have the same events up to each finding, so one recording serves for all.
     const sim::Trace trace = executor({})->record(scenario);
     const auto observed = [&](const RunResult& run) -> ObservedRun {
         if (run.findings.empty()) return {run};

@@ -12,41 +12,43 @@
 
 namespace whitewater::scenarios {
 
+// A run, with its findings divided into separate failures.
 struct JudgedRun {
     Scenario scenario{};
     RunResult result{};
     std::vector<FailedRun> failures{};
 };
 
-// Where the runs of a retrial take place.
+// The means to run a kept failure again: an executor, and the Raft under test.
 struct Venue {
     // Returns an executor that has these IDs as further known findings.
     std::function<std::unique_ptr<Executor>(const std::set<std::string>&)> executor;
     const GuestRaft* guest = nullptr;  // null: our Raft
-    // Gets the number of runs that may follow, if the first one doesn't have the failure.
+    // Called with the number of runs that may follow, if the first run doesn't show the failure.
     std::function<void(std::size_t)> announce_more = [](std::size_t) {};
 
     // Returns the run with its separate failures.
     JudgedRun judge(const Scenario& scenario, const RunResult& result) const;
 };
 
+// The result of running a kept failure again.
 struct Retrial {
-    // A run for each way of failing, or else one that hasn't failed.
+    // One run for each distinct set of finding IDs, or the first run if none has failed.
     std::vector<JudgedRun> runs{};
     std::optional<Cause> cause{};  // nullopt: no run has failed as the example did
-    Finding finding{};             // of the run that has
-    bool has_passed = false;       // in any run; if not, another failure may hide the kept one
+    Finding finding{};             // the finding of the run that failed as the example did
+    bool has_passed = false;  // some run passed; if none did, another failure may hide the kept one
 };
 
-// Runs each form, and then the shortest with other seeds, until one fails as the example did. A
-// change of the code may only have moved the failure.
+// Runs the example's scenarios, and then the shortest with other seeds, until one fails as the
+// example did. The other seeds matter because a change of the code may only have moved the failure.
 Retrial try_again(const KeptExample& example, const Venue& venue);
 
-// Returns what a run says in place of a finding that is known.
+// Returns the exemption that replaces a finding which has the cause of a known failure.
 Exemption exemption_for(const Finding& finding, const KeptFailure& known);
 // Turns a failed run into one that the known failure has ended: it neither passes nor fails.
 void end_by_known(RunResult& result, const KeptFailure& known);
-// Does the same for any failure that is excused. The words name it.
+// Like end_by_known(), but for any excused failure. `failure` names it in the message.
 void end_by(const std::string& failure, RunResult& result);
 
 }  // namespace whitewater::scenarios

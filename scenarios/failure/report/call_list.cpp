@@ -23,9 +23,9 @@ namespace {
 constexpr std::size_t largest_call_list = 64'000;  // in bytes
 constexpr std::size_t longest_call_line = 240;
 constexpr std::size_t largest_call = 1'500;   // in bytes
-constexpr std::size_t largest_cause = 6'000;  // the same for the call of the cause
-constexpr std::size_t neighbors = 4;          // of the cause, on each side, at its server
-constexpr std::size_t gap_size = 70;          // of a line about calls that aren't listed
+constexpr std::size_t largest_cause = 6'000;  // in bytes, for the call that caused the failure
+constexpr std::size_t neighbors = 4;  // calls of the same server to keep before and after the cause
+constexpr std::size_t gap_size = 70;  // bytes of a line that says how many calls were left out
 
 // Returns whether the event is part of the story, but no action of a Raft.
 bool is_between_calls(const sim::Record& event) {
@@ -39,14 +39,16 @@ bool is_between_calls(const sim::Record& event) {
            step_kind == kv::StepKind::elect;
 }
 
-// Returns whether an event at a server with our own Raft says more than the others of its call.
+// Returns true if an event at a server with our Raft is listed as an action of its call. Disk
+// events are left out, and so are vote_sent and ack_sent, which repeat a send.
 bool is_own_action(const sim::Record& event) {
     using enum kv::TraceKind;
     if (event.kind < sim::Kind::first_program_kind) return event.kind == sim::Kind::send;
     return !has_kind(event, vote_sent) && !has_kind(event, ack_sent);
 }
 
-// A whole server does these hundreds of times in a second.
+// Returns true for a send, write, or sync that succeeded. A whole server, such as etcd, makes
+// hundreds of them per second.
 bool is_routine(const CallPart& part) {
     if (part.kind == CallPart::Kind::remark || part.text.ends_with(failed_call_ending))
         return false;
@@ -63,7 +65,7 @@ struct CallItem {
     Time time;
     std::string head;
     std::vector<std::string> actions{};
-    std::string meaning{};  // without what differs between heartbeats
+    std::string meaning{};  // its text without the parts that vary, to detect repeats
     bool changes = false;
     Rank rank = Rank::ordinary;
 };
@@ -163,7 +165,8 @@ class CallList {
         item.changes |= part.kind == CallPart::Kind::change;
     }
 
-    // A call repeats another one only if its server hasn't changed since.
+    // Marks the calls that are idle or repeat an earlier call. A call counts as a repeat only if
+    // its server's state hasn't changed in between.
     void fold() {
         std::map<NodeId, std::set<std::string>> seen;
         for (CallItem& item : items_) {
@@ -231,7 +234,8 @@ class CallList {
         return listed;
     }
 
-    // A call with very many actions keeps its first and last ones.
+    // Returns the lines of an item. If its actions exceed `room` bytes, only the first and last
+    // stay.
     std::string text_of(std::size_t index, const std::string& mark, std::size_t room) const {
         const std::vector<std::string>& actions = items_[index].actions;
         const auto line = [&actions](std::size_t i) {
@@ -256,7 +260,7 @@ class CallList {
     const bool hides_log_ = kv::traits_in(run_.trace).hides_log;
     std::vector<CallItem> items_;
     std::map<NodeId, std::size_t> latest_;  // the item of each server's latest call
-    std::size_t cause_ = 0;                 // its item; after the last one if there is none
+    std::size_t cause_ = 0;                 // the index of the cause's item, or items_.size()
 };
 
 }  // namespace

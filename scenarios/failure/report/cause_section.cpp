@@ -27,7 +27,7 @@ std::string evidence_table(const RecordedRun& run) {
     return table;
 }
 
-// Returns what the Raft logged at the cause, and what it keeps complaining of.
+// Returns the lines that the Raft logged at the cause, and the complaint that it logs repeatedly.
 std::string quoted_lines(const RecordedRun& run) {
     std::string lines;
     if (const kv::Sentence* cause = sentence_of_cause(run))

@@ -7,11 +7,13 @@
 
 namespace whitewater::scenarios {
 
-// Removes what a FoundFiles has written. Anything else in the folder is somebody's own.
+// Removes the servers' subfolders that FoundFiles has written. Other files belong to the user, and
+// stay.
 void remove_found_files(const std::filesystem::path& folder);
 
-// Writes `folder`/n1 at each restart of n1 up to the finding, unless that blames only others. It
-// does so before the store opens the files, because that may change them or end this process.
+// A sink that copies n1's files to `folder`/n1 at each restart of n1 up to the finding, unless the
+// finding blames only other servers. It copies them before the store opens them, because opening
+// may change them or kill this process.
 class FoundFiles final : public sim::Sink {
   public:
     FoundFiles(std::filesystem::path folder, const Finding& finding)

@@ -21,7 +21,8 @@ class LogTable {
   public:
     LogTable(const sim::Trace& trace, sim::Seq last) : trace_(trace) {
         kv::ObservationDecoder decoder(trace);
-        // The entries that a server recovers follow as events of their own, so it must finish that.
+        // A restarting server reports each recovered entry as an event. If `last` falls among
+        // those, read on to their end, or the table would show only a part of its log.
         const sim::Record* start = nullptr;
         for (const sim::Record& event : trace.records) {
             const bool is_starting =
@@ -102,7 +103,8 @@ class LogTable {
         if (index > view.last) return {};
         const raft::EntryId entry{view.term_at(index), index};
         std::string cell = entry.term == raft::Term{} ? "?" : term_words(entry.term);
-        // A Raft with a bug may give one ID to two commands.
+        // Show the command only if it is unambiguous. A buggy Raft may give two commands the same
+        // index and term.
         if (index == focus && commands_.count(entry) == 1)
             if (const std::string_view command = commands_.find(entry)->second; !command.empty())
                 cell += ": " + prose(cut_to(command, longest_command));

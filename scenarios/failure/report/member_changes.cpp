@@ -17,8 +17,8 @@ namespace {
 constexpr std::size_t most_changes = 4;
 
 struct MemberChange {
-    const sim::Record* appended = nullptr;  // by the first server that had it
-    bool was_asked = false;                 // otherwise, the entry holds the first members
+    const sim::Record* appended = nullptr;  // the event in which the first server appended it
+    bool was_asked = false;                 // false for an entry with the initial members
     std::string members{};
     std::string used{};       // "n1 at 0.200000s"
     std::string committed{};  // the time at which they became the cluster's members

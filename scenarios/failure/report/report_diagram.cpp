@@ -18,8 +18,8 @@ constexpr std::size_t most_arrows = 12;
 constexpr std::size_t most_notes = 5;
 constexpr std::size_t most_words_in_diagram = 110;
 
-// Mermaid moves two lifelines apart until the longest line between them fits, and GitHub then
-// scales the picture down. So the lines are short.
+// Returns the words wrapped into short lines. Mermaid moves two lifelines apart until the longest
+// line between them fits, and GitHub then scales the whole picture down.
 std::string label_of(const std::string& words) {
     constexpr std::size_t longest = 110;
     constexpr std::size_t width = 28;
@@ -51,7 +51,8 @@ class SmallDiagram {
         }
     }
 
-    // The color is translucent, so the text can be read in a light and in a dark theme.
+    // Adds the event that caused the failure, labeled with `mark`. Its highlight is translucent, so
+    // the text can be read in a light and in a dark theme.
     void add_cause(sim::Seq seq, const std::string& mark) {
         const sim::Record& event = at(drawn_for(seq));
         add(event, fmt::format("{}: {}", mark, words_of(event)));
@@ -98,7 +99,7 @@ class SmallDiagram {
   private:
     const sim::Record& at(sim::Seq seq) const { return trace_.records[seq - 1]; }
 
-    // A message is drawn when it arrives or is lost.
+    // Returns the event at which `seq` is drawn. For a send, that is the message's arrival or loss.
     sim::Seq drawn_for(sim::Seq seq) const {
         const auto fate = fates_.find(seq);
         return fate == fates_.end() ? seq : fate->second;
@@ -108,7 +109,8 @@ class SmallDiagram {
         return fault.seq < trace_.records.size() && at(fault.seq + 1).kind == sim::Kind::crash;
     }
 
-    // The trace has "isolate n3" as "cut n3 <-> n1 n2 n3".
+    // Returns the text of the step that caused a fault, if there is one. "isolate n3" is easier to
+    // read than the trace's "cut n3 <-> n1 n2 n3".
     std::string fault_words(const sim::Record& fault) const {
         const bool has_step =
             fault.cause != 0 && kv::step_kind(at(fault.cause)) == kv::StepKind::fault;
@@ -122,7 +124,8 @@ class SmallDiagram {
         return "Note over " + (event.node == nobody ? all : node);
     }
 
-    // A reply only says "done", so its arrow gets the words of the client's result, with the value.
+    // Returns the label of an event. A reply to a client only says "done", so its arrow gets the
+    // text of the client's result, which has the value.
     std::string words_of(const sim::Record& event) const {
         if (event.kind == sim::Kind::deliver && last_votes_.contains(event.seq))
             return fmt::format("{}, so {} leads", diagram_words(formatter_, event),
@@ -150,7 +153,7 @@ class SmallDiagram {
     const sim::Trace& trace_;
     EventFormatter formatter_;
     std::set<sim::Seq> tricks_;
-    std::set<sim::Seq> last_votes_;         // the causes of elections
+    std::set<sim::Seq> last_votes_;         // the events that completed an election
     std::map<sim::Seq, sim::Seq> fates_;    // of each message: its first arrival, or its loss
     std::map<sim::Seq, sim::Seq> answers_;  // the results of clients, by their causes
     std::map<sim::Seq, std::string> labels_;
@@ -161,8 +164,9 @@ class SmallDiagram {
     std::size_t words_ = 0;
 };
 
-// An omission has no event, so its cause is the input before it, which the server may well have
-// handled correctly.
+// Returns the mark for the cause. If a server failed to do something, no event shows that, and the
+// cause is the input before it. The server may have handled that input correctly, so it isn't
+// "WRONG".
 const char* label_of_cause(const RecordedRun& run) {
     if (!run.explanation.is_decision) return "START HERE";
     const bool is_input = run.trace.records[run.explanation.cause - 1].kind == sim::Kind::deliver;

@@ -46,7 +46,8 @@ std::string stack_excerpt(const RecordedRun& run);
 // crash, those with the position of a cited observation, those about a recovery, and warnings.
 std::string log_excerpt(const RecordedRun& run, NodeId server, Time until);
 
-// Returns true if Raft's logs and messages are hidden, or say nothing about the failure.
+// Returns true if Raft's logs and messages can't explain the failure: the guest hides them, or the
+// failure lies in its own state machine.
 bool is_beyond_raft(const RecordedRun& run);
 
 // Returns the last call and its actions, as in the list of all calls.

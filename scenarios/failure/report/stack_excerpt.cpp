@@ -39,16 +39,17 @@ std::vector<std::string> go_frames(const std::vector<std::string_view>& lines, s
 std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
     constexpr std::size_t most_frames = 5;
     const std::string telling = telling_lines(finding, standard_error);
-    if (lines_of(telling).size() < 2) return {};  // it only counts the lines
+    if (lines_of(telling).size() < 2) return {};  // only the heading, with no line to quote
     if (const std::optional<CrashReport> crash = crash_at_end_of(standard_error))
         if (const auto frames = go_frames(lines_of(standard_error), crash->line); !frames.empty())
             return "The top of the stack:\n" + first_lines(frames, most_frames);
     return "From stderr.txt:" + telling.substr(telling.find('\n'));
 }
 
-// A healthy server of hashicorp/raft has goroutines that wait for work at the top of their loops,
-// such as "select: runFSM". One that is stuck waits to send, for a lock, or for a long time deep
-// inside the library. Calls within the package main are the adapter's, which wait for the network.
+// Returns the stacks of the threads that look stuck. A healthy server of hashicorp/raft has
+// goroutines that wait for work at the top of their loops, such as "select: runFSM". A stuck one
+// waits to send, for a lock, or for a long time deep inside the library. Frames in the package main
+// are the adapter's, and wait for the network.
 std::string stuck_threads(std::string_view stacks) {
     constexpr std::size_t most_lines = 8;
     constexpr std::size_t frames_of_a_loop = 2;

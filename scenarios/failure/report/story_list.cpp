@@ -56,7 +56,7 @@ bool is_about_files(const kv::Sentence& sentence, const sim::Trace& trace) {
     });
 }
 
-// The order in which the steps get room.
+// The priority of a sentence when the story must be shortened. Earlier ranks are kept first.
 enum class StoryRank : std::uint8_t { cause, harm, milestone, other, aftermath };
 
 StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
@@ -72,7 +72,8 @@ StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
     return is_implied ? StoryRank::other : StoryRank::milestone;
 }
 
-// The evidence of a finding comes first, and the routine of clients and threads last.
+// Returns the priority of an event if Raft's logs don't explain the failure: the evidence of a
+// finding comes first, and the events of clients and stalled threads come last.
 StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
     for (const kv::Sentence& each : run.explanation.sentences)
         if (!each.check.empty() && std::count(each.events.begin(), each.events.end(), seq) > 0)

@@ -46,7 +46,7 @@ class WordsCheck {
     std::vector<Warning> find() {
         int number = 0;
         for (const std::string& text : scenario_.source.lines) check_line(text, ++number);
-        std::vector<const Step*> repeats;  // around the step
+        std::vector<const Step*> repeats;  // the `repeat` steps that enclose the current step
         const Step* before = nullptr;
         for (const Step& step : scenario_.steps) {
             std::visit([&](const auto& action) { check(action, step.at); }, step.action);
@@ -98,7 +98,8 @@ class WordsCheck {
         return text_at(at).substr(0, static_cast<std::size_t>(std::max(at.column, 1)) - 1);
     }
 
-    // `head` is the first line of the block that `line` belongs to or ends.
+    // Warns if a line and the first line of its block, `head`, mix tabs and spaces in their
+    // indentation.
     void check_tabs(const Spot& head, const Spot& line) {
         const std::string_view outer = indentation_at(head);
         const std::string_view inner = indentation_at(line);
@@ -171,7 +172,7 @@ class WordsCheck {
 
     void check(const ClientOperation& operation, const Spot& at) {
         if (operation.via) check_selector(*operation.via);
-        // In "cas x via n1", the option stands where the operands should.
+        // In "cas x via n1", the user forgot the operands, and "via n1" was parsed in their place.
         const std::string& operand =
             operation.kind == OperationKind::cas ? operation.expected : operation.key;
         const bool is_node = read_address(operation.value).letter == 'n' ||
@@ -212,7 +213,7 @@ class WordsCheck {
     template <class Other>
     void check(const Other& /*action*/, const Spot& /*at*/) {}
 
-    // These return true if `for` has a meaning in the clause.
+    // These check a chaos clause, and return true if `for` has an effect on it.
     bool check_clause(const ChaosOnMachines& on) {
         if (const auto* who = std::get_if<Selector>(&on.who)) check_selector(*who);
         return may_have_duration({OnMachines{{}, on.fault}});
@@ -265,7 +266,8 @@ class WordsCheck {
     void warn(const Spot& at, std::string message) { found_.push_back({at, std::move(message)}); }
 
     const Scenario& scenario_;
-    std::set<std::pair<std::string, std::string>> outcome_values_;  // such as x = none, so far
+    // Keys and values written so far whose value looks like an outcome, such as x = none.
+    std::set<std::pair<std::string, std::string>> outcome_values_;
     std::vector<Warning> found_;
 };
 

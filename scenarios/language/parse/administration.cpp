@@ -7,7 +7,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// `learners` is also a selector. It begins a list only if a node or a name follows it.
+// Splits `members n1 n2 learners n3` into voters and learners. `learners` is also a selector, so it
+// begins the list of learners only if a node or a name follows it.
 void split_off_learners(Cursor& line, Administration& request) {
     std::vector<SelectorItem>& items = request.who.items;
     const auto word =

@@ -90,7 +90,8 @@ class ConditionParser {
         if (line_.is("->", 1) || (name != nullptr && name->meaning == Meaning::operation))
             return read_best({HasOutcome{}});
         if (read_address(word).letter == 'c') return read_best({ClientIdle{}});
-        // A name hides a keyword that isn't reserved, so a new condition breaks no scenario.
+        // A name from `let` takes precedence over an unreserved keyword, so adding a kind of
+        // condition breaks no existing scenario.
         std::vector<Test> kinds;
         if (name == nullptr && !line_.is("leader"))
             for (Test& kind : condition_kinds())
@@ -103,7 +104,8 @@ class ConditionParser {
     }
 
   private:
-    // Reads the first of these kinds that fits, or else fails as the one that gets furthest does.
+    // Parses the first of these kinds that fits. If none does, reports the error of the kind that
+    // got furthest in the line.
     Test read_best(const std::vector<Test>& kinds) {
         const Test* best = &kinds.front();
         int furthest = 0;
@@ -118,7 +120,8 @@ class ConditionParser {
         return read(line_, *best, kinds);
     }
 
-    // `kinds` are all that start with the same word as `test`.
+    // Parses a condition of the kind `test`. `kinds` are all kinds that start with the same word,
+    // from which error messages suggest keywords.
     Test read(Cursor& line, Test test, const std::vector<Test>& kinds) const {
         const Syntax syntax = syntax_of(test);
         for (std::size_t i = 0; i < syntax.parts.size(); ++i) {
@@ -186,7 +189,7 @@ class ConditionParser {
         return Converged{};
     }
 
-    // "leader = 1" and "leader = n1" look as if they should work.
+    // Rejects "leader = 1" and "leader = n1", which look valid, and says what to write instead.
     void refuse_comparison() {
         if (!line_.is("=") && !line_.is("==") && !value_for<Comparison>(line_.peek().text)) return;
         const bool is_number = read_count(line_.peek(1).text).value.has_value();

@@ -46,7 +46,8 @@ bool has_sign(const Token& token) {
     return token.kind == Token::Kind::word && (token.text[0] == '+' || token.text[0] == '-');
 }
 
-// Takes the words of a row, as many as match. `choices` are those that no row has.
+// Parses the words after a verb such as `disk`, and returns the fault of the longest matching row.
+// `choices` are further words for the error message to suggest.
 MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
                          std::vector<std::string_view> choices) {
     for (std::string said;; choices.clear()) {
@@ -96,7 +97,8 @@ Words words_after_machines(std::string_view statement) {
     return others;
 }
 
-// Chaos undoes its faults itself, and lets them last.
+// Returns the machine faults that begin with this verb. A chaos clause can't use repairs, one-time
+// faults, or manual ones, because chaos starts and ends each fault itself.
 std::vector<const FaultRow*> machine_faults_with(std::string_view statement, FaultUse use) {
     std::vector<const FaultRow*> rows;
     for (const FaultRow& row : fault_rows) {
@@ -118,7 +120,7 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
     std::vector<const FaultRow*> rows = machine_faults_with(statement, use);
     CHECK(!rows.empty(), "'{}' is no fault of machines", statement);
     std::vector<std::string_view> choices;
-    if (std::erase(rows, &row_of(ClockStep{})) > 0) {  // its words depend on the use
+    if (std::erase(rows, &row_of(ClockStep{})) > 0) {  // a step writes "+200ms", a clause "offset"
         const bool is_step = use == FaultUse::step;
         if (is_step && has_sign(line.peek())) return ClockStep{line.duration(Cursor::Sign::either)};
         if (!is_step && line.accept("offset"))
@@ -133,7 +135,8 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
             if constexpr (requires { one.rate; }) one.rate = parse_rate(line, use);
         },
         fault);
-    // Reads take no time, so nothing else can aim at the third read of a recovery.
+    // Only `fails read once` takes an ordinal. Reads take no simulated time, so no timing could hit
+    // the third read of a recovery.
     if (fault == MachineFault(DiskFails{DiskFails::Operation::read, DiskFails::Extent::once}) &&
         line.peek().kind == Token::Kind::ordinal) {
         const Spot at = line.peek().at;

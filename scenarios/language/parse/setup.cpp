@@ -87,7 +87,8 @@ struct ValueReader {
         if (size == 0) line.fail(at, fmt::format("{} must be at least 1B", values.noun));
         return size;
     }
-    // The line "nodes" may follow, so the parser checks later whether it exists.
+    // Parses a server such as "n3". The `nodes` line may come later, so the parser checks
+    // afterwards that the server exists.
     std::uint64_t server() const {
         const Address address = read_address(line.peek().text);
         if (address.letter != 'n' || address.number == 0 || address.number > max_nodes)
@@ -183,7 +184,7 @@ class SetupParser {
     Setup& setup_;
     WrittenSettings& written_;
     Token first_;
-    SettingRows rows_;  // of this statement
+    SettingRows rows_;  // the settings that begin with this line's first word
     std::set<Setting> settings_;
 };
 
@@ -217,7 +218,7 @@ bool is_setup_line(const Cursor& line) {
     if (line.is("network") && (line.is("partition", 1) || line.is("split", 1))) return false;
     // A step can start with these words, too.
     const bool needs_part = line.is("disk") || line.is("clock");
-    // `sector` can also be a name.
+    // In "disk sector ...", `sector` may also be a name from `let`, which makes the line a step.
     for (const char* part : {"sector", "posix"})
         if (line.is("disk") && line.is(part, 1)) return line.scope().find(part) == nullptr;
     for (const SettingRow& row : setting_rows())

@@ -1,4 +1,4 @@
-// Recognizes the last words of programs, with one reader for each form.
+// Parses what a crashing program prints, with one reader for each language or runtime.
 #include "scenarios/runner/adapters/crash.hpp"
 
 #include <fmt/format.h>
@@ -19,7 +19,7 @@ namespace {
 
 using Text = std::string_view;
 using Lines =
-    std::span<const Text>;  // a reader gets the rest of the text, and tries its first line
+    std::span<const Text>;  // the rest of the text; a reader tries to match at its first line
 
 Text trimmed(Text text) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
@@ -30,7 +30,7 @@ bool has(Text text, Text part) {
     return text.find(part) != Text::npos;
 }
 
-// These return all of the text if it lacks the mark.
+// These return the text before or after the first `mark`, or the whole text if it has no `mark`.
 Text before(Text text, Text mark) {
     return text.substr(0, text.find(mark));
 }
@@ -49,7 +49,8 @@ std::size_t lines_through(Lines lines, std::initializer_list<Text> marks) {
     return count;
 }
 
-// Names only the file of "src/log.rs:10:5", so the ID survives a new line above that place.
+// Returns a report for a place such as "src/log.rs:10:5". It names only the file, so the crash
+// keeps its ID if a line is inserted above that place.
 CrashReport crash_in_file(std::string reason, Text place) {
     const Text folder = place.substr(0, place.rfind('/'));
     place.remove_prefix(place.rfind('/') + 1);
@@ -65,7 +66,8 @@ CrashReport crash_in_file(std::string reason, Text place) {
 std::vector<std::string> go_frames(Lines lines) {
     std::vector<std::string> frames;
     for (std::size_t i = 1; i < lines.size() && !lines[i].empty(); ++i) {
-        if (lines[i].starts_with("panic(")) frames.clear();  // the frames above it only panic again
+        // The frames above only re-raise the panic.
+        if (lines[i].starts_with("panic(")) frames.clear();
         if (!is_indented(lines[i])) frames.emplace_back(lines[i].substr(0, lines[i].rfind('(')));
     }
     return frames;
@@ -82,7 +84,8 @@ std::string old_go_place(const std::vector<std::string>& frames) {
     return {};
 }
 
-// The message goes on up to the first goroutine. Each function has its file on the next line.
+// Parses a Go panic. Its message extends to the first goroutine, and each function in the stack is
+// followed by a line with its file.
 std::optional<CrashReport> go_panic(Lines lines) {
     if (!starts_with_any(lines[0], {"panic: ", "fatal error: "})) return std::nullopt;
     std::size_t i = 0;
@@ -98,9 +101,9 @@ std::optional<CrashReport> go_panic(Lines lines) {
     return crash;
 }
 
-// The message is in quotes before Rust 1.73, and on the next line since then. A panic that can't
-// leave its function causes a second one in panicking.rs. The ID ignores a backtrace, or it would
-// depend on RUST_BACKTRACE.
+// Parses a Rust panic. The message is in quotes before Rust 1.73, and on the next line since then.
+// A panic that can't unwind causes a second one in panicking.rs, which is skipped. The backtrace is
+// ignored, or the ID would depend on RUST_BACKTRACE.
 std::optional<CrashReport> rust_panic(Lines lines) {
     if (!lines[0].starts_with("thread '")) return std::nullopt;
     if (has(lines[0], "has overflowed its stack")) return CrashReport{"stack overflow"};
@@ -141,7 +144,8 @@ std::optional<CrashReport> python_traceback(Lines lines) {
     return std::nullopt;
 }
 
-// Java and JavaScript list the frames as "at ...". The last "Caused by" is the first cause.
+// Parses an exception of Java or JavaScript, whose frames begin with "at ". The last "Caused by" is
+// the root cause.
 std::optional<CrashReport> thrown_error(Lines lines) {
     const auto is_frame = [](Text line) {
         return is_indented(line) && trimmed(line).starts_with("at ");
@@ -162,7 +166,7 @@ std::optional<CrashReport> thrown_error(Lines lines) {
     return crash;
 }
 
-// glibc: "a.out: log.c:7: append: Assertion `n > 0' failed."
+// Parses a failed assert() of glibc: "a.out: log.c:7: append: Assertion `n > 0' failed."
 std::optional<CrashReport> c_assertion(Lines lines) {
     if (!has(lines[0], ": Assertion ") || !has(lines[0], "' failed")) return std::nullopt;
     const Text condition = before(after(lines[0], ": Assertion "), "' failed").substr(1);
@@ -201,7 +205,7 @@ std::optional<CrashReport> sanitizer_report(Lines lines) {
     return crash;
 }
 
-// Returns the last report, and leaves only the lines after it.
+// Returns the last crash report in `lines`, and drops all lines up to its end.
 std::optional<CrashReport> take_last_crash(Lines& lines) {
     for (std::size_t i = lines.size(); i-- > 0;)
         for (const auto read : {go_panic, rust_panic, python_traceback, thrown_error, c_assertion,
@@ -235,7 +239,8 @@ std::optional<CrashReport> crash_at_end_of(std::string_view text) {
     const std::vector<Text> lines = lines_of(text);
     Lines rest = lines;
     std::optional<CrashReport> crash = take_last_crash(rest);
-    // Nobody has handled this one, so what follows is from a shutdown hook.
+    // An exception that escaped from Java's main() is the crash, whatever shutdown hooks print
+    // after it.
     if (has(text, "Exception in thread \"main\"")) return crash;
     return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
 }
@@ -267,7 +272,8 @@ std::string telling_lines(const Finding& finding, std::string_view standard_erro
     if (lines.empty()) return {};
     const std::initializer_list<Text> endings = {"exit",    "crash",     "assertion", "hang",
                                                  "failure", "exception", "adapter"};
-    // Any other finding may be long before the last line.
+    // Quote the last lines only if the program ended the run. Other findings may lie long before
+    // them.
     const bool has_ended = std::count(endings.begin(), endings.end(), finding.name) > 0;
     const std::optional<CrashReport> crash =
         has_ended ? crash_at_end_of(standard_error) : std::nullopt;

@@ -1,4 +1,5 @@
-// Why another Raft crashed or gave up, from what it wrote, and the ID that follows from that.
+// Extracts why a guest crashed or gave up from its output, and derives a stable finding ID from
+// that.
 #pragma once
 
 #include <cstddef>
@@ -12,18 +13,20 @@
 namespace whitewater::scenarios {
 
 struct CrashPlace {
-    std::string name{};   // of a function, or else of a file; may be empty
-    std::string code{};   // what else tells two bugs apart, such as the line that raised an error
+    std::string name{};  // of a function, or else of a file; may be empty
+    // Further text that tells bugs apart, such as the line that raised an error.
+    std::string code{};
     std::string owner{};  // the class or receiver of the function
 };
 
 struct CrashReport {
     std::string reason;  // "panic: index 7 is out of range"
     CrashPlace place{};  // the first frame that isn't a helper
-    // The place in the ID that earlier versions gave. It may be a helper, or have a line number.
+    // The place as earlier versions chose it, from which the old ID is computed. It may be a
+    // helper, or have a line number.
     CrashPlace old_place = place;
-    std::size_t line = 0;    // the first one to show, from 0
-    std::size_t length = 1;  // its lines, at least up to the last one that isn't indented
+    std::size_t line = 0;    // the first line of the text to show, counted from 0
+    std::size_t length = 1;  // the number of lines, at least up to the last unindented one
 };
 
 // Returns the last panic, uncaught exception, failed assertion, or sanitizer's report in the text,
@@ -50,10 +53,11 @@ std::string crash_reason(std::string_view kind, std::string_view message);
 
 // Gives the finding the ID "name.reason_in_place". The reason loses what changes from seed to seed:
 // numbers, addresses, times, and data. The ID ends with a hash if its words alone could be those of
-// another bug. `old` is what earlier versions took for the crash. Their IDs become the old IDs.
+// another bug. `old` is the crash as earlier versions read it. Its IDs are kept in `old_id`, so
+// that stored IDs still match.
 void identify(Finding& finding, const CrashReport& crash, const CrashReport& old);
-// Returns true if a kit has caused the crash itself, or has refused what its adapter did. `frames`
-// are those that the guest has reported, if any.
+// Returns true if one of our adapter kits panicked, because of its own bug or of misuse by the
+// adapter. `frames` is the stack that the guest reported, if any.
 bool is_of_kit(const CrashReport& crash, const std::vector<std::string>& frames);
 
 // Returns the few lines of a run's standard error that tell most about the finding, indented.

@@ -74,7 +74,8 @@ std::vector<std::string> words_of(std::string_view text) {
     return words;
 }
 
-// A word of hexadecimal letters is a number only if it is long, or has a digit.
+// Returns true for a decimal or hexadecimal number. A word such as "dead" or "face" counts only if
+// it has a digit or at least eight letters.
 bool is_number(const std::string& word) {
     const bool is_hexadecimal =
         word.find_first_not_of("0123456789abcdefABCDEF") == std::string::npos;
@@ -83,7 +84,8 @@ bool is_number(const std::string& word) {
             (word.size() >= 8 || std::any_of(word.begin(), word.end(), is_digit)));
 }
 
-// Returns the words without numbers, their units, and dates. A list of any length leaves one word.
+// Returns the words of a reason that are the same for every seed: no numbers, units, or dates.
+// Repeats collapse, so a list of any length gives the same words.
 std::vector<std::string> stable_words(std::string_view reason) {
     constexpr std::string_view units = " ns us \u00b5s ms s m h B KB KiB MB MiB AM PM ";
     constexpr std::string_view dates =
@@ -96,7 +98,8 @@ std::vector<std::string> stable_words(std::string_view reason) {
         if (follows_number || is_unit || is_one_of(dates, word)) continue;
         std::erase_if(word, is_digit);
         std::transform(word.begin(), word.end(), word.begin(), lower);
-        if (word != "n" && (words.empty() || words.back() != word)) words.push_back(word);  // n3
+        // "n" is what remains of "n3".
+        if (word != "n" && (words.empty() || words.back() != word)) words.push_back(word);
     }
     return words;
 }
@@ -113,7 +116,8 @@ std::string joined_words(const std::vector<std::string>& words, std::size_t long
     return text;
 }
 
-// Returns the finding's present ID if the crash has neither words nor a place.
+// Returns the ID for a crash with this reason and place, or the finding's current ID if both are
+// empty.
 std::string crash_id(const Finding& finding, std::string_view reason, const CrashPlace& place) {
     const std::vector<std::string> words = stable_words(reason);
     if (words.empty() && place.name.empty()) return finding.id;
@@ -158,7 +162,8 @@ std::string bare_name(std::string_view frame) {
 
 }  // namespace
 
-// Most words count only as a whole name, because checkQuorum and verifyLeader are no helpers.
+// Most names must match as a whole: check() and verify() are helpers, but checkQuorum() and
+// verifyLeader() are not.
 bool is_helper(std::string_view frame) {
     constexpr std::string_view names =
         " abort bug bugon check checkargument checkfailed checknotnull checkstate die ensure "
@@ -180,7 +185,8 @@ CrashPlace first_own_function(const std::vector<std::string>& frames) {
     const std::string name = bare_name(*own);
     std::vector<std::string> outer = words_of(own->substr(0, own->rfind(name)));
     std::erase(outer, "lambda");
-    // A package, such as "main", is in lowercase. So may be a receiver of Go: "(*raftLog)".
+    // The part before the name is a class if it is capitalized, unlike the package "main". A Go
+    // receiver may be in lowercase, but has the form "(*raftLog)".
     const bool is_class =
         !outer.empty() && (outer.back()[0] != lower(outer.back()[0]) || has_any(*own, {"(*"}));
     return {name, "", is_class ? outer.back() : ""};
@@ -203,9 +209,10 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
     finding.old_id = fmt::format("{}", fmt::join(old_ids, " "));
 }
 
-// Only a kit can tell its code from its stand-ins for a runtime, in which a library may well fail.
-// So it marks its own panic with a first frame. is_helper() skips that, which keeps the former ID.
-// The Go kit can't report frames for a fatal error, or while it makes the first entry.
+// A kit marks its own panics with the first frame "whitewater.panic". The stack alone can't tell,
+// because a library may also fail inside the kit's replacement of the runtime. is_helper() skips
+// that frame, so the old ID is unchanged. The Go kit can't report frames for a fatal error, or
+// while it encodes the first entry, so those are recognized by their message.
 bool is_of_kit(const CrashReport& crash, const std::vector<std::string>& frames) {
     if (!frames.empty()) return frames.front() == "whitewater.panic";
     return starts_with_any(crash.reason,

@@ -1,4 +1,5 @@
-// A scenario as the Raft under test runs it, and what doesn't count because of that.
+// Adapts a scenario to the Raft under test, and lists the settings and steps that had to be left
+// out.
 #pragma once
 
 #include <optional>
@@ -24,13 +25,15 @@ class FittedScenario {
 
     const Scenario& scenario() const { return fitted_ ? *fitted_ : written_; }
     std::set<Feature> lacking() const;
-    // Returns a factory that gives each server its election timeout. If one has its own, the `raft
-    // election` of scenario() covers them all, because the time limits of the checks depend on it.
+    // Returns a factory that gives each server its election timeout. If one server has its own
+    // timeout, scenario() has a `raft election` range that covers all, because the checks compute
+    // their time limits from it. The factory gives the other servers the original range.
     kv::ConsensusFactory with_timeouts(kv::ConsensusFactory factory) const;
 
-    // Says how the run differed from the one that the scenario describes.
+    // Returns facts for the judge about how the run differed from the written scenario, such as a
+    // refused request or an ignored setting.
     raft::Facts differences(const Administrator& administrator, const kv::Cluster& cluster) const;
-    // Adds everything that didn't count.
+    // Appends an exemption for each setting, step, or request that this Raft didn't get.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
 
   private:
@@ -42,9 +45,10 @@ class FittedScenario {
     const Scenario& written_;
     const GuestRaft* guest_;
     std::optional<Scenario> fitted_;
-    std::optional<Range<Duration>> usual_election_;  // if one server has another
+    std::optional<Range<Duration>> usual_election_;  // the others' timeout, if one has its own
     std::vector<Exemption> exemptions_;
-    bool has_missed_setting_ = false;  // one on which steps may rely, such as `raft pre-vote`
+    // The Raft ignores a setting on which steps may rely, such as `raft pre-vote`.
+    bool has_missed_setting_ = false;
 };
 
 }  // namespace whitewater::scenarios

@@ -71,7 +71,8 @@ std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& 
 std::map<std::string, std::vector<std::string>> option_choices(const Adapter& adapter) {
     std::map<std::string, std::vector<std::string>> choices;
     for (const Option& option : adapter.options()) choices[option.name] = option.values;
-    // A store is part of the code under test, so the user chooses it.
+    // The swarm doesn't draw the option that selects a storage engine. That engine is part of the
+    // code under test, so the user chooses it.
     if (const char* store = adapter.functions().files_option) choices.erase(store);
     return choices;
 }

@@ -15,7 +15,8 @@ namespace whitewater::scenarios {
 // Returns why the option can't have this value, with those that are known; empty if it can.
 std::string option_mistake(const raft::guest::Adapter* adapter, const std::string& name,
                            const std::string& value);
-// Also finds the operations of `do` that the adapter lacks.
+// Returns an error for each option, value, or `do` operation of the scenario that the adapter
+// lacks.
 std::vector<Diagnostic> option_mistakes(const raft::guest::Adapter* adapter,
                                         const Scenario& scenario);
 

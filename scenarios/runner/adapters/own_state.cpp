@@ -17,7 +17,7 @@ bool knows_request(const GuestRaft& guest, OperationKind kind) {
     return known == 0 || (known >> static_cast<unsigned>(operation_kind(kind)) & 1U) != 0;
 }
 
-// Returns the obstacle in a step, or in a part of one.
+// A visitor that returns why the guest can't run a step or a part of one, or "" if it can.
 struct StateObstacle {
     const GuestRaft& guest;
 

@@ -1,4 +1,4 @@
-// The parts of a scenario that depend on whose state machine runs.
+// Fits scenarios to guests that have their own state machine instead of our key-value store.
 #pragma once
 
 #include <string>
@@ -12,7 +12,8 @@ namespace whitewater::scenarios {
 // a store or a log that it doesn't show. Empty if they can.
 std::string state_obstacle(const Scenario& scenario, const GuestRaft& guest);
 
-// Gives the share of each request that the Raft lacks to `put`. Returns true if there was one.
+// Replaces the kinds of requests that the guest lacks with `put` in each load. Returns true if a
+// load changed.
 bool fit_loads(Scenario& scenario, const GuestRaft& guest);
 
 }  // namespace whitewater::scenarios

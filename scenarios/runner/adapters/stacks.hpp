@@ -9,7 +9,7 @@
 
 namespace whitewater::scenarios {
 
-// Asks each running server, and returns its lines after its name. Empty if none has any.
+// Returns the stacks of all running servers, each line prefixed with the server's name.
 std::string stacks_of(const kv::Cluster& cluster);
 
 // Returns the part of a report that shows `stacks`; empty unless they can explain the finding.

@@ -17,13 +17,15 @@ class EachMember final : public ServiceCheck {
         : cluster_(cluster),
           limit_(setup, cluster, Patience::usual),
           waiting_(cluster.converging_members() - cluster.world().lost_disks().all()) {
-        waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));  // it has just served
+        // The leader has just shown that it serves.
+        waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));
     }
 
     bool advance() override {
         if (is_open_) return false;
         const bool is_late = cluster_.world().now() >= limit_.deadline();
-        if (waiting_.is_empty()) return is_late || cluster_.is_converged();  // for the next check
+        // The next check needs convergence.
+        if (waiting_.is_empty()) return is_late || cluster_.is_converged();
         if (is_late)
             failure = found_now(silence(), cluster_.world());
         else
@@ -74,8 +76,8 @@ class EachMember final : public ServiceCheck {
     }
 
     kv::Cluster& cluster_;
-    RecoveryLimit limit_;  // for the present request; nothing is left to back off from
-    NodeSet waiting_;      // the lowest one is being asked
+    RecoveryLimit limit_;  // for the current request
+    NodeSet waiting_;      // members still to ask; the lowest one is being asked
     std::uint64_t elections_ = cluster_.elections();
     std::uint64_t operations_ = 0;
     int misses_ = 0;

@@ -1,4 +1,4 @@
-// Checks that each voter can lead and serve. A server may be broken in a way that only shows then.
+// Checks that each voter can lead and serve. Some damage shows only when its server becomes leader.
 #include <fmt/format.h>
 
 #include "scenarios/runner/checks/service_check.hpp"

@@ -21,7 +21,8 @@ class LastingFault final : public ServiceCheck {
         : setup_(setup),
           cluster_(cluster),
           key_(Key(cluster.settings().seed).with("lasting fault")),
-          // An outage that is only advice isn't worth a long wait.
+          // If the judge would only give advice for this outage, don't grant the generous time
+          // limit.
           limit_(setup, cluster,
                  raft::row_for(outage_id(), {}) == nullptr ? patience : Patience::usual),
           probe_(cluster, key_, limit_.usual() / 8),
@@ -54,12 +55,14 @@ class LastingFault final : public ServiceCheck {
     Time wakes_at() const override { return std::min(next_flap_, deadline()); }
 
   private:
-    // An election timeout lies between two rounds, because the others disrupt only after theirs.
+    // The number of times that a write and a read must succeed. An election timeout passes between
+    // two rounds, because the faulty servers disrupt the leader only after their timers expire.
     static constexpr int rounds = 3;
 
     Time deadline() const { return limit_.deadline() + (asked_since_ - began_); }
 
-    // The fault usually hits the leader, which is the harder case.
+    // Picks a smallest healthy majority at random. The leader is left out of it in 75% of the runs,
+    // because that is the harder case.
     void choose_sides() {
         healthy_ = cluster_.running_members() - cluster_.world().lost_disks().all();
         const auto leave_out = [this](NodeSet one) {
@@ -96,7 +99,7 @@ class LastingFault final : public ServiceCheck {
         return {others_, cluster_.servers() - others_, Cut{}, Direction::both_ways};
     }
 
-    // The server still reaches one or two of the healthy ones, but never all.
+    // Cuts the server off from all but one or two healthy servers. It never reaches all of them.
     void cut_partly(NodeId id) {
         const Key key = key_.with(id.value);
         const std::uint64_t count =

@@ -21,7 +21,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// If a change takes effect only when it is applied, removed servers are needed until then.
+// Returns true if the Raft doesn't show that it uses a configuration as soon as it appends it. It
+// may then wait until the entry is applied, and need removed servers until then.
 bool applies_changes_late(const kv::Cluster& cluster) {
     return !cluster.safety().findings().has({raft::Evidence::configurations});
 }
@@ -66,7 +67,7 @@ NodeSet stranded_voters(const kv::Cluster& cluster) {
 }
 
 // Returns true if no running voter could get enough votes, and the best log is at a server that
-// takes itself for no voter.
+// doesn't consider itself a voter.
 bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
     const auto end_at = [&](NodeId id) {
         const kv::ServerView& view = cluster.view(id);
@@ -162,7 +163,8 @@ NodeSet LivenessPhase::choose_core() {
     if (administrator_.open_requests() > 0)
         allow("requests_given_up", "the open requests", "`liveness core` gives them up");
     administrator_.give_up();
-    // A server that never learns of a commit goes on with a configuration that nobody else has.
+    // Suppose n3 never learns that a change has committed. If the Raft switches on apply, n3 keeps
+    // the old configuration, in which our chosen servers may be no majority. So all servers run.
     if (applies_changes_late(cluster_)) {
         allow("late_configuration", "recovery with only a majority",
               "this Raft switches configurations when it applies them, so all servers ran");
@@ -175,7 +177,8 @@ NodeSet LivenessPhase::choose_core() {
     return core;
 }
 
-// A leader may go on with a change that it was asked for earlier, and then need other servers.
+// Restarts more servers if the running ones are no longer a majority. That happens when a leader
+// continues a membership change that was requested before the phase.
 void LivenessPhase::widen_core() {
     if (cluster_.membership().is_met_by(required_)) return;
     const NodeSet added = with_majorities(required_, cluster_, core_key_) - required_;
@@ -201,15 +204,16 @@ void LivenessPhase::prepare(const Setup& setup) {
     world.set_cause(0);
 }
 
-// A leader that appends nothing by itself can't commit or change anything until a client writes.
+// Lets a client write again if the leader is idle. A leader without no-op entries can't commit old
+// entries or change members until somebody writes.
 void LivenessPhase::tend() {
     stop_removed_servers();
     if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
 }
 
-// §4.2.3. Without PreVote, they can raise the term whenever there is no leader, and so prevent one.
-// They can also depose each leader before it has committed their removal. Another Raft may lack
-// PreVote whatever the scenario says.
+// Without PreVote, a removed server can raise the term whenever there is no leader, and so prevent
+// every election (§4.2.3). It can also depose each leader before that has committed the removal. A
+// guest may lack PreVote whatever the scenario says, so we rely on having seen a pre-vote.
 void LivenessPhase::stop_removed_servers() {
     if (has_core_) widen_core();
     const bool has_pre_vote = has_pre_vote_ && cluster_.has_seen_pre_vote();
@@ -290,7 +294,8 @@ Finding LivenessPhase::failure() const {
                                    fmt::format("{}, but {}: {}", healing_words(began_, cluster_),
                                                problem, describe(cluster_)));
     for (const NodeId id : missing_members()) finding.servers.push_back(id);
-    // A cluster must serve, whoever its members are. Only what comes after that needs them.
+    // The cluster must serve clients even if the guest doesn't report its members. Unknown members
+    // can only excuse what comes later, such as convergence.
     const bool needs_members =
         clients_.are_done() && !cluster_.safety().findings().has({raft::Evidence::members});
     const bool has_many_terms =

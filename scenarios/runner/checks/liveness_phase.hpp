@@ -42,7 +42,7 @@ class LivenessPhase {
     LivenessPhase(const Setup& setup, kv::Cluster& cluster, Administrator& administrator,
                   std::uint64_t seed, Patience patience = Patience::usual,
                   Clients clients = Clients::start);
-    // Lets waiting clients begin, and the time limit with them. Call it before tend().
+    // Starts the clients and restarts the time limit. With Clients::wait, call it before tend().
     void start_clients();
 
     // Does what the cluster's operator and its clients would do now. Call it after each event.
@@ -54,14 +54,15 @@ class LivenessPhase {
     bool is_over() const;
     // The phase has failed if it is not over by this time.
     Time deadline() const { return limit_.deadline(); }
-    // Returns true if the judge would forgive failure() to any Raft. Only older programs ask.
+    // Returns true if the judge would excuse failure() for any Raft. It remains only for programs
+    // written against an earlier release.
     bool is_excused() const;
     // Returns a finding that says what the cluster has not achieved. Call it at the deadline.
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().
     Duration recovery() const { return cluster_.world().now() - began_; }
     const RecoveryClients& clients() const { return clients_; }
-    // Returns the allowances that the cluster has got so far.
+    // Returns the exemptions that the phase has granted so far, such as an extended time limit.
     std::vector<Exemption> exemptions() const;
 
   private:
@@ -93,7 +94,7 @@ class LivenessPhase {
 // server down, and then it says so.
 std::string healing_words(Time healed, const kv::Cluster& cluster);
 
-// Says what may keep the cluster from making progress.
+// Returns facts that may explain why the cluster makes no progress, such as lost disks.
 raft::Facts facts_of_stall(const kv::Cluster& cluster);
 
 }  // namespace whitewater::scenarios

@@ -23,8 +23,9 @@ void RecoveryClients::start() {
     for (Worker& worker : workers_) write(worker);
 }
 
-// After a snapshot, n1 refuses all reads until the next write. A library may leave that write to
-// its application, but an application can't leave it to its clients.
+// Reads before any client writes, and retries until that succeeds. Otherwise, we would miss a
+// server that refuses all reads after a snapshot until the next write. A Raft library may expect
+// its application to make that write, but an application can't expect it of its clients.
 void RecoveryClients::read_first(Worker& worker, std::uint64_t attempt) {
     has_read_first_ = false;
     kv::Task task;
@@ -62,7 +63,8 @@ void RecoveryClients::write(Worker& worker) {
     submit(worker, kv::Request::put("closing", value));
 }
 
-// A read follows a write that was answered. After any failure, the client starts over.
+// Submits a write or a read. A successful write is followed by a read, and any failure by a new
+// write.
 void RecoveryClients::submit(Worker& worker, kv::Request request) {
     const bool is_read = request.kind == kv::OperationKind::get;
     const Key key = is_read ? Key(seed_).with("closing read") : Key(seed_).with("closing write");

@@ -26,7 +26,8 @@ class RecoveryClients {
     bool are_done() const;
     // Returns true if all clients that still try have had a write answered.
     bool lack_only_reads() const;
-    // Returns true while a guest's own state machine owes the read that precedes all writes.
+    // Returns true if the initial read is still unanswered. Only a guest with its own state machine
+    // gets one, before all writes.
     bool lack_first_read() const { return !has_read_first_; }
     // Returns 1, or the number of clients if they have to take turns.
     std::size_t turns() const { return takes_turns_ ? workers_.size() : 1; }

@@ -12,17 +12,20 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// A client loses a whole attempt whenever it asks a server that stays down, or a message is lost.
+// Returns the usual time limit. It allows for at least 40 attempts of a client, which loses a whole
+// attempt whenever it asks a server that stays down, or a message is lost.
 Duration time_to_recover(const Setup& setup) {
     return std::max(recovery_bound(setup), std::min(setup.attempt, setup.timeout) * 40);
 }
 
-// A server may need two snapshots, and each chunk takes a round trip, or a heartbeat if it is lost.
+// Returns the extra time for each chunk of a snapshot. A chunk takes a round trip, plus a heartbeat
+// if it is lost, and a server may need two snapshots.
 Duration time_per_chunk(const Setup& setup) {
     return (longest_latency(setup) * 2 + setup.raft.heartbeat) * 2;
 }
 
-// Each window of entries takes a round trip and a sync, or a heartbeat if it is lost.
+// Returns the time that the shortest log needs to catch up with the longest. Each window of entries
+// takes a round trip and a sync, plus a heartbeat if it is lost.
 Duration time_for_backlog(const Setup& setup, const kv::Cluster& cluster) {
     constexpr std::uint64_t usual_entry_size = 128;
     const std::uint64_t window =
@@ -42,8 +45,8 @@ Exemption extension(const char* variant, Duration time, const std::string& reaso
 
 }  // namespace
 
-// A server that doubles its pause after each failure may now wait for as long as the failures have
-// lasted, and one that triples it twice as long.
+// The generous limit allows for exponential backoff. After failures for 10 s, a server that doubles
+// its pause may wait another 10 s, and one that triples it 20 s.
 RecoveryLimit::RecoveryLimit(const Setup& setup, const kv::Cluster& cluster, Patience patience)
     : cluster_(cluster),
       began_(cluster.world().now()),

@@ -11,13 +11,15 @@
 
 namespace whitewater::scenarios {
 
-// A Raft that recovers slowly is wasteful, but only one that has stopped does harm.
+// How much time a recovery gets. A slow recovery is only wasteful, so it must not be mistaken for a
+// stall if the Raft may back off.
 enum class Patience : std::uint8_t {
     usual,     // for a Raft that retries at each heartbeat and election timeout, as ours does
     generous,  // for one that may back off
 };
 
-// The usual limit, and whatever extends it.
+// The deadline of a recovery: a usual time limit, plus extensions for delays, backlogs, and
+// snapshots.
 class RecoveryLimit {
   public:
     // Starts now, before the faults are repaired. `cluster` must outlive this object.
@@ -26,10 +28,11 @@ class RecoveryLimit {
     Duration usual() const { return usual_; }
     // Adds the usual limit `count` times. `reason` may follow the word "because".
     void extend(const char* variant, std::size_t count, const std::string& reason);
-    // Counts the same time from now on.
+    // Restarts the limit at the current time, with the same length.
     void restart() { began_ = cluster_.world().now(); }
     Time deadline() const;
-    // Returns the extensions if the usual limit has passed. Until then, they have excused nothing.
+    // Returns the extensions as exemptions, but only if the usual limit has passed and they were
+    // needed.
     std::vector<Exemption> exemptions() const;
 
   private:

@@ -22,43 +22,48 @@ inline constexpr std::array<std::string_view, 9> service_ids{
     "recovery.needs_check_quorum", "recovery.needs_pre_vote",     "recovery.cannot_lead",
     "recovery.cannot_serve",       "recovery.unanswered_request", "recovery.uncommitted_write"};
 
-// It begins with a cluster that has converged. Then only one configuration is in force, and each
-// voter has a log that can win, so it is clear what every Raft must achieve.
+// A check that a recovered cluster keeps serving. It begins after convergence, when only one
+// configuration is in force and each voter's log can win. So it is clear what every Raft must
+// achieve.
 class ServiceCheck {
   public:
     virtual ~ServiceCheck() = default;
 
-    // Call it before each event, and at least once per heartbeat. Returns true once it is over.
+    // Does the check's next work, and returns true once the check is over. Call it before each
+    // event, and at least once per heartbeat.
     virtual bool advance() = 0;
     // Returns a time at which advance() must be called even if no event happens before.
     virtual Time wakes_at() const = 0;
 
-    // Lets it go on after a failure that doesn't count. Returns false if there is nothing more to
-    // do.
+    // Continues the check after the judge has excused its failure. Returns false if nothing is left
+    // to do.
     virtual bool resume() { return false; }
 
     std::optional<Finding> failure;
     std::vector<Exemption> exemptions;
 };
 
-// A smallest majority stays healthy and connected. The other members get the fault that
-// `setup.liveness` names, and it never ends. The arguments must outlive the check.
+// Returns a check in which a smallest majority must serve, while the other members have the fault
+// that `setup.liveness` names. The fault never ends. The arguments must outlive the check.
 std::unique_ptr<ServiceCheck> check_lasting_fault(const Setup& setup, kv::Cluster& cluster,
                                                   Patience patience);
 
-// Each voter is elected in turn, and must serve. The arguments must outlive the check.
+// Returns a check that elects each voter in turn, and makes it serve. The arguments must outlive
+// it.
 std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& cluster,
                                                Patience patience);
 
-// Each member must answer or refuse a read and a write. The arguments must outlive the check.
+// Returns a check that each member answers or refuses a read and a write. The arguments must
+// outlive it.
 std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster);
 
-// A client reads the keys through each member. This never fails by itself, but lets the history
-// show what a guest's own state machine has lost.
+// Returns a check that reads the run's keys through each member. It never fails by itself, but puts
+// the reads into the history, where they reveal writes that a guest's state machine has lost.
 std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cluster);
 
-// The last write that the leader took in its term must commit by the deadline. Unlike the others,
-// this check comes right after the repairs, because the next write would hide its failure.
+// Returns a check that the last write which the leader accepted in its term commits by the
+// deadline. Unlike the others, it runs right after the repairs, because the next write would hide a
+// failure.
 std::unique_ptr<ServiceCheck> check_open_write(kv::Cluster& cluster, Time deadline);
 
 // Starts the check that `setup.liveness` asks for. Returns null if there is none.

@@ -7,8 +7,9 @@
 
 namespace whitewater::scenarios {
 
-// The first client asks the server directly. So an outage is never its bad luck in looking for the
-// leader, and a deposed server that still calls itself leader doesn't count against the Raft.
+// A write and a read that the first client sends directly to one server. So a failure is never bad
+// luck in finding the leader, and a deposed server that still calls itself leader doesn't count
+// against the Raft.
 class ServiceProbe {
   public:
     // An operation has failed after `timeout`. REQUIRES: the cluster has a client, and executes no
@@ -19,9 +20,9 @@ class ServiceProbe {
 
     // Starts a write and then a read, unless an earlier one is open or has only just failed.
     void ask(NodeId server);
-    // Returns true once after both have been answered.
+    // Returns true if the write and the read have both been answered, and resets that state.
     bool take_success();
-    // Returns true if a write has been answered since then.
+    // Returns true if a write has been answered since the last success.
     bool has_written() const { return has_written_; }
 
   private:
@@ -30,7 +31,7 @@ class ServiceProbe {
     kv::Cluster& cluster_;
     Key key_;
     Duration timeout_;
-    Time next_try_;  // never while an operation is open
+    Time next_try_;  // Time::never() while an operation is open
     std::uint64_t operations_ = 0;
     bool has_written_ = false;
     bool has_read_ = false;

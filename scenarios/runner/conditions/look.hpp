@@ -1,5 +1,5 @@
-// One look at the cluster, for a condition. The caller asks one question, so only the text that
-// answers it is built, and none for Conditions::holds(), which runs after every event.
+// The context for evaluating one condition once. Each evaluation answers one `question`, and builds
+// only the text for that. Conditions::holds() runs after every event, and builds none.
 #pragma once
 
 #include <fmt/format.h>
@@ -14,6 +14,7 @@ namespace whitewater::scenarios {
 
 struct Look {
     enum class Question { holds, what_it_saw, missing_for_always, missing_for_never };
+    // How many of the selected nodes must be up for a condition to mean anything.
     enum class Running { all, one, none };
 
     const Conditions& at;
@@ -21,7 +22,7 @@ struct Look {
     Question question = Question::holds;
     std::string answer{};
 
-    // Adds `text()` to what the condition saw.
+    // Appends `text()` to the answer if the question is what the condition saw.
     template <class Text>
     void saw(Text text) {
         if (question == Question::what_it_saw) answer += text();
@@ -47,7 +48,8 @@ struct Look {
         return true;
     }
 
-    // Notes that `never` looks at nothing, unless `who` matches and enough of its nodes run.
+    // Sets the answer if `never` would pass vacuously, because `who` matches no node, or too few of
+    // its nodes are up.
     void needs(const Selector& who, Running running) {
         if (question != Question::missing_for_never) return;
         const auto chosen = at.selection.choose({&who}, key);

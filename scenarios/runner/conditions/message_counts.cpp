@@ -1,4 +1,4 @@
-// Saves message counts when the time comes, and subtracts them later.
+// Saves the message counters at each time that a condition counts from, to subtract them later.
 #include "scenarios/runner/conditions/message_counts.hpp"
 
 #include "raft/consensus.hpp"

@@ -16,7 +16,7 @@ constexpr std::size_t max_listed = 6;
 struct Listed {
     const Step* step = nullptr;
     Time since;
-    NodeSet nodes{};  // that are still down or isolated
+    NodeSet nodes{};  // the nodes that it still keeps down or isolated
     bool is_delay = false;
 };
 

@@ -19,7 +19,8 @@ class FaultsInForce {
     // `cluster` and the steps must outlive this object.
     FaultsInForce(const kv::Cluster& cluster, const ChaosRuns& /*unused*/) : cluster_(cluster) {}
 
-    // Call these while the event of the step is the world's cause.
+    // These remember the step that injects a fault. Call them while the step's event is the world's
+    // current cause.
     void note(const FaultStep& fault, std::vector<NodeSet> nodes, const Step& step);
     void note(const Chaos& chaos, const Step& step);
 

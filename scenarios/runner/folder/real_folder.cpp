@@ -35,7 +35,8 @@ class RealFile {
         require(ftruncate(descriptor_, static_cast<off_t>(file.size)));
     }
 
-    // Reads only where either side has data, because a log may reserve far more than it uses.
+    // Returns true if the real file has the content of `file`. It reads only the blocks where
+    // either has data, because a log may preallocate far more than it uses.
     bool equals(const FileTree::File& file) const {
         if (lseek(descriptor_, 0, SEEK_END) != static_cast<off_t>(file.size)) return false;
         for (const auto& [position, block] : file.blocks)
@@ -67,7 +68,8 @@ class RealFile {
     int descriptor_;
 };
 
-// A problem of the real machine says nothing about the Raft, and "too much" has the exit code 2.
+// Returns `act()`, and turns an error of the real file system into the failure "too much". Such an
+// error says nothing about the Raft, and that failure has the exit code 2.
 template <class Act>
 auto on_real_disk(Act act) {
     try {
@@ -82,8 +84,9 @@ auto on_real_disk(Act act) {
     }
 }
 
-// The server runs ahead of the simulated disk, and a crash drops the rest of its call. So this has
-// its own tree, with all that the adapter has reported.
+// A server's real folder, and a model of what it should contain. The model has every change that
+// the adapter has reported. The simulated disk can't serve for that, because it lags behind the
+// server, and a crash drops the rest of a call.
 class RealFolder final : public raft::guest::Folder {
   public:
     explicit RealFolder(const FileTree& files) : reported_(files), paths_(files.list()) {
@@ -104,7 +107,8 @@ class RealFolder final : public raft::guest::Folder {
         const char* problem = reported_.problem_with(change);
         CHECK(problem == nullptr, "{}", problem);
         reported_.apply(change);
-        // Counting takes a step for each file, so it waits until the limit could be reached.
+        // stored_bytes() visits every file, so we keep a cheap upper bound, and count exactly only
+        // when that exceeds the limit.
         at_most_ += change.data.size() + 2 * FileTree::block_size;
         if (at_most_ > most_bytes) at_most_ = reported_.stored_bytes();
         if (at_most_ > most_bytes)

@@ -13,8 +13,8 @@ namespace whitewater::scenarios {
 // std::filesystem::filesystem_error.
 void write_files(const sim::FileTree& files, const std::filesystem::path& folder);
 
-// A raft::guest::FolderMaker. Each start gets a new folder, so no lock, mapping, or descriptor of
-// an earlier one reaches it.
+// Creates a real folder with these files, as a raft::guest::FolderMaker. Each start of a server
+// gets a new folder, so no lock, mapping, or descriptor of an earlier start affects it.
 std::shared_ptr<raft::guest::Folder> make_real_folder(const sim::FileTree& files);
 
 }  // namespace whitewater::scenarios

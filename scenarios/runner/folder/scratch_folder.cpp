@@ -26,9 +26,10 @@ std::filesystem::path parent_of_scratch() {
     return access("/dev/shm", W_OK) == 0 ? "/dev/shm" : std::filesystem::temp_directory_path();
 }
 
-// No handler runs after SIGKILL, and none can be trusted after a segfault. So a shell waits until
-// the kernel closes our end of a pipe. It has a session of its own, which Ctrl-C doesn't reach.
-// The guest may outlive us by a moment and create one more file, so a failed removal is repeated.
+// Starts a shell that removes this process's folders when the process ends. No handler runs after
+// SIGKILL, and none can be trusted after a segfault, so the shell waits until the kernel closes our
+// end of a pipe. It has its own session, which Ctrl-C doesn't reach. The guest may outlive us by a
+// moment and create one more file, so a failed removal is repeated.
 void remove_at_our_end(std::string prefix) {
     std::array<int, 2> ends{};
     if (pipe2(ends.data(), O_CLOEXEC) != 0) refuse_scratch(prefix, errno);
@@ -56,7 +57,8 @@ void remove_at_our_end(std::string prefix) {
     refuse_scratch(shell, error);
 }
 
-// Returns how the folders of this process begin. Containers may share /dev/shm and a process ID.
+// Returns the path prefix of this process's folders. It has a random part, because containers may
+// share /dev/shm and a process ID.
 const std::string& scratch_prefix() {
     static std::string prefix;
     static pid_t owner = 0;

@@ -5,7 +5,8 @@
 
 namespace whitewater::scenarios {
 
-// It lies in $WHITEWATER_FILES, or else in /dev/shm, or else among the temporary files.
+// A temporary folder in $WHITEWATER_FILES, or else in /dev/shm, or else in the system's temporary
+// folder.
 class ScratchFolder {
   public:
     ScratchFolder();  // throws std::filesystem::filesystem_error

@@ -7,7 +7,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Another verdict would change the exit code of the run, on which users' scripts rely.
+// Returns true if the first finding is a safety violation from a regular check. Only that may
+// replace the audit's finding, because another verdict would change the exit code.
 bool is_led_by_real_check(const RunResult& result) {
     return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
 }
@@ -18,7 +19,8 @@ bool is_led_by_audit(const RunResult& result) {
     return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
 }
 
-// Only the run that counts may be recorded or watched.
+// This may take several runs. Only the one whose result is returned may be recorded or watched, so
+// the trial runs use `unseen`.
 RunResult run(const Scenario& scenario, const RunOptions& options) {
     if (!scenario.setup.raft.audit || !options.raft.empty() || options.until)
         return run_to_first_stop(scenario, options);

@@ -1,4 +1,5 @@
-// The audit ends a run at its first difference. run() looks behind that for a real failure.
+// The audit ends a run at the first wrong step of our Raft. run() then repeats the run without the
+// audit, to see whether a safety violation follows.
 #pragma once
 
 #include "scenarios/runner/run.hpp"

@@ -33,7 +33,8 @@ std::set<std::string> words_for(const Finding& finding, const std::set<std::stri
     return words;
 }
 
-// A step may expect an answer that a known bug gets wrong.
+// Returns the known word that excused a wrong answer before the failed step, or "". The step may
+// have expected the answer that the known bug got wrong.
 std::string wrong_answer_before(const Finding& step, const RunResult& result) {
     for (const ExcusedFinding& each : result.excused) {
         const bool is_about_answers = each.finding.verdict == Verdict::not_linearizable ||
@@ -50,7 +51,8 @@ bool repeats(const Finding& violation, const Finding& of_store) {
            violation.servers == of_store.servers && raft::check_named(violation.name);
 }
 
-// The checkers have already looked for the causes of their own violations.
+// Returns the known word from which the finding follows, or "". It skips safety violations, whose
+// causes the checkers have already looked for.
 std::string known_cause_of(const Finding& finding, const RunResult& result,
                            const raft::Findings& violations, const SymptomCause& cause_of) {
     const Verdict verdict = finding.verdict;
@@ -62,7 +64,8 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
     for (const ExcusedFinding& each : result.excused)
         if (repeats(finding, each.finding)) return each.word;
     if (raft::check_named(finding.name)) return {};
-    // The liveness phase follows a failed step only if that was a timeout.
+    // If the recovery failed in a known way, a timeout of an earlier step was the same stall. The
+    // liveness phase runs after a failed step only if that step timed out.
     if (verdict == Verdict::liveness || verdict == Verdict::expectation)
         for (const ExcusedFinding& each : result.excused)
             if (each.finding.name == "recovery") return each.word;
@@ -102,7 +105,8 @@ void list_known(RunResult& result) {
     }
 }
 
-// Ranks the findings. A stale read that a client has seen stays "not linearizable".
+// Sorts the findings, the worst first. If a client saw a stale read, the check that warned of it
+// earlier gets the verdict "not linearizable", too.
 void put_in_order(std::vector<Finding>& findings) {
     const auto early = std::stable_partition(
         findings.begin(), findings.end(),
@@ -132,7 +136,8 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
 
 }  // namespace
 
-// After a broken property, advice would only repeat it.
+// Advice after the first broken property is dropped, because it would only describe the same
+// damage.
 void add_violations(const raft::Findings& violations, RunResult& result) {
     for (Finding& each : findings_of(violations)) result.findings.push_back(std::move(each));
     const raft::Violation* harm = violations.first_property();

@@ -12,10 +12,10 @@
 
 namespace whitewater::scenarios {
 
-// Returns the known word that explains such a failure at the end of the run, or an empty string.
+// A function that returns the known word which explains a symptom, such as a stall, or "".
 using SymptomCause = std::function<std::string(raft::Symptom)>;
 
-// It has no memory: each function depends only on its arguments and on these four fields.
+// Decides which findings fail a run. It keeps no state besides these four settings.
 struct Judge {
     std::set<std::string> known{};
     raft::Gravity fail_on = raft::Gravity::advice;  // the lightest finding that fails a run
@@ -24,13 +24,14 @@ struct Judge {
 
     // Adds a finding to the result: as a failure, as advice, as a warning, or as an exemption.
     void admit(Finding finding, RunResult& result) const;
-    // Takes the known findings out, and names the verdict. It may be called again after admit().
+    // Excuses the known findings, and sets the verdict. It may be called again after admit().
     void conclude(RunResult& result) const;
-    // The same, but it also takes out what follows from a known violation.
+    // Like conclude() above, but also excuses the findings that follow from a known violation.
     void conclude(RunResult& result, const raft::Findings& violations,
                   const SymptomCause& cause_of) const;
 
-    // Tells the ledger of a cluster's checkers the same. The audit gives only advice.
+    // Copies these settings to a cluster's checkers. It switches the audit off unless advice fails
+    // a run, because the audit gives only advice.
     void instruct(kv::ClusterSettings& cluster) const {
         cluster.known = known;
         cluster.fail_on = fail_on;
@@ -38,9 +39,10 @@ struct Judge {
         if (!fails_on_advice()) cluster.raft.audit = raft::Switch::off;
     }
 
-    // A run asks the rest, to know how to go on.
+    // Returns true if even advice fails a run.
     bool fails_on_advice() const { return fail_on == raft::Gravity::advice; }
-    // A slow recovery is no more than waste.
+    // Returns the time limit for recovery. A slow recovery is only advice, so it gets the generous
+    // limit unless advice fails a run.
     Patience patience() const { return fails_on_advice() ? Patience::usual : Patience::generous; }
     bool knows(const Finding& finding) const;
     // Returns true if no known word explains the timeout of a step yet, but a failure of the
@@ -56,7 +58,8 @@ void add_violations(const raft::Findings& violations, RunResult& result);
 // If a step may have failed for lack of a feature, the run has neither failed nor passed. It is
 // vacuous, and its finding has this ID.
 inline constexpr const char* inapplicable_step = "not_applicable.step";
-// Returns true for such a run, and for one that a known finding has ended.
+// Returns true if the run neither passed nor failed, because a step was not applicable, or a known
+// finding ended it.
 bool is_inconclusive(const RunResult& result);
 
 }  // namespace whitewater::scenarios

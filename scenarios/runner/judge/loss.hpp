@@ -1,4 +1,4 @@
-// The first words about a failure, which say what the user loses.
+// The opening words of a failure's summary, which say what was lost or broken.
 #pragma once
 
 #include <string>
@@ -20,8 +20,8 @@ std::size_t start_of_states(std::string_view stall);
 // else three.
 std::string point_of(const Finding& finding);
 
-// Returns the same, unless the explanation's gist is about to say it. Then it returns the headline
-// of the check, and what can follow from the violation.
+// Returns point_of(finding), unless the explanation's gist begins with the same sentence. To avoid
+// the repeat, it then returns the check's headline and the rest of the finding's text.
 std::string loss_in(const Finding& finding, const kv::Explanation& explanation);
 
 }  // namespace whitewater::scenarios

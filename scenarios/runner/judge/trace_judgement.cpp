@@ -28,7 +28,8 @@ sim::Record answer_to(OperationId op, const sim::Trace& trace) {
     return {};
 }
 
-// Without a scenario, no failure has a symptom other than a violation or a wrong answer.
+// Returns the result of a run from its trace alone. Without a scenario, there are no failed steps
+// or stalls, so only violations and wrong answers can be findings.
 scenarios::RunResult result_of(const raft::Findings& found, const linearizability::Verdict& verdict,
                                const sim::Trace& trace) {
     scenarios::RunResult result;

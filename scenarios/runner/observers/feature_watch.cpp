@@ -49,7 +49,8 @@ class FeatureWatch::Server final : public raft::Consensus {
         pending_.set(feature);
     }
 
-    // A request had no chance if its server crashed or the run ended right after it.
+    // Counts the pending features as requested, once the server has had an election timeout to act.
+    // A request doesn't count if a crash or the end of the run follows at once.
     void count_pending() {
         if (pending_.any() && now_ >= pending_since_ + settings_.election_min)
             watch_.asked_ |= std::exchange(pending_, {});
@@ -58,7 +59,8 @@ class FeatureWatch::Server final : public raft::Consensus {
     template <class Other>
     void note_request(const Other& /*input*/, const raft::Effects& /*effects*/) {}
 
-    // Without a lease, only a single voter can serve a read at once.
+    // Notes a read. If it is served in the same step, leases work, because without a lease only a
+    // single voter could do that.
     void note_request(const raft::ReadRequest& read, const raft::Effects& effects) {
         ask(reads);
         if (settings_.reads != raft::ReadMode::lease || members_.voters().size() < 2) return;
@@ -71,7 +73,7 @@ class FeatureWatch::Server final : public raft::Consensus {
         if (state.applied.value >= long_log) ask(snapshots);
     }
 
-    // A change of one voter needs no joint configuration.
+    // Notes a change of members. It asks for joint consensus only if more than one voter changes.
     void note_request(const raft::ChangeMembers& request, const raft::Effects& /*effects*/) {
         const NodeSet before = members_.voters();
         const NodeSet after = request.target.voters();
@@ -113,8 +115,9 @@ class FeatureWatch::Server final : public raft::Consensus {
         if (used.is_joint()) watch_.worked_.set(joint);
     }
 
-    // A successor may also win by chance. But then a whole timeout has passed since the last
-    // message of the old leader.
+    // Notes that transfers work if this server wins an election that it began within half an
+    // election timeout after the old leader's message. An ordinary election would begin a whole
+    // timeout later.
     void note_role(const raft::Observation& seen) {
         if (role_ == raft::Role::follower)
             is_successor_ = called_ && now_ < *called_ + settings_.election_min / 2;
@@ -139,8 +142,9 @@ class FeatureWatch::Server final : public raft::Consensus {
     LocalTime pending_since_;
     raft::Role role_ = raft::Role::follower;
     raft::Term term_;
-    std::optional<LocalTime> called_;  // by a leader that should hand over to this server
-    bool is_successor_ = false;        // its latest election began right after such a message
+    // When it last heard from a leader that should hand over to it.
+    std::optional<LocalTime> called_;
+    bool is_successor_ = false;  // its latest election began right after such a message
 };
 
 kv::ConsensusFactory FeatureWatch::watching(kv::ConsensusFactory factory) {

@@ -14,9 +14,9 @@
 namespace whitewater::scenarios {
 
 struct WatchedFeature {
-    std::string_view name;     // in IDs and saved results, so it never changes
-    std::string_view flag;     // that declares it in whitewater.h
-    std::string_view missing;  // what nobody saw if it never worked
+    std::string_view name;     // used in IDs and saved results, so it never changes
+    std::string_view flag;     // the flag in whitewater.h that declares the feature
+    std::string_view missing;  // the evidence that is missing if it never worked
 };
 
 inline constexpr std::array watched_features = {
@@ -39,14 +39,14 @@ class FeatureWatch {
     // Returns a factory whose servers report to this object, which must outlive them.
     kv::ConsensusFactory watching(kv::ConsensusFactory factory);
 
-    // These return names of `watched_features`.
+    // These return the names of the features that the run requested, and of those that worked.
     std::set<std::string> asked() const { return names_in(asked_); }
     std::set<std::string> worked() const { return names_in(worked_); }
     const TimerWatches& timers() const { return timers_; }
 
   private:
     class Server;
-    // In the order of `watched_features`.
+    // The index of each feature in `watched_features`.
     enum Position : std::uint8_t { reads, leases, snapshots, members, learners, joint, transfers };
     using Features = std::bitset<watched_features.size()>;
 

@@ -7,7 +7,7 @@
 
 namespace whitewater::scenarios {
 
-// Fills in the figures that the cluster and the counts of faults tell.
+// Fills in the run's statistics: its length, elections, operations, faults, and active checks.
 void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
                  RunFigures& figures);
 

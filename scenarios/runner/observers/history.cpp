@@ -31,7 +31,8 @@ std::string server_details(const linearizability::Violation& violation,
 JudgedHistory check_history(const kv::OperationTracker& operations,
                             const linearizability::SearchBudget& budget) {
     const linearizability::History& history = operations.history();
-    // Unlike check(), this doesn't copy the order.
+    // Try the commit order as the linearization. check() would do that too, but would copy the
+    // order.
     if (!verify_order(history, operations.commit_order()))
         return {std::string(name_of(linearizability::Path::witness))};
     const linearizability::Verdict verdict = linearizability::check(history, budget);

@@ -9,8 +9,8 @@
 
 namespace whitewater::scenarios {
 
-// Begins each warning of an adapter. Unlike one about a scenario, it matters if a single run has
-// it.
+// The prefix of an adapter's warnings. A summary shows such a warning if any run has it, but a
+// warning about a scenario only if all runs have it.
 inline constexpr const char* adapter_says = "the adapter says: ";
 
 // Returns the remedy of an adapter's warning, which follows its last semicolon, or "". A summary

@@ -15,7 +15,8 @@ std::string shown(const std::optional<std::string>& value) {
     return value ? '"' + printable(*value) + '"' : "missing";
 }
 
-// Returns an empty string if no running server has applied exactly as much as this one.
+// Returns a sentence about how the server's store differs from another at the same applied index,
+// or else from its own snapshot. Returns "" if it finds no difference.
 std::string difference_at(NodeId id, const kv::Cluster& cluster) {
     const kv::Store* store = cluster.store(id);
     if (store == nullptr) return {};
@@ -66,7 +67,7 @@ void StateDifferences::look(const kv::Cluster& cluster) {
             differences_.push_back(
                 {each.id, each.event, difference_at(each.involved.front(), cluster)});
     }
-    seen_ = all.size();  // some may have been excused
+    seen_ = all.size();  // the list shrinks if violations are excused
 }
 
 void StateDifferences::add_to(std::vector<Finding>& findings) const {

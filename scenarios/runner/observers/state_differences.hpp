@@ -22,7 +22,7 @@ class StateDifferences {
         if (cluster.safety().findings().all().size() != seen_) [[unlikely]]
             look(cluster);
     }
-    // Adds what it has seen to the sentences of those findings.
+    // Appends the description of each difference to the sentence of its finding.
     void add_to(std::vector<Finding>& findings) const;
 
   private:

@@ -7,7 +7,8 @@
 
 namespace whitewater::scenarios {
 
-// A correct server may show each sign once or twice, but not this often.
+// How often a suspicious pattern must occur for a hint. A correct server may show one once or
+// twice.
 constexpr int times_of_a_habit = 10;
 constexpr std::size_t equal_draws = 4;
 
@@ -28,7 +29,7 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
     syncs +=
         static_cast<int>(effects.syncs.size()) - (std::get_if<Synced>(input) != nullptr ? 1 : 0);
     for (const FileChange& change : effects.file_changes) syncs += change.is_sync() ? 1 : 0;
-    // n1 and n2 rightly stand every 20 ms if they are asked to hand over that often.
+    // n1 and n2 rightly begin an election every 20 ms if they are asked to hand over that often.
     if (std::get_if<TransferLeadership>(input) != nullptr) hasty = 0;
     for (const Observation& seen : effects.observations) {
         if (seen.kind == ObservationKind::role_changed) leads = seen.role == raft::Role::leader;
@@ -43,7 +44,7 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
 std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) {
     const auto& settings = cluster.settings().raft;
     const char* const rounding = ". Check whether a division rounds a timeout down to 0.";
-    NodeSet voters;  // that the others can reach
+    NodeSet voters;  // those that have heard from another server
     for (const NodeId id : cluster.up()) {
         const TimerWatch& server = servers[id.value];
         if (server.at_once >= times_of_a_habit * times_of_a_habit)

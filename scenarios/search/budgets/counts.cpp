@@ -31,8 +31,8 @@ bool BudgetSum::can_judge(const Budget& budget) const {
     return is_significant(total) || is_over(budget);
 }
 
-// A single run must not decide. Even a budget of 0% allows a few, because a long campaign meets
-// every coincidence.
+// One bad run is never enough. Even a budget of 0% allows three bad runs, and one more per 1,000,
+// because a long campaign meets every coincidence.
 bool BudgetSum::is_over(const Budget& budget) const {
     if (budget.percent == 0) return bad_runs > 3 + runs / 1'000;
     return exceeds({total.needless - worst.cost.needless, total.all}, budget);

@@ -15,7 +15,7 @@ std::span<const Budget> all_budgets();
 
 struct Count {
     Cost cost;
-    NodeId server{};  // of the first bad case; nobody: unknown
+    NodeId server{};  // where the first bad case occurred; nobody: unknown
     Time at{};
 };
 using Counts = std::vector<Count>;  // in the order of all_budgets(); empty: not measured
@@ -23,11 +23,11 @@ using Counts = std::vector<Count>;  // in the order of all_budgets(); empty: not
 // The sum of one budget over many runs. Their order doesn't matter.
 struct BudgetSum {
     Cost total;
-    Count worst;             // of one run
+    Count worst;             // the count of the worst run
     std::uint64_t runs = 0;  // that were measured
     std::uint64_t bad_runs = 0;
 
-    // Returns true if no earlier run was as bad.
+    // Adds the count of one run. Returns true if it is worse than all earlier ones.
     bool add(const Count& of_run);
     // Returns whether there are enough cases to judge.
     bool can_judge(const Budget& budget) const;

@@ -12,7 +12,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// A correct design, and the budgets that assume another one.
+// A valid design of a Raft, and the budgets that don't apply to it because they assume another.
 struct Design {
     bool (*is_used)(const duties::Model&);
     const char* id;
@@ -46,7 +46,8 @@ class RunMeter::Duties {
         if (what_ != duties::What::nothing) last_ = event;
     }
 
-    // Handles the last event, unless that has been done.
+    // Passes the last event to the duties, now that its details are known. A second call does
+    // nothing.
     void finish(sim::Details details) {
         if (what_ == duties::What::nothing) return;
         const duties::What what = std::exchange(what_, duties::What::nothing);
@@ -89,7 +90,8 @@ class RunMeter::Duties {
     bool is_over_ = false;
 };
 
-// No event says when the administrator repeats a request, or whom it asks.
+// A wrapper that shows the administrator's requests to the duties. The trace doesn't say when a
+// request is repeated, or to which server.
 class RunMeter::AskedServer final : public raft::Consensus {
   public:
     AskedServer(Duties& all, NodeId id, std::unique_ptr<raft::Consensus> inner)
@@ -143,9 +145,10 @@ Counts RunMeter::counts() const {
     for (const Cost& cost : costs_.costs()) all.push_back({cost});
     for (const Count& count : duties_->model.counts())
         all.push_back(duties_->model.is_told(raft::Evidence::roles) ? count : Count{});
-    // Each budget counts entries or messages of some kind, and a whole server shows neither.
+    // Each budget counts entries or kinds of messages, and a whole server, such as etcd, shows
+    // neither.
     if (!duties_->model.is_told(raft::Evidence::log)) all.assign(all.size(), {});
-    // The budgets expect the same timeouts everywhere. Other runs of a search judge them.
+    // The budgets assume that all servers have the same timeouts. Skip a run in which one differs.
     if (duties_->model.raft.has_own_election()) all.assign(all.size(), {});
     for (const Design& design : designs)
         for (std::size_t i = 0; i < all.size() && design.is_used(duties_->model); ++i)

@@ -18,7 +18,8 @@ namespace whitewater::scenarios {
 
 class RunMeter final : public sim::Sink {
   public:
-    // `setup` must be fitted to the Raft, and outlive the meter. The Raft lacks these features.
+    // `setup` must be fitted to the Raft, and outlive the meter. `lacking` has the features that
+    // the Raft lacks.
     RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits = {});
     ~RunMeter() override;
 
@@ -29,7 +30,8 @@ class RunMeter final : public sim::Sink {
     void on_details(sim::Details details) override;
     void on_fact(const sim::Fact&) override {}
 
-    // A budget has no cases if it doesn't model the Raft's design. The exemptions name those.
+    // Returns the count of each budget. A budget that doesn't fit the Raft's design has no cases,
+    // and exemptions() names it.
     Counts counts() const;
     std::vector<Exemption> exemptions() const;
 

@@ -38,14 +38,16 @@ Selector only_machine(NodeId machine) {
     return selector;
 }
 
-// Adds drafts with the write before the step `at`: one in which the other steps keep their times,
-// and two in which one of the last ones comes as soon as the write is acknowledged. Then no
-// follower has heard of the commit. One of libraft that has would shut down, and end the run.
+// Adds up to three drafts that insert the write before the step `at`. In the first, all other steps
+// keep their times. In the other two, one of the last steps comes as soon as the write is
+// acknowledged, before any follower hears of the commit. A follower of libraft that had heard of it
+// would shut down, and end the run.
 void add_with_write(Draft draft, std::size_t at, ClientOperation put, std::vector<Draft>& drafts) {
     const auto insert = [](Draft& into, std::size_t index, Draft::TimedStep step) {
         into.steps.insert(into.steps.begin() + static_cast<std::ptrdiff_t>(index), std::move(step));
     };
-    // A deposed leader would refuse a retry, and the client would stop waiting for its answer.
+    // Drop the client's retries. A deposed leader would refuse one, and the client would stop
+    // waiting for the answer to its first attempt.
     const OnLinks retries{{only_machine(put.client), put.via.value_or(Selector())}, MessageRule{}};
     insert(draft, at, {{}, FaultStep{retries, seconds(2), true}});
     insert(drafts.emplace_back(draft), at, {{}, put});
@@ -152,8 +154,8 @@ std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
     return drafts;
 }
 
-// In Figure 8, c1 sends its write to both leaders, so it survives whichever entry is lost. The new
-// client asks only one server.
+// This uses a new client that asks only one server. An ordinary client retries: in Figure 8 of the
+// Raft paper, c1 sends its write to both leaders, so it survives whichever entry is lost.
 std::vector<Draft> with_witness(const Draft& draft) {
     constexpr std::size_t count = 500;
     if (draft.setup.clients >= max_clients) return {};

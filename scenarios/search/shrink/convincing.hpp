@@ -1,4 +1,4 @@
-// The qualities of a run that convince a maintainer, apart from being short.
+// Helps the shrinker prefer runs that convince a maintainer, and not just short ones.
 #pragma once
 
 #include <string>
@@ -29,8 +29,8 @@ void make_put(ClientOperation& operation, const Draft& draft);
 // Returns drafts that start from empty logs, or have crashes in place of all wiped disks.
 std::vector<Draft> with_everyday_causes(const Draft& draft);
 
-// Turns one power loss into `kill`, or one `kill` into `stop`. If a store fails even then, nobody
-// has to believe our model of a disk.
+// Returns drafts that each turn one power loss into `kill`, or one `kill` into `stop`. If a store
+// fails even then, the failure doesn't depend on our model of a disk.
 std::vector<Draft> with_gentler_ends(const Draft& draft);
 // Returns drafts that end with a read of a written key, from any server or from `server`.
 std::vector<Draft> with_final_read(const Draft& draft, NodeId server);

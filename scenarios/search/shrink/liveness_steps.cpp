@@ -26,7 +26,7 @@ const sim::Record* start_of_phase(const sim::Trace& trace) {
     return nullptr;
 }
 
-// The things that the phase repairs without an event of a fault.
+// The faults that the liveness phase ends at its start, collected to write them as steps.
 struct Repairs {
     bool has_network = false;
     NodeSet disks;
@@ -58,7 +58,8 @@ struct Repairs {
         return lines;
     }
 
-    // A server that has halted starts by itself when its disk mends.
+    // Returns `restart` steps for these servers. One that halted on a disk error restarts by itself
+    // when its disk mends, so its step is `just in case`.
     std::string restarts(NodeSet down) const {
         std::string lines;
         if (!(down - disks).is_empty()) lines = fmt::format("restart {}\n", names_of(down - disks));
@@ -85,7 +86,7 @@ std::string repairs_at(const sim::Record& start, const sim::Trace& trace) {
     return repairs.text() + faults;
 }
 
-// Returns a key that no step uses, as the phase has one of its own.
+// Returns a key that no step uses, to stand in for the private key of the liveness phase.
 std::string unused_key(const Scenario& scenario) {
     std::uint64_t of_loads = 0;
     for (const Step& step : scenario.steps)

@@ -10,9 +10,9 @@
 
 namespace whitewater::scenarios {
 
-// Returns drafts with `liveness off` that go on after the steps of `plain` as the phase did until
-// the failure. A step's operation has another ID than the phase's, and so other latencies. So the
-// drafts differ in their values and in how long they wait at the end, and any of them may pass.
+// Returns drafts with `liveness off` that continue `plain` with steps for what the phase did up to
+// the failure. An operation from a step gets other random latencies than the phase's did, so a
+// draft may no longer fail. Therefore there are several, with different values and final waits.
 // REQUIRES: `plain` is what plain_steps() returned for this trace.
 std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& trace,
                                        const Finding& failure);

@@ -46,8 +46,9 @@ class RunWriter {
     bool has_ended() const { return has_ended_; }
 
   private:
-    // The end of a fault needs no step if its cause is the fault itself, or the chaos that drew it.
-    // No step can call off a crash that still waits for its moment, as the liveness phase does.
+    // Finds the duration of each fault that ended by itself or through its chaos clause, to write
+    // it as `for`. A pending crash that the liveness phase canceled also gets one, because no step
+    // can cancel it.
     void find_durations() {
         std::map<std::uint64_t, const Record*> beginnings;  // by ordinal
         for (const Record& event : trace_.records) {

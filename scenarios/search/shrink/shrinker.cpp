@@ -16,8 +16,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// The most other seeds that are tried for a simpler scenario. Big steps are worth more tries, and
-// so is everything once the scenario is short.
+// How many other seeds a simpler scenario may try before it is rejected. Large simplifications get
+// more, and so do all once the scenario is short.
 constexpr std::uint64_t few_seeds = 8;
 constexpr std::uint64_t many_seeds = 40;
 
@@ -35,8 +35,8 @@ constexpr std::uint64_t events_of_final_read = 10'000;
 // The number of candidates that are prepared at a time. Those after the first success are wasted.
 constexpr std::size_t batch = 16;
 
-// Returns the scenario of a draft's text, or nullopt if it isn't valid. A check of a value would
-// fail for another reason without the write, so at most `unwritten` checks may lack one.
+// Parses a draft's text. Returns nullopt if it is invalid, or if more than `unwritten` steps expect
+// a value that no step writes. Such a step would fail only because we removed its write.
 std::optional<Scenario> checked(const std::string& text, std::size_t unwritten) {
     Result<Scenario> parsed = parse(text, "the shrunk scenario");
     if (!parsed || !missing_features(parsed.value()).empty()) return std::nullopt;
@@ -60,8 +60,8 @@ bool is_lost_write(const Finding& finding) {
     return raft::check_named(finding.name) == raft::Check::durability;
 }
 
-// Returns true if the finding says that something didn't happen, or is about the whole run. Then it
-// would mean less if the run ended with its steps.
+// Returns true if the liveness phase must stay while shrinking: the finding is a stall, or concerns
+// the whole run. Without the phase's time to recover, such a finding would prove little.
 bool needs_phase(const Finding& finding) {
     return finding.verdict == Verdict::liveness || finding.verdict == Verdict::vacuous ||
            finding.event == 0;
@@ -101,13 +101,15 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
     find_earlier_failure();
     const bool has_other_seed = best_.scenario.setup.seed != original.scenario.setup.seed;
     shrink_best();
-    // The earliest failure is often a lucky one, which needs each of its many operations.
+    // The seed that fails earliest is often a lucky one that needs all of its many operations. If
+    // the result is still long, shrink the original seed, too.
     if (has_other_seed && best_.scenario.steps.size() > 2 * readable_steps) {
         Shrunk first = std::exchange(best_, original);
         needs_wrong_answer_ = false;
         shrink_best();
         first.runs = best_.runs += first.runs;
-        // A load or a chaos that is left stands for many steps.
+        // Prefer the first result if the second still has a load or chaos, which stands for many
+        // steps.
         if (is_random(best_.scenario) || first.scenario.steps.size() <= best_.scenario.steps.size())
             best_ = std::move(first);
     }
@@ -124,7 +126,8 @@ void Shrinker::shrink_best() {
     // that is left then would look like a part of the cause, so the options go first.
     while (adopt_first(with_fewer_options(draft()), 1)) {
     }
-    // The run still has many faults that can take the place of these.
+    // Replace initial logs and wiped disks early, while the run has many faults that can reach the
+    // same state.
     while (adopt_first(with_everyday_causes(draft()), few_seeds)) {
     }
     simplify(few_seeds);
@@ -167,7 +170,8 @@ void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     if (report_) report_(best_);
 }
 
-// With random faults, other seeds may fail much earlier, and then there is less to remove.
+// Looks for a seed that fails earlier, so that there is less to remove. This helps only if the
+// scenario has a load or chaos.
 void Shrinker::find_earlier_failure() {
     if (best_.finding.verdict == Verdict::liveness || best_.finding.verdict == Verdict::vacuous ||
         !is_random(best_.scenario))
@@ -231,15 +235,15 @@ bool Shrinker::write_phase(std::uint64_t other_seeds) {
     return adopt_first(drafts, std::min(other_seeds, affordable)).has_value();
 }
 
-// If the failure needs the liveness phase, its repairs still belong to the story. They come last,
-// because the shrinker would remove what the phase does anyway.
+// Writes the repairs of the liveness phase as steps, so that a reader sees them. Call it last,
+// because the shrinker would remove steps that the phase makes redundant.
 void Shrinker::write_repairs() {
     if (best_.scenario.setup.liveness == LivenessScope::off || executor_.is_interrupted()) return;
     if (best_.finding.name != "recovery" && needs_phase(best_.finding)) return;
     const Draft before = draft();
     const auto repaired = with_repairs(best_.scenario, executor_.record(best_.scenario));
     if (!repaired) return;
-    tried_.clear();  // the original may have had these steps
+    tried_.clear();  // allow candidates that were tried earlier, such as the original
     if (!adopt_first({*repaired}, many_seeds)) return;
     const std::size_t first = before.steps.size();
     if (repaired->steps[first].after == before.rest) return;
@@ -248,15 +252,15 @@ void Shrinker::write_repairs() {
 }
 
 void Shrinker::drop_cautions() {
-    tried_.clear();  // the original may have had none
+    tried_.clear();  // allow candidates that were tried earlier, such as the original
     if (Draft strict = draft(); std::exchange(strict.setup.is_lenient, false))
         adopt_first({strict}, 0);
     for (std::size_t i = draft().steps.size(); i-- > 0;)
         adopt_first(without_caution(draft(), i), 0);
 }
 
-// Nearly all progress comes with the current seed, so that goes first, until it gives no more.
-// Other seeds then get another round only if the last one has removed a step or a machine.
+// Simplifies with the current seed until that yields nothing more, since most progress comes that
+// way. Then it tries other seeds, and repeats all this if they removed a step or a machine.
 void Shrinker::simplify(std::uint64_t other_seeds) {
     const auto size = [this] {
         return best_.scenario.steps.size() + best_.scenario.setup.machines();
@@ -278,7 +282,8 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
         while (adopt_first(variants_of(draft(), step...), seeds)) {
         }
     };
-    const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);  // they are many
+    // There are many such variants.
+    const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);
     remove_steps(other_seeds);
     exhaust(other_seeds, with_fewer_machines);
     if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_ends);
@@ -291,9 +296,9 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
     exhaust(for_details, with_plain_keys);
 }
 
-// Returns how many other seeds the present scenario needs to fail a few times. A simpler one that
-// can fail at all will hardly need more. A rarer failure wastes nearly all runs, so it gets many
-// only if its scenario is still too long to read.
+// Returns how many other seeds a candidate should try: as many as the current scenario needs to
+// fail three times. A simpler scenario that can fail will hardly need more. If the failure is
+// rarer, nearly all runs would be wasted, so only a scenario that is too long to read gets many.
 std::uint64_t Shrinker::seeds_worth_trying(std::uint64_t most) {
     constexpr std::uint64_t enough_failures = 3;
     if (executor_.is_interrupted()) return 0;
@@ -333,7 +338,8 @@ void Shrinker::remove_steps(std::uint64_t other_seeds) {
     }
 }
 
-// Adds what costs time in every run, but makes the scenario look like one that somebody wrote.
+// Makes the scenario look handwritten: it first waits for a leader, and has the default `liveness`.
+// This comes late, because it makes each run longer.
 void Shrinker::make_readable() {
     adopt_first(with_leader_first(draft()), many_seeds);
     if (!needs_phase(best_.finding)) return;
@@ -342,8 +348,9 @@ void Shrinker::make_readable() {
     adopt_first({usual}, 0);
 }
 
-// The checker knows that a write is lost as soon as a leader lacks it. A maintainer believes it
-// when a client reads the old value.
+// Tries to end the scenario with a read that misses the lost write. The checker knows of the loss
+// as soon as a leader lacks the entry, but a maintainer believes it when a client reads the old
+// value.
 void Shrinker::end_with_wrong_answer() {
     if (needs_wrong_answer_ || !is_lost_write(best_.finding) || executor_.is_interrupted()) return;
     const NodeId lacking = best_.finding.servers.empty() ? nobody : best_.finding.servers.front();

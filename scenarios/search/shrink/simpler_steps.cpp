@@ -67,7 +67,7 @@ struct StepVariants {
         return std::get<Kind>(drafts.emplace_back(draft).steps[step].action);
     }
 
-    // Does the same, but returns the fault of the step.
+    // Like add(), but returns the fault of the copied step.
     template <class On>
     decltype(On::fault)& add_fault() {
         return std::get<On>(add<FaultStep>().fault).fault;
@@ -116,7 +116,8 @@ void simplify_operation(const ClientOperation& operation, StepVariants& variants
     if (const std::size_t size = operation.value.size(); size > 100)
         for (const std::size_t kept : {std::size_t{4}, size / 2, size * 3 / 4})
             variants.add<ClientOperation>().value.erase(0, size - kept);
-    // Some Rafts put reads into their logs, but nobody expects a `get` to make an entry.
+    // Turn a `get` into a `put`. Some Rafts append reads to their logs, so a failure may need the
+    // `get` only for its entry, which would puzzle a reader.
     if (operation.kind == OperationKind::get && operation.outcomes.empty() &&
         operation.name.empty())
         make_put(variants.add<ClientOperation>(), variants.draft);

@@ -17,8 +17,9 @@ void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
     swarm.has_threads = guest.has(Feature::threads);
     swarm.applies_late = guest.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
     if (!guest.has(Feature::sessions)) swarm.fixed.insert(Setting::raft_session_expiry);
-    // A stream stands still after each lost segment. A loss that never ends would so act like a
-    // latency that no time limit knows of. Chaos still drops messages for a while.
+    // No permanent loss for a guest that uses TCP streams. Each lost segment stalls its stream,
+    // which adds a latency that our time limits don't allow for. Chaos still drops messages for a
+    // while.
     if (guest.adapter().supports(WW_SUPPORTS_STREAMS)) swarm.fixed.insert(Setting::network_loss);
 }
 

@@ -1,4 +1,4 @@
-// Chooses an opening, and changes its settings, its steps, and its end.
+// Picks a scenario of the library as an opening, and varies its settings, its steps, and its end.
 #include "scenarios/search/swarm/openings.hpp"
 
 #include <algorithm>
@@ -11,18 +11,21 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// A scenario may take its time, but many short runs find more.
+// A cap on the waits and loads of an opening, because many short runs find more than a few long
+// ones.
 constexpr Duration longest_step = seconds(2);
 constexpr Duration shortest_think_time = milliseconds(20);
 
-// Each opening draws for itself, so a new one leaves almost all seeds as they are.
+// Returns a random opening, by rendezvous hashing. Adding a scenario to the library therefore
+// changes the choice of very few seeds.
 const Opening& choose_opening(const Draws& draws) {
     const auto lot = [&](const Opening& each) { return draws[each.name].between(0, 1U << 30U); };
     return *std::max_element(openings().begin(), openings().end(),
                              [&](const Opening& a, const Opening& b) { return lot(a) < lot(b); });
 }
 
-// Returns false if it shows a failure, or uses something that Raft survives only with care.
+// Returns true if a correct Raft passes any variation of the opening. That excludes expected
+// failures, planted bugs, chaos, permanent faults, restored disks, and clock faults with leases.
 bool is_fair(const Scenario& opening) {
     const Setup& setup = opening.setup;
     if (setup.must || setup.mutation || setup.raft.reads == ReadMode::local) return false;
@@ -35,7 +38,8 @@ bool is_fair(const Scenario& opening) {
     });
 }
 
-// Nothing rots in a guest's own files, and its saves may be too slow for the opening's timeouts.
+// Returns true if a guest with its own files can run the opening. We can't make its files rot, and
+// its slower saves must fit the opening's election timeout.
 bool suits_own_files(const Scenario& opening) {
     if (round_trip(with_slow_saves(opening.setup)) * 2 > opening.setup.raft.election.min)
         return false;
@@ -46,7 +50,8 @@ bool suits_own_files(const Scenario& opening) {
     });
 }
 
-// Returns a swarm with the opening as its base. Its steps were written for its machines and times.
+// Returns a swarm that keeps the opening's machines and times, for which its steps were written.
+// Returns nullopt if they conflict with the user's settings or the Raft's features.
 std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
     using enum Setting;
     const RaftSettings& raft = opening.setup.raft;
@@ -54,7 +59,7 @@ std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
         return std::nullopt;
     if (swarm.has_files && !suits_own_files(opening)) return std::nullopt;
     Setup given = std::exchange(swarm.base, opening).setup;
-    swarm.base.setup.requirements.reset();  // they are for its checks
+    swarm.base.setup.requirements.reset();  // only the checks needed them, and we drop those
     for (const Feature feature : features_of(swarm.base))
         if (swarm.missing.contains(feature)) return std::nullopt;
     const std::set<Setting> harmless{mutation, option, raft_audit};

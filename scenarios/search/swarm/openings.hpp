@@ -1,7 +1,7 @@
 // Varies the scenarios of the library, and goes on from the states that they reach.
 //
-// Somebody has written each of them to reach a state that matters, and that chance rarely finds.
-// Those that are written for a planted bug are left out, so they don't flatter the search.
+// Each of these scenarios was written to reach an important state that random faults rarely find.
+// Those for a planted bug are left out, or the search would find such bugs unrealistically often.
 #pragma once
 
 #include <optional>
@@ -17,11 +17,12 @@ struct Opening {
     std::string_view text;
 };
 
-// The build puts them into the program, so that a seed needs no files (tools/cmake/openings.cmake).
+// Returns all openings. They are compiled into the program, so that a seed needs no files
+// (tools/cmake/openings.cmake).
 std::span<const Opening> openings();
 
-// Returns a scenario that begins like a random one of them. Returns nullopt if that doesn't go
-// together with the settings of the swarm, or with its Raft.
+// Returns a scenario that begins like a random opening. Returns nullopt if that opening conflicts
+// with the swarm's settings or its Raft.
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed);
 
 }  // namespace whitewater::scenarios

@@ -14,7 +14,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// The random steps either follow those of the base, or begin between two of them.
+// Returns the base's steps with the random ones inserted at the end, or between two top-level
+// steps.
 std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
                               const Draws& draws) {
     const auto size = static_cast<std::uint32_t>(base.size());
@@ -25,7 +26,7 @@ std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
     return base;
 }
 
-// An opponent needs a few servers to choose from, and clients that soon give up on a lost leader.
+// Returns a setup for a game: three to five voters, and clients that soon give up on a lost leader.
 Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
     if (swarm.fixed.insert(Setting::nodes).second)
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
@@ -52,7 +53,8 @@ Scenario game_of(const Script& script) {
     return std::move(game.value());
 }
 
-// Some servers lag during the whole game, so they vote and lead with entries still to apply.
+// Writes a game in which some servers apply slowly, so they vote and lead with entries still to
+// apply.
 void play_with_slow_applying(Script& script, const Draws& draws) {
     if (script.may_use(Feature::membership) && script.setup().nodes >= 3 &&
         draws["old members"].one_in(3)) {
@@ -65,8 +67,8 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
     play_game(script);
 }
 
-// Returns the start of a game that may use all features, because it has too few steps for one to
-// hide another.
+// Returns an empty script that may use all of the Raft's features at once. That suits short games,
+// which have too few steps for one feature to hide the bug of another.
 Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
@@ -86,7 +88,8 @@ Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t s
     return {draws["game"], setup, swarm.missing};
 }
 
-// Libraries have shortcuts for one voter, and two voters need each other for everything.
+// Returns a short game. A quarter of them have one or two voters, because libraries have shortcuts
+// for one voter, and two voters need each other for everything.
 Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     if (draws["few voters"].one_in(4) && !swarm.missing.contains(Feature::two_voters) &&
         swarm.fixed.insert(Setting::nodes).second)
@@ -96,7 +99,8 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     return script;
 }
 
-// A check of a lasting fault would take longer than the game.
+// Returns a game with one fault. It keeps the base's `liveness`, because checking service under a
+// lasting fault would take longer than the game.
 Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     if (swarm.fixed.insert(Setting::nodes).second) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
@@ -113,7 +117,8 @@ Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t see
     return script;
 }
 
-// More servers would only cost time. Large values in tiny chunks would, too.
+// Returns a game against a guest's storage code. It has three servers and keeps the chunk size,
+// because more servers, or large values in tiny chunks, would only cost time.
 Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     if (swarm.fixed.insert(Setting::nodes).second) base.nodes = 3;
@@ -131,7 +136,8 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
     return script;
 }
 
-// A single server has shortcuts of its own, and nobody repairs what it loses.
+// Returns a game against a guest's state machine. A third of them have one server, which takes
+// other code paths, and has no peer to repair what it loses.
 Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
@@ -156,7 +162,9 @@ Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t s
     return script;
 }
 
-// Our own Raft is checked for an uncommitted write only with `each-voter`.
+// Returns the game as a scenario, sometimes with a last write whose messages are lost. For our own
+// Raft, it adds that write only with `liveness each-voter`, since nothing else checks that it
+// commits.
 Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
         is_for_guest(swarm) || script.setup().liveness == LivenessScope::each_voter;
@@ -164,7 +172,8 @@ Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     return game_of(script);
 }
 
-// Games would change what the steps of a base mean, so a swarm with such steps draws only chaos.
+// Returns false if the user's base scenario has steps or forbids `lenient`. A game would change
+// what those steps mean, so such a swarm draws only chaos.
 bool allows_games(const Swarm& swarm) {
     return swarm.base.steps.empty() &&
            (!swarm.fixed.contains(Setting::lenient) || swarm.base.setup.is_lenient);
@@ -185,7 +194,8 @@ std::optional<Scenario> game_against_own_code(const Draws& draws, const Swarm& s
     return std::nullopt;
 }
 
-// Returns nullopt for chaos. Libraries have more of the bugs for which the short games were made.
+// Returns a game against the Raft algorithm, or nullopt if this seed gets chaos instead. Only
+// guests get short games, which were made for bugs that libraries have.
 std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm,
                                           std::uint64_t seed) {
     const bool is_chaos = draws["only chaos"].one_in(2);
@@ -217,7 +227,8 @@ Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t see
     return parse(print(head), name);
 }
 
-// A server's own timeout was chosen for this cluster and its other timeouts. It breaks every lease.
+// Fixes the cluster's size and timeouts if the base gives one server its own election timeout,
+// since that was chosen to fit them. It also rules out leases, which such a timeout breaks.
 Swarm around_own_election(Swarm swarm) {
     using enum Setting;
     if (!swarm.base.setup.raft.has_own_election()) return swarm;
@@ -242,11 +253,12 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 
 }  // namespace
 
-// The steps of a base may name voters or change clocks, so they get neither churn nor leases.
+// A base with its own steps may name voters or change clocks, so it gets neither changes of members
+// nor leases.
 bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
     if (swarm.missing.contains(feature)) return false;
     if (feature == Feature::snapshots) return draws["snapshots"].one_in(3);
-    if (feature == Feature::transfers)  // they are the one way around a lease
+    if (feature == Feature::transfers)  // only a transfer can replace a leader during its lease
         return draws["transfers"].one_in(uses(Feature::leases, draws, swarm) ? 2 : 4);
     if (!swarm.base.steps.empty()) return false;
     return feature == Feature::leases ? draws["leases"].one_in(6) : draws["members"].one_in(3);

@@ -7,16 +7,19 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Games find more in a second than chaos, and the long ones reach states that nothing else does.
+// The number of events up to which a scenario is always kept. Games get more than chaos, because
+// they find more bugs per second, and long ones reach states that nothing else does.
 constexpr std::int64_t allowance_of_games = 5'000;
 constexpr std::int64_t allowance_of_chaos = 2'000;
-// Some bugs that are planted in our own Raft need a busy cluster, such as sessions that expire.
+// Chaos gets more for our own Raft, because some planted bugs, such as those of expiring sessions,
+// need a busy cluster.
 constexpr std::int64_t allowance_of_own_chaos = 3'500;
-// Some bugs need a long log or an idle minute, so even the longest scenarios stay this frequent.
+// Even the longest scenario is kept for one in this many seeds, because some bugs need a long log
+// or an idle minute.
 constexpr std::int64_t rarest = 10;
 
-// Events for each server. They were fitted to our own Raft, etcd's, hashicorp's, and raft-rs, and
-// the estimate is within a factor of two for most runs.
+// The estimated events per server for each part of a run. They were fitted to our own Raft, etcd's,
+// hashicorp's, and raft-rs, and the estimate is within a factor of two for most runs.
 constexpr std::int64_t of_start_and_recovery = 250;
 constexpr std::int64_t of_heartbeat = 4;
 constexpr std::int64_t of_operation = 4;

@@ -1,4 +1,4 @@
-// Shares out the time of a search by events, and not by runs.
+// Keeps long scenarios from using up the time of a search.
 //
 // Seven servers under a long chaos take a hundred times as long as a short game, but don't find a
 // hundred times as much. So a scenario that would exceed its allowance of events is kept only by
@@ -17,7 +17,8 @@ inline bool is_for_guest(const Swarm& swarm) {
     return swarm.missing.contains(Feature::own_raft);
 }
 
-// Returns whether the seed of these draws keeps this scenario.
+// Decides at random whether to keep a drawn scenario. Above its allowance of events, the chance
+// falls in proportion to its estimated length.
 bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm);
 
 }  // namespace whitewater::scenarios

@@ -1,7 +1,8 @@
 // Reads whitewater.toml, and refuses each key and type that it doesn't know.
 
-// toml++ 3.3 asserts what some wrong files break, such as "[=", and then reports them properly.
-// With NDEBUG, the compiler could rely on those assertions.
+// toml++ 3.3 has assertions that some invalid files break, such as "[=", although it then reports
+// them properly. So we disable the assertions. With NDEBUG, they would become assumptions for the
+// optimizer.
 #undef NDEBUG
 #define TOML_ASSERT(condition) static_assert(true)
 #define TOML_ENABLE_FORMATTERS 0
@@ -26,7 +27,7 @@ const Keys top_keys = {"raft",      "command", "source",  "version", "build", "f
 const Keys profile_keys = {"seeds", "search", "scenario-seeds", "base"};
 const Keys known_keys = {"failure", "id", "reason", "link"};
 
-// The library recurses for each dot in a key.
+// A limit that prevents a stack overflow, because toml++ recurses for each dot in a key.
 constexpr std::ptrdiff_t most_dots_per_line = 200;
 
 bool is_among(std::string_view key, const Keys& keys) {
@@ -105,7 +106,7 @@ class ProjectParser {
         return value;
     }
 
-    // Also takes a single text for a list of one.
+    // Returns the strings of an array. A single string counts as an array of one.
     std::vector<ProjectValue> texts_in(const toml::node* node, std::string_view example) {
         if (node == nullptr) return {};
         if (!node->is_array()) return {text_in(node, example)};
@@ -114,7 +115,8 @@ class ProjectParser {
         return values;
     }
 
-    // Returns an empty table if the node is missing, or is none.
+    // Returns the node as a table. Returns an empty table if it is missing, or has another type,
+    // which is an error.
     const toml::table& table_in(const toml::node* node, std::string_view header) {
         static const toml::table empty;
         if (node == nullptr) return empty;

@@ -5,6 +5,7 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
+// Returns true if the server's election may be its response to a TimeoutNow.
 bool may_have_been_called(const Server& s) {
     return s.candidacy.called_in != 0 && s.candidacy.called_in >= s.term_before;
 }
@@ -54,7 +55,8 @@ void on_support(Model& at, const Event& event) {
     if (s.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
     if (m.term != s.term + (is_pre_vote ? 1 : 0) || m.sent <= own.began) return;
     if (is_pre_vote && (m.request == nullptr || m.request->sent < own.began)) return;
-    // The call may have timed out, also because the clock has jumped.
+    // Don't expect a reaction if the candidate's request may have timed out, as after a jump of its
+    // clock.
     if (at.now() - own.began > at.raft.election.min / 2 || s.clock.hurried >= own.began) return;
     own.support.insert(event.record.peer);
     if (at.has(Feature::majorities) && s.members.is_met_by(own.support))

@@ -9,7 +9,8 @@ auto answer_test(const Model& at, NodeId client) {
     return [&at, client, seq = at.seq()] { return at.answer_to(client) > seq; };
 }
 
-// A round may have begun a heartbeat before the message that a follower has answered.
+// Returns true if the leader has a lease, or has enough recent replies to claim one. The round of
+// heartbeats that a follower has answered may have begun a heartbeat interval before that message.
 bool deserves_lease(const Model& at, const Server& s) {
     if (s.office.lease_end > at.now() + at.at_once && s.clock.changed < s.role_began) return true;
     if (s.office.asked_to_transfer != long_ago || s.members.voters().size() < 2) return false;
@@ -33,7 +34,8 @@ void on_read(Model& at, const Event& event) {
     const bool is_ready = event.is_prompt && s.is_settled() && at.has(Feature::majorities);
     if (is_ready && at.raft.reads == ReadMode::lease && deserves_lease(at, s))
         at.expect_in_role("unused_leases", s, at.at_once, answer_test(at, client));
-    // It may wait for the end of an earlier round, or of a lost call.
+    // A read must start a round of heartbeats at once only if no earlier round is open. Otherwise,
+    // it may wait for that round to end, or for a lost RPC to time out.
     const bool is_first =
         is_ready && at.raft.reads == ReadMode::index && office.reads.empty() &&
         (!at.makes_calls() || at.is_faultless()) &&
@@ -83,7 +85,8 @@ void on_request(Model& at, const Event& event) {
                               [&s, last = s.last(), commit = s.committed] {
                                   return s.last() == last || s.committed > commit;
                               });
-        // It is unknown what an operation was that its client has given up.
+        // If the client has given this operation up, we no longer know whether it was a read. It
+        // may have started a round, so stop assuming that the leader has no open reads.
         if (!at.is_current(s.got_from, event.record.op)) s.office.had_reads = Time::never();
     } else if (event.is_prompt && s.heard_from != nobody && at.is_recent(s, s.heard_leader)) {
         if (is_read) on_read_at_follower(at, s);
@@ -92,7 +95,8 @@ void on_request(Model& at, const Event& event) {
     }
 }
 
-// Only our own Raft obeys `uncommitted`. Another one may have any limit on pending requests.
+// Returns true if the leader surely has room for another request. Only our Raft obeys
+// `uncommitted`. A guest may have any limit, so it must have nothing pending.
 bool has_room(const Model& at, const Server& s) {
     if (at.has(Feature::own_raft)) return s.last() - s.committed < at.raft.uncommitted;
     return s.last() == s.committed && s.office.reads.empty();
@@ -106,7 +110,8 @@ void on_answer_to_client(Model& at, const Event& event) {
     const auto read = std::find_if(reads.begin(), reads.end(),
                                    [&](const auto& each) { return each.op == event.record.op; });
     if (read != reads.end()) {
-        // Only a lease lets it answer at once.
+        // A leader that answers a read in the same step must have a lease, so its status must
+        // report one.
         if (event.record.cause == s.got_at && event.record.peer == s.got_from &&
             event.message->answer == Message::Answer::yes && at.raft.reads == ReadMode::lease &&
             s.members.voters().size() > 1 &&
@@ -127,7 +132,8 @@ void on_answer_to_client(Model& at, const Event& event) {
     }
 }
 
-// Once the leader may have answered, a read only waits for the follower's log.
+// Expects a follower to answer or refuse its pending reads when it loses its leader. Once the
+// leader may have sent a read index, the reads only wait for the follower's log, and are exempt.
 void watch_readers(Model& at, const Event& event) {
     Server& s = event.server;
     if (event.what == What::gets && event.message->kind == MessageKind::other) s.readers.clear();
@@ -148,7 +154,7 @@ void watch_clients(Model& at, const Event& event) {
     if (event.what == What::gets_request) return on_request(at, event);
     if (event.what == What::answers_client) return on_answer_to_client(at, event);
     if (!s.readers.empty()) watch_readers(at, event);
-    // A follower may have forwarded a read.
+    // A message of an unknown kind may be a read that a follower has forwarded.
     if (event.what == What::gets && event.message->kind == MessageKind::other)
         s.office.had_reads = Time::never();
     if (!s.leads() || s.office.reads.empty()) return;

@@ -12,7 +12,7 @@ Time Clock::true_time(LocalTime reading) const {
     return changed + Duration{passed / rate * Ratio::one + passed % rate * Ratio::one / rate};
 }
 
-// A Raft that counts ticks may be early by one of them.
+// Subtracts a heartbeat, because a Raft that counts ticks may time out one tick early.
 bool Model::is_recent(const Server& s, Time since) const {
     return s.clock.is_accurate() && s.clock.hurried < since &&
            now_ - since < raft.election.min * 97 / 100 - raft.heartbeat;
@@ -37,7 +37,7 @@ bool Model::is_steady(const Server& s, NodeId other) const {
     return now_ - trouble > raft.election.max * 2;
 }
 
-// §3.10: a leader gives up after about an election timeout.
+// Allows two election timeouts, because a leader should abort a transfer after about one (§3.10).
 bool Model::may_be_transferring(const Server& s) const {
     const Time asked = s.office.asked_to_transfer;
     return asked != long_ago &&

@@ -15,7 +15,7 @@
 
 namespace whitewater::scenarios::duties {
 
-// These see each event of a server before the model does.
+// Each of these checks one group of duties. It sees an event before the model is updated with it.
 void watch_labels(Model& at, const Event& event);
 void watch_candidates(Model& at, const Event& event);
 void watch_voters(Model& at, const Event& event);
@@ -24,14 +24,15 @@ void watch_snapshots(Model& at, const Event& event);
 void watch_leaders(Model& at, const Event& event);
 void watch_requests(Model& at, const Event& event);
 void watch_clients(Model& at, const Event& event);
-// watch_leaders() updates each Peer, so the order matters.
+// All watchers, in the order of their calls. watch_leaders() updates each Peer, and later ones rely
+// on that.
 inline constexpr std::array watchers = {watch_labels,    watch_candidates, watch_voters,
                                         watch_followers, watch_snapshots,  watch_leaders,
                                         watch_requests,  watch_clients};
 
 void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request);
 void on_asked_to_transfer(Model& at, Server& s, NodeId to);
-// Finds what is overdue. Call it about once per heartbeat.
+// Checks the duties that depend only on time, such as heartbeats. Call it about once per heartbeat.
 void look_at_timers(Model& at, Server& s);
 void look_at_election_timer(Model& at, Server& s);
 

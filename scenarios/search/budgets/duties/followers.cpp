@@ -21,14 +21,16 @@ void on_replication(Model& at, const Event& event) {
         at.expect_in_role("refused_appends", s, at.at_once, [&link, seq, needed] {
             return link.agreed > seq && link.acknowledged >= needed;
         });
-    // A follower may commit only what it has saved. Nobody reports the commit of a bootstrap entry.
+    // Expect the follower to advance its commit index, but only up to `prev`, since it may first
+    // save the new entries. Skip index 1, because nobody reports the commit of a bootstrap entry.
     const Number commit = std::min(m.commit, m.prev);
     if (commit > std::max<Number>(s.committed, 1) && at.is_told(raft::Evidence::commits))
         at.expect_in_role("late_commits", s, at.at_once,
                           [&s, commit] { return s.committed >= commit; });
 }
 
-// Notes in the rejection where the leader should go on (§3.5).
+// Compares the two logs when a follower rejects an append, and notes in the rejection where the
+// leader should retry (§3.5).
 void compare_logs(const Server& follower, const Server& leader, Message& rejection) {
     const Number prev = rejection.request->prev;
     if (!leader.leads() || leader.term != rejection.term) return;

@@ -9,7 +9,9 @@ bool contradicts_log(const Server& s, Number index, Number term) {
     return s.term_at(index) != 0 && s.term_at(index) != term;
 }
 
-// A message may leave before the state that it is about is saved, or long after that has changed.
+// Returns true if the fields that the adapter reports for a message contradict its sender's state.
+// It accepts doubtful cases, because a message may leave before that state is saved, or long after
+// it has changed.
 bool is_mislabeled(const Server& s, const Message& m) {
     if (m.replicates()) {
         if (!s.leads() || m.term != s.term || !m.has_details) return false;

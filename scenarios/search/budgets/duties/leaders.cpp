@@ -5,7 +5,8 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-// `last` is the end of the leader's log.
+// Expects the leader to send more entries at once if the follower lacks some and its window has
+// room. `last` is the last index of the leader's log.
 void expect_entries(Model& at, Server& s, const Peer& peer, Number last) {
     if (!peer.is_flowing || peer.match != peer.may_match) return;
     if (std::max(peer.sent, peer.match) >= last || !at.is_recent(s, peer.heard)) return;
@@ -44,11 +45,13 @@ void on_answer_to_leader(Model& at, const Event& event, Peer& peer) {
     if (is_unknown || (m.answer == Message::Answer::untold && !m.has_details))
         peer.may_match = std::max(before, at[event.record.peer].last());
     std::erase_if(peer.flight, [&peer](Number last) { return last <= peer.may_match; });
-    // The answer to a bare heartbeat may make room for one more, in case that others were lost.
+    // When a bare heartbeat is answered, a leader may send one more append beyond its window, in
+    // case that the earlier ones were lost.
     if (m.index == 0) peer.flight_is_lost = true;
     if (m.answer == Message::Answer::no) peer.is_flowing = false;
     if (!event.is_intact || is_unknown || peer.has_returned) return;
-    // The answer to a message of an earlier term has the current one, too.
+    // A follower rejects an append of an earlier term with the current term, so the reply's term
+    // doesn't prove that it answers this leader's request.
     const bool is_current = m.request != nullptr && m.request->term == s.term;
     if (m.answer == Message::Answer::no && !is_current) return;
     if (!at.is_recent(s, peer.heard)) peer.match = 0;  // the leader may have forgotten it
@@ -86,12 +89,14 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
                           s.clock.is_accurate();
     const bool is_double =
         at.now() == s.role_began && s.disturbed < at.now() && peer.may_have_heard < at.now();
-    const bool is_clear = at.now() - peer.heard_before > at.at_once;  // which answer it is handling
+    // It handles this answer, not the previous.
+    const bool is_clear = at.now() - peer.heard_before > at.at_once;
     const bool has_them = m.prev < std::min(peer.match, at[event.record.peer].last());
     at.count("needless_resends", s,
              {s.synced < at.now() &&
               (is_hasty || is_double || (is_clear && (is_outdated || has_them)))});
-    // Tries that have waited for a save leave together, however far apart they were made.
+    // Don't time retransmissions that waited for a save. They leave together, however far apart the
+    // leader made them.
     if (s.synced < at.now()) peer.tries = {peer.tries[1], at.now()};
     peer.flight.clear();
     if (cause == nullptr || cause->answer != Message::Answer::yes) peer.is_flowing = false;
@@ -144,7 +149,7 @@ void on_elected(Model& at, const Server& s) {
     });
 }
 
-// §6.2
+// Checks that a leader had a reason to step down (§6.2), and that a removed one calls a successor.
 void on_step_down(Model& at, const Server& s) {
     if (!s.is_voter() && s.is_settled() && s.highest_term_heard <= s.office.term &&
         at.has(Feature::transfers) && at.is_recent(s, s.of_quorum(&Peer::heard, at.now())) &&

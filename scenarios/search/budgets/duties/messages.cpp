@@ -97,7 +97,8 @@ void Model::read_delivered(Event& event) {
     event.is_prompt = event.is_intact && is_free(event.server);
 }
 
-// A message without a kind, a term, or an answer may be whatever a duty waits for.
+// Updates the link for a sent message. If its kind, term, or answer is unknown, it counts as
+// whatever reply a duty waits for, so that we never blame a server wrongly.
 void Model::follow_sent(const Event& event) {
     const Message& m = *event.message;
     Link& link = event.server.links[event.record.peer.value];
@@ -138,7 +139,8 @@ void Model::follow_delivered(const Event& event) {
     if (m.term == 0 || m.answer == Message::Answer::no)
         s.highest_term_heard = std::max(s.highest_term_heard, (*this)[s.got_from].term);
     if (m.answers_vote() || m.answers_leader()) return;
-    // Being asked for a vote is no reason to wait, unless the server can't ask that candidate back.
+    // A request for a vote must not restart the election timer. We allow it only if the candidate
+    // is no voter in this server's configuration, so that this server can't ask it in turn.
     if (!m.asks_for_vote() || !s.members.voters().contains(s.got_from)) s.quiet_since = now_;
     if (m.asks_for_vote()) return;
     s.may_have_heard_leader = now_;

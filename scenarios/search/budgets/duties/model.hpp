@@ -16,8 +16,8 @@
 namespace whitewater::scenarios::duties {
 
 enum class What : std::uint8_t {
-    nothing,  // that matters here
-    other,    // only the model follows it
+    nothing,  // an event that no duty needs
+    other,    // an event that updates the model, but triggers no duty
     sends,
     gets,
     answers_client,
@@ -34,6 +34,7 @@ enum class What : std::uint8_t {
 };
 What what_is(const sim::Record& record);
 
+// One event of the trace, prepared for the duties.
 struct Event {
     What what;
     const sim::Record& record;
@@ -44,15 +45,18 @@ struct Event {
     raft::Configuration members{};
 };
 
+// One occasion on which a server had a duty. It is bad if the server neglected it.
 struct Case {
     bool is_bad = false;
 };
 
+// The state of all servers as the trace shows it, and the duties that they have yet to fulfill.
 class Model {
   public:
     Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_traits);
 
-    // For each event, call advance_to(), and then either the next two or follow_others().
+    // For each event, call advance_to() first. Then call read() and follow() if the event is at a
+    // server, or follow_others() if it isn't.
     void advance_to(Time time);
     Event read(What what, const sim::Record& record, sim::Details details);
     void follow(const Event& event);
@@ -68,30 +72,34 @@ class Model {
     bool is_current(NodeId client, OperationId op) const { return invoked_[client.value] == op; }
     // Returns the last event in which any server answered the client.
     sim::Seq answer_to(NodeId client) const { return answers_[client.value]; }
-    bool is_faultless() const { return is_faultless_; }  // so far
+    bool is_faultless() const { return is_faultless_; }  // no fault has been injected so far
     bool has_seen_fetch() const { return has_seen_fetch_; }
     bool is_snapshot_wanted() const { return snapshot_wanted_; }
 
     // Returns true if no election timeout that began at `since` can have passed for the server.
     bool is_recent(const Server& s, Time since) const;
-    // Returns for how long the server has certainly been running since then, by its own clock.
+    // Returns how long the server has certainly run undisturbed since `since`, by its own clock.
     Duration time_since(const Server& s, Time since) const;
-    // Does the same, but only since its last sync, which may have blocked it.
+    // Like time_since(), but counts only from the server's last sync, which may have blocked it.
     Duration free_time_since(const Server& s, Time since) const;
+    // Returns true if no sync, stall, or other fault can be blocking the server now.
     bool is_free(const Server& s) const { return s.syncs == 0 && s.disturbed <= now_; }
     // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
     // until it has reconnected.
     bool is_steady(const Server& s, NodeId other) const;
-    // A Raft with threads sends its requests as calls. They time out, and may wait for each other.
+    // Returns true if the Raft has threads, and so sends its requests as RPCs. Those time out, and
+    // may queue behind each other.
     bool makes_calls() const { return makes_calls_; }
     // Returns true if a transfer may be keeping the leader from other work.
     bool may_be_transferring(const Server& s) const;
 
+    // Counts one case of a duty, which is good by default.
     void count(Duty duty, const Server& s, Case one = {});
-    // Counts a case, which is bad unless `is_done` before the server has been free for `within`.
-    // If a fault disturbs the server until then, there is no case.
+    // Expects `is_done` to become true before the server has been unblocked for `within`, and
+    // counts a good or a bad case. If a fault disturbs the server before then, it counts nothing.
     void expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done);
-    // Does the same, but another role, term, or configuration ends the duty.
+    // Like expect(), but a change of the server's role, term, or configuration also fulfills the
+    // duty.
     template <class Test>
     void expect_in_role(Duty duty, const Server& s, Duration within, Test is_done) {
         expect(duty, s, within,
@@ -102,10 +110,11 @@ class Model {
     const RaftSettings& raft;
     const raft::Traits traits;
     const NodeSet machines;
-    const Duration at_once;  // leaves time to collect a batch, but not to wait for a heartbeat
-    const Duration in_time;  // leaves time to wait for a heartbeat
+    // The time for an immediate action: enough to batch, but less than a heartbeat.
+    const Duration at_once;
+    const Duration in_time;  // the time for an action that may wait for a heartbeat
 
-    const Duration longest_round;  // there and back, with a sync on each side
+    const Duration longest_round;  // the longest round trip, with a sync on each side
 
   private:
     struct Expectation {
@@ -145,13 +154,13 @@ class Model {
     std::deque<Message> messages_;
     std::vector<Message*> by_seq_;
     Message to_client_;
-    std::set<std::uint64_t> damaging_;                     // the ordinals of such faults
+    std::set<std::uint64_t> damaging_;  // the ordinals of the `damage` faults in force
     std::map<std::uint64_t, SlowApplying> slow_applying_;  // by ordinal
     bool snapshot_wanted_ = false;                         // the administrator has asked for one
     std::array<OperationId, max_addresses> invoked_{};
     std::array<OperationId, max_addresses> reads_{};
     std::array<sim::Seq, max_addresses> answers_{};
-    std::vector<Expectation> fresh_;  // of this instant, in which most are met
+    std::vector<Expectation> fresh_;  // those begun at this instant; most are met within it
     std::multimap<Time, Expectation> open_;
     std::array<Count, table.size()> counts_{};
 };

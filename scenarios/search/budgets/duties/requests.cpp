@@ -24,7 +24,8 @@ void expect_handover(Model& at, Server& s) {
                       });
 }
 
-// A leader that is being removed may hand over by itself, to the voter with the longest log.
+// Checks that TimeoutNow goes to a suitable server. A leader that is being removed may hand over
+// without a request, but then to the voter with the longest log.
 void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
     if (s.office.peers.empty() || s.office.term != s.term) return;
     s.office.called.insert(to);
@@ -33,7 +34,8 @@ void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
         const bool is_late = s.office.wanted.contains(to) && !at.may_be_transferring(s);
         const bool is_behind = std::max(successor.may_match, at[to].last()) < s.last();
         at.count("wrong_transfers", s, {is_late || is_behind});
-        if (!s.office.wanted.contains(to)) s.office.asked_to_transfer = at.now();  // its own idea
+        // The leader began this transfer itself.
+        if (!s.office.wanted.contains(to)) s.office.asked_to_transfer = at.now();
     } else if (!s.is_voter() && !s.office.wanted.contains(to) && s.synced < at.now()) {
         Number best = 0;
         for (const NodeId id : s.members.voters())
@@ -42,7 +44,7 @@ void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
     }
 }
 
-// §4.2.1
+// Checks that a new voter had caught up recently when it got its vote (§4.2.1).
 void on_promotion(Model& at, Server& s, const Peer& peer) {
     Time had_all = peer.may_have_heard;
     if (peer.may_match < s.last()) had_all = std::min(had_all, s.log[peer.may_match].appended);
@@ -113,7 +115,7 @@ void watch_requests(Model& at, const Event& event) {
             s.office.handed_over = at.seq();
     }
     if (!s.leads()) return;
-    // Another server may have forwarded a request.
+    // A message of an unknown kind may be a forwarded request for a transfer.
     if (event.what == What::gets && event.message->kind == MessageKind::other &&
         at.has(Feature::transfers))
         s.office.asked_to_transfer = at.now();

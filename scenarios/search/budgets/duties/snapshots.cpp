@@ -88,7 +88,8 @@ void on_chunk_answered(Model& at, const Event& event, const Peer& peer) {
     });
 }
 
-// A follower may keep its chunks only in memory. But if it syncs them, they should be of use.
+// Checks a follower's reply to a chunk. It may keep chunks only in memory, and lose them in a
+// restart. But if it has synced them, it should resume the download.
 void on_chunk_reply_sent(Model& at, const Event& event) {
     Server& s = event.server;
     const Message& m = *event.message;
@@ -149,7 +150,8 @@ void watch_snapshots(Model& at, const Event& event) {
     if (event.what == What::sends && m.kind == MessageKind::install_snapshot_reply)
         on_chunk_reply_sent(at, event);
     if (event.what != What::gets || m.kind != MessageKind::install_snapshot) return;
-    // After the last chunk, a follower needs none of them. With the first, it may begin again.
+    // Forget the download after its last chunk or for another snapshot. A follower may also start
+    // over when it gets the first chunk again.
     if (!is_same_snapshot(s.download.chunk, m) || s.download.chunk->end == m.size || m.offset == 0)
         s.download = {};
     s.download.chunk = &m;

@@ -1,4 +1,4 @@
-// The memory of the duties: servers and messages.
+// The state that the duties remember about servers and messages.
 #pragma once
 
 #include <algorithm>
@@ -21,19 +21,19 @@ struct Message {
     enum class Answer : std::uint8_t { untold, yes, no };
 
     sim::Seq seq = 0;
-    sim::Seq previous = 0;  // on the same link
+    sim::Seq previous = 0;  // the previous message on the same link
     Time sent;              // long_ago: it is a retransmission
     Number term = 0;
     Number senders_term = 0;
     Number index = 0;
     Number bytes = 0;
-    const Message* request = nullptr;  // that it answers, if that is certain
+    const Message* request = nullptr;  // the request that it answers, if that is certain
     MessageKind kind{};
     Answer answer{};
     bool may_be_damaged = false;
     bool has_details = false;
     bool is_for_transfer = false;  // a vote request after TimeoutNow
-    // The details, or 0.
+    // The fields that the adapter reports about the message. Each is 0 if it isn't reported.
     NodeId leader;
     Number last_term = 0;
     Number prev = 0;
@@ -42,7 +42,8 @@ struct Message {
     Number offset = 0;
     Number end = 0;
     Number size = 0;
-    // In a rejection: up to where both logs match, and the last `prev` that is worth a try.
+    // For a rejection: the last index at which both logs match, and the highest `prev` that the
+    // leader should retry after skipping the follower's gap or conflicting term.
     Number common = 0;
     Number worth = 0;
 
@@ -61,95 +62,105 @@ struct Message {
     }
 };
 
-// The messages between a server and another one.
+// The messages that a server has exchanged with one other server.
 struct Link {
     Time sent_at = long_ago;
     sim::Seq sent = 0;
-    sim::Seq answered = 0;    // its last message that may be a reply
-    sim::Seq agreed = 0;      // the last one that may grant or accept
-    Number term = 0;          // the highest that it has sent
-    Number acknowledged = 0;  // in that term
-    sim::Seq newest = 0;      // of those that it got
-    Time had_gap = long_ago;  // in those
+    sim::Seq answered = 0;    // the server's last message that may be a reply
+    sim::Seq agreed = 0;      // its last message that may grant a vote or accept entries
+    Number term = 0;          // the highest term in its replies
+    Number acknowledged = 0;  // the highest index that it has acknowledged in that term
+    sim::Seq newest = 0;      // the newest message that it has received
+    Time had_gap = long_ago;  // when a message to it was last lost, reordered, or late
     Number led_in = 0;        // the term of its last message as a leader
     int unanswered = 0;       // requests since its last reply
 };
 
-// A member, as the messages of one term show it to its leader.
+// A leader's knowledge of one member, as far as the messages of its term show it.
 struct Peer {
+    // When it became a member, or the leader was elected.
     Time added;
+    // When any message from it last arrived, even a damaged or outdated one.
     Time may_have_heard = long_ago;
-    Time heard_before = long_ago;  // the message before that one
+    Time heard_before = long_ago;  // the previous value of `may_have_heard`
+    // When the leader last got an intact reply from it.
     Time heard = long_ago;
+    // When it last acknowledged the leader's whole log.
     Time had_all = long_ago;
-    Time confirmed = long_ago;  // when the newest message left that it has answered
+    Time confirmed = long_ago;  // the send time of the newest request that it has answered
+    // The highest and the lowest match index that the leader can have, and the one in its status.
     Number may_match = 0;
     Number match = 0;
     Number reported_match = 0;
-    sim::Seq advanced = 0;    // the event that last raised both
-    bool is_flowing = false;  // since then, nothing was rejected or sent again
+    sim::Seq advanced = 0;    // the event that last raised `may_match` and `match`
+    bool is_flowing = false;  // since that event, no append was rejected or sent again
 
-    Number prev = 0;              // of the last append
+    Number prev = 0;              // the prevLogIndex of the last append
     Number sent = 0;              // the last entry of the last append that had any
-    std::vector<Number> flight;   // the same for each append that is unanswered
-    bool flight_is_lost = false;  // the leader may think so, because the member was silent
-    std::array<Time, 2> tries{long_ago, long_ago};  // of the last two without any answer since
+    std::vector<Number> flight;   // the last index of each unanswered append
+    bool flight_is_lost = false;  // the leader may consider the unanswered appends lost
+    std::array<Time, 2> tries{long_ago, long_ago};  // the last two unanswered retransmissions
     bool is_awaited = false;  // a leader that doesn't pipeline may be waiting for its answer
     sim::Seq fed = 0;         // the last message with entries or a snapshot
+    // The last message with which the leader retried from an earlier entry, or sent a snapshot.
     sim::Seq went_back = 0;
 
-    const Message* chunk = nullptr;  // the last one
-    bool was_given_up = false;       // since then, it was silent when the leader took a snapshot
+    const Message* chunk = nullptr;  // the last chunk of a snapshot that it was sent
+    bool was_given_up = false;  // it was silent when the leader took a snapshot after that chunk
     bool gets_snapshot = false;
 
-    bool has_returned = false;  // so the leader may ignore answers to what it sent earlier
+    // It was a member before, so the leader may ignore answers to old requests.
+    bool has_returned = false;
 };
 
-// One term as a leader.
+// The state of a leader during one term.
 struct Office {
     struct Read {
         NodeId client;
         OperationId op;
         Time arrived;
-        Time round;  // by when a round for it must have begun; never(): it was counted
+        Time round;  // when its round of heartbeats must have begun; never(): already checked
     };
 
     Number term = 0;
     std::vector<Peer> peers;  // by NodeId
     NodeSet ever_members;
-    std::vector<Read> reads;  // without an answer
+    std::vector<Read> reads;  // the reads that it hasn't answered yet
+    // When it last had a read open. Time::never(): that is unknown.
     Time had_reads = long_ago;
     Time lease_end;
+    // It has stayed in office too long without a quorum, and that has been counted.
     bool is_stale = false;
 
     Time asked_to_transfer = long_ago;
-    NodeSet wanted;    // as successors
-    NodeId successor;  // of the last transfer that it was free to begin
+    NodeSet wanted;    // the servers that it was asked to transfer to
+    NodeId successor;  // the target of the last transfer that it was able to begin
     Time transfer_began = long_ago;
     sim::Seq transfer_seq = 0;
+    // Its last message that may be a TimeoutNow.
     sim::Seq handed_over = 0;
-    NodeSet called;                             // with TimeoutNow
-    std::optional<raft::ChangeMembers> change;  // the last request, if it was free to follow it
+    NodeSet called;                             // the servers to which it has sent TimeoutNow
+    std::optional<raft::ChangeMembers> change;  // the last request that it could act on
     Time asked_to_change = long_ago;
 };
 
 // The attempts of a server to be elected.
 struct Candidacy {
-    Time began = long_ago;  // the last one
-    Duration pause;         // before that one
+    Time began = long_ago;  // when its last attempt began
+    Duration pause;         // the time between its last two attempts
     int attempts = 0;       // since it last heard from a leader
     bool is_pre_vote = false;
-    NodeSet may_support;  // with a pre-vote
+    NodeSet may_support;  // the servers that may have granted it a pre-vote
     NodeSet support;
     Number called_in = 0;  // the term of the last TimeoutNow
     Number transfer_term = 0;
-    bool blocks_another = false;  // a candidate with a worse log has asked it
+    bool blocks_another = false;  // it was asked for a vote by a candidate whose log may be worse
 };
 
 // The part of a snapshot that a follower has received.
 struct Download {
     const Message* chunk = nullptr;  // the last one that arrived
-    Number end = 0;                  // by its last answer; 0: unknown
+    Number end = 0;                  // the bytes that it has, by its last reply; 0: unknown
     bool is_written = false;         // it wrote to its disk when it got that far
     bool has_restarted = false;
 };
@@ -172,7 +183,8 @@ struct Life {
     Time role_began;
     bool has_stood = false;  // its status has ever shown an election
     Number term = 0;
-    Number term_before = 0;  // it may be far lower, if a term is a round and a candidate
+    // The previous term; it may be far lower if terms also encode a candidate.
+    Number term_before = 0;
     Number started_in = 0;
     NodeId vote;
     NodeId leader;
@@ -187,11 +199,11 @@ struct Life {
     };
     std::vector<Entry> log;
     Number committed = 0;
-    Number committed_before = 0;  // before the last change
+    Number committed_before = 0;  // the commit index before the instant `committed_at`
     Time committed_at;
 
     Number snapshot = 0;
-    Number loaded = 0;     // the last snapshot that has replaced its log
+    Number loaded = 0;     // the index of the last snapshot that replaced its log
     Number compacted = 0;  // it had no reason to keep the entries up to here
     Number saved_snapshot = 0;
     sim::Seq snapshot_step = 0;
@@ -199,13 +211,14 @@ struct Life {
     int syncs = 0;  // in progress
     Time sync_began;
     Time synced;
-    Time slow_sync_ended;   // it took so long that a server that blocks has missed ticks
+    Time slow_sync_ended;   // the end of the last sync so long that a blocked server missed ticks
     sim::Seq wrote_in = 0;  // the step of its last write
     std::array<bool, raft::file_count> is_dirty{};
 
     Time heard_leader = long_ago;
-    Time heeded_leader = long_ago;  // and answered, so no transport of its own dropped the message
-    NodeId heard_from;              // in this term
+    // When it last answered its leader, which proves that it got a message.
+    Time heeded_leader = long_ago;
+    NodeId heard_from;  // the leader that it has heard in this term
     Time may_have_heard_leader;
     Time quiet_since;  // nothing can have restarted its election timer since then
     Number highest_term_heard = 0;
@@ -220,13 +233,13 @@ struct Life {
 struct Server : Life {
     NodeId id;
     Clock clock;
-    Time disturbed;  // the end of the last start, pause, stall, slow apply, or change of its clock
+    Time disturbed;  // the end of the last start, pause, stall, slow apply, or clock change
     Time restarted = long_ago;
     bool is_paused = false;
     bool is_replacement = false;  // it may abstain, because it has forgotten its votes
     sim::Seq duties_began = 0;    // the last change of its role, term, or members
     sim::Seq sent = 0;
-    sim::Seq served = 0;      // a client
+    sim::Seq served = 0;      // its last successful answer to a client
     std::vector<Link> links;  // by NodeId
     Download download;
 
@@ -234,9 +247,10 @@ struct Server : Life {
     bool is_voter() const { return members.voters().contains(id); }
     NodeSet others() const { return members.members() - NodeSet::of(id); }
     Number last() const { return log.size(); }
-    // Returns 0 if the term is unknown.
+    // Returns the term of the entry at `index`, or 0 if it is unknown.
     Number term_at(Number index) const { return index - 1 < last() ? log[index - 1].term : 0; }
     bool has_own_commit() const { return term_at(committed) == term; }
+    // Returns true if it has committed an entry of its term, and no change of members is pending.
     bool is_settled() const {
         return has_own_commit() && committed >= last_change && members_index >= last_change;
     }
@@ -245,7 +259,8 @@ struct Server : Life {
     const Message* cause_of(const sim::Record& event) const {
         return event.cause == got_at ? got : nullptr;
     }
-    // Returns the highest value that a quorum has reached. REQUIRES: it leads.
+    // Returns the highest value of `field` that a quorum has reached, with `own` for the leader
+    // itself. REQUIRES: this server leads.
     template <class T>
     T of_quorum(T Peer::*field, T own) const {
         if (members.new_voters().is_empty()) return own;

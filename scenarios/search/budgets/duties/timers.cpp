@@ -16,8 +16,9 @@ void look_at_quorum(Model& at, Server& s) {
 
 }  // namespace
 
-// A server may wait longer after each attempt, so only the first ones count. A library may take
-// twice the shortest timeout for the longest.
+// Counts a late election if the server has been quiet for longer than its longest timeout. Only its
+// first two attempts count, because it may back off. Some libraries ignore our maximum, and use
+// twice the minimum.
 void look_at_election_timer(Model& at, Server& s) {
     const int attempts = s.candidacy.attempts;
     if (!s.is_voter() || s.is_replacement || attempts > 1 || s.members_index < s.last_change)

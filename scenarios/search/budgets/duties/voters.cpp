@@ -41,14 +41,16 @@ void on_vote_request(Model& at, const Event& event) {
     if (s.leader != nobody && !m.is_for_transfer) return;  // it may wait for its own timeout
     // With priorities, a voter may prefer itself or a third server to this candidate.
     if (at.traits.has_priorities) return;
-    // It may have been handling another message.
+    // It may have handled another message first, so a newer term, log, or vote also excuses a
+    // refusal.
     at.expect("refused_votes", s, at.in_time, [&s, &link, &m, seq, candidate] {
         return link.agreed > seq || s.term > m.term || *is_behind(m, s) ||
                (s.term == m.term && s.vote != nobody && s.vote != candidate);
     });
 }
 
-// §9.6. A candidate whose log has a later term proves that the voter's leader is outdated.
+// Checks that a voter refuses a pre-vote if it has a leader, or the candidate can't win (§9.6). It
+// may grant one if the candidate's log has a later term, which proves that leader outdated.
 void on_pre_vote_reply(Model& at, const Event& event) {
     const Server& s = event.server;
     const Message& request = *event.message->request;
@@ -62,7 +64,8 @@ void on_pre_vote_reply(Model& at, const Event& event) {
         at.count("lax_pre_votes", s, {event.message->answer == Message::Answer::yes});
 }
 
-// §3.3. A reply may come when nobody waits for it any more.
+// Checks that a server tells a stale leader its term, and adopts a newer term (§3.3). It may ignore
+// the term in a reply that it no longer waits for.
 void on_other_term(Model& at, const Event& event) {
     const Server& s = event.server;
     const Message& m = *event.message;

@@ -11,7 +11,8 @@ namespace {
 
 class ApplicationGame {
   public:
-    // A game has about half of the operations, or only about two, which then meet more often.
+    // Picks the adapter's operations for this game: about half of them, or only about two, which
+    // then interact more often.
     ApplicationGame(Script& script, const std::vector<std::string>& declared)
         : script_(script), draws_(script.draw()) {
         const std::size_t rarity =
@@ -52,7 +53,8 @@ class ApplicationGame {
         script_.add("restart all just in case\nawait converged within {}", timeouts(3));
     }
 
-    // Some requests, and some operations before or after them, most of those on the victim.
+    // Adds a few client requests, with adapter operations before and after them, mostly on the
+    // victim.
     void work(NodeId victim) {
         operate(victim, script_.draw().between(0, 2));
         request(script_.draw().any_of({1U, 2U, 5U, 12U}));
@@ -67,7 +69,8 @@ class ApplicationGame {
                     draws_["keys"].any_of({1, 3, 3, 8}), to_text(two_digits(pause)), extent);
     }
 
-    // `load done` would wait for the load in the background, too.
+    // Lets c1 send `count` requests, and waits a round trip for each. `await load done` would also
+    // wait for the background load.
     void request(std::uint32_t count) {
         if (script_.setup().clients == 0) return;
         load("c1", microseconds(100), fmt::format("for {} operations", count));
@@ -84,7 +87,8 @@ class ApplicationGame {
         }
     }
 
-    // The victim misses so much that it may need a snapshot, and catches up while the work goes on.
+    // Takes the victim out for so long that it may need a snapshot, and lets it catch up under
+    // load.
     void let_fall_behind(NodeId victim) {
         const std::string name = name_of(victim);
         const std::string_view fault =
@@ -115,8 +119,8 @@ class ApplicationGame {
                     to_text(two_digits(script_.timeout() / 2)));
     }
 
-    // An operation may go on in the background. The process ends late in that work, or just after
-    // it, and no write in between flushes or hides what it has left.
+    // Crashes the victim during or just after the background work of an adapter operation. No write
+    // comes in between, because it could flush or hide what that work has left.
     void interrupt_background_work(NodeId victim) {
         for (std::uint32_t left = script_.draw().between(2, 4); left > 0; --left) {
             request(script_.draw().between(1, 4));
@@ -128,7 +132,8 @@ class ApplicationGame {
         }
     }
 
-    // If the moment doesn't come, a later round gets the crash.
+    // Schedules a crash at a random write, sync, answer, or stall. If that doesn't occur in this
+    // round, the crash happens in a later one.
     void aim_at(const std::string& who) {
         const Draws draws = script_.draw();
         std::string_view moment = draws.any_of({"after answer", "after answer", "before write",

@@ -1,4 +1,5 @@
-// Plans over several terms, which independent choices for each term would rarely put together.
+// Attacks that span several terms. Independent random choices for each term would rarely produce
+// them.
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 
 namespace whitewater::scenarios {
@@ -157,8 +158,8 @@ void leave_change_open(Script& script) {
     elect_among(script.servers() - group, first, script);
 }
 
-// With n1 n2 n3, adding n4 and n5 leaves n2 n3 | n1 n4 n5. With five voters, removing two leaves
-// n1 n2 | n3 n4 n5.
+// With the voters n1 n2 n3, adding n4 and n5 allows two disjoint majorities: n2 n3 of the old
+// voters, and n1 n4 n5 of the new. With five voters, removing two allows n3 n4 n5 and n1 n2.
 void stand_with_old_members(Script& script) {
     const NodeId first = script.position.leader;
     const NodeSet leader = NodeSet::of(first);
@@ -183,7 +184,8 @@ void stand_with_old_members(Script& script) {
     script.write(slow, Script::Answer::awaited);
 }
 
-// After a power cut, nobody refuses a vote for the sake of a leader.
+// All servers restart first, so that none refuses a vote because it has recently heard from a
+// leader.
 void race_candidates(Script& script) {
     const Draws draws = script.draw();
     const NodeSet voters = script.position[script.position.leader].voters;
@@ -199,7 +201,7 @@ void race_candidates(Script& script) {
     script.hurry(slow);
     script.add("await {0} is candidate within {1}\nhold request_vote from {0} to {2}",
                name_of(slow), timeout, all);
-    if (is_behind)  // the loser follows the winner before it is asked, and gets none of its entries
+    if (is_behind)  // the loser must follow the winner, but get none of its entries
         script.add(
             "hold request_vote from {0} to {1}\ndrop append_entries_reply from {1} to {0} "
             "for {2}",

@@ -1,4 +1,4 @@
-// The procedures of several steps that an opponent begins, and then interrupts.
+// Starts procedures of several steps, such as a transfer or a snapshot, and interrupts them.
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 
 namespace whitewater::scenarios {
@@ -23,7 +23,8 @@ void break_off(Script& script, NodeId peer) {
 
 }  // namespace
 
-// A change is most dangerous if it gives a majority to the servers that the leader still reaches.
+// Prefers the most dangerous changes: those that give a majority to the servers that the leader
+// still reaches.
 void interrupt_change(Script& script) {
     const Draws draws = script.draw();
     NodeSet& voters = script.position[script.position.leader].voters;
@@ -151,8 +152,9 @@ void interrupt_candidate(Script& script) {
     script.wait(script.trip() * 2);
 }
 
-// The voters miss one election, so their last vote is for the old leader. That one misses a write,
-// and then stands in the term that they were saving. Servers that are down keep their terms.
+// Some voters miss an election, so their saved vote is for the old leader, which then misses a
+// write. They crash while saving a new term, and the old leader asks for their votes in that term.
+// The other servers are down meanwhile, so their terms don't change.
 void interrupt_voter(Script& script) {
     const Draws draws = script.draw();
     const NodeId stale = script.position.leader;

@@ -15,25 +15,26 @@ namespace whitewater::scenarios {
 // The number of clients with which an opponent works best.
 inline constexpr std::uint32_t clients_of_opponent = 6;
 
-// Plays from the start of a run.
+// Writes a full game for a fresh cluster: an opening attack, and several random terms.
 void play_game(Script& script);
 
-// Plays a game with only one subject, from the start of a run.
+// Writes a game for a fresh cluster that tests one subject, such as a repeated read or a full
+// window.
 void play_short_game(Script& script);
 
 // Lets one fault hit an ordinary task, from the start of a run. REQUIRES: at least two voters.
 void play_single_fault(Script& script);
 
-// Plays against the storage code of a guest with its own files, from the start of a run.
+// Writes a game for a fresh cluster that crashes and disturbs a guest's own storage code.
 void play_against_stores(Script& script);
 
 // Ends a game with a write whose messages are lost, so the leader must send them again by itself.
 void lose_last_write(Script& script);
 
-// Plays this many terms from the script's position on.
+// Writes `count` random terms, each with an election, starting from `script.position`.
 void play_terms(Script& script, std::uint32_t count);
 
-// Lets the leader send `count` writes to these servers.
+// Cuts off all servers outside `group`, and lets the leader replicate `count` writes to the rest.
 void write_to(NodeSet group, std::uint32_t count, Script& script);
 // Lets the leader serve a write, and then asks the one before it for a read.
 void read_from_the_past(Script& script);
@@ -68,17 +69,19 @@ void play_against_application(Script& script, const std::vector<std::string>& op
 void interrupt_change(Script& script);
 void interrupt_transfer(Script& script);
 void interrupt_snapshot(Script& script);
-// A candidate restarts, and gets the answers to its earlier life.
+// Restarts a candidate, and then delivers the votes that it asked for before the restart.
 void interrupt_candidate(Script& script);
-// A voter crashes while it saves a term or a vote, and then another candidate asks it.
+// Crashes a voter while it saves a term or a vote, and then lets another candidate ask it.
 void interrupt_voter(Script& script);
-// A follower misses its leader for one timeout, or its rejections are lost.
+// Cuts a follower off for one election timeout, or drops its rejections.
 void interrupt_follower(Script& script);
-// Servers crash between a write and its sync.
+// Crashes followers between a write and its sync.
 void interrupt_writes(Script& script);
-// All clocks are set back, and usually the leader is then cut off. No lease survives that.
+// Sets all clocks back, and then usually isolates the leader. REQUIRES: no leases, which this
+// breaks.
 void interrupt_time(Script& script);
-// A server is replaced while its answers are on their way. Only the last move may cost a disk.
+// Wipes, removes, and adds a follower again while its old replies are held back. Use it only as the
+// last move, because a game may lose only one disk.
 void interrupt_life(Script& script);
 
 }  // namespace whitewater::scenarios

@@ -73,7 +73,8 @@ void Script::await_message(std::string_view kind, std::uint32_t count) {
         kind, count, to_text(timeout()));
 }
 
-// Servers that are down or paused don't raise their terms, and those behind a partition do.
+// Each script keeps the others out in one way. Crashed or paused servers keep their terms, while
+// those behind a partition raise them, so the ways lead to different states.
 void Script::confine(NodeSet group) {
     if (group.is_empty()) return;  // a cluster of one has no others
     const NodeSet before = std::exchange(reached_, group);
@@ -115,7 +116,7 @@ void Script::elect(NodeId candidate) {
     position.replicate({});
 }
 
-// No lease would survive that.
+// Does nothing if leases are on, because a frozen clock would break even a correct lease.
 void Script::freeze(NodeId leader) {
     if (!has_leases()) add("clock {} freezes", name_of(leader));
 }
@@ -136,7 +137,8 @@ void Script::read(NodeId via, Answer answer) {
     operate("get x", via, answer);
 }
 
-// The clients take turns, because each may still wait for a leader that is cut off.
+// Adds a client operation. The clients take turns, because each may still wait for an isolated
+// leader.
 void Script::operate(const std::string& operation, NodeId via, Answer answer) {
     if (setup_.clients < first_client_) return;
     const std::uint32_t who = first_client_ + operations_++ % (setup_.clients - first_client_ + 1);

@@ -15,14 +15,14 @@
 
 namespace whitewater::scenarios {
 
-// The state of a cluster, as far as an opponent plans with it.
+// The state that the opponent expects the cluster to be in after the steps so far.
 struct Position {
     struct Server {
         std::uint64_t log = 0;  // a higher number is a more up-to-date log
         NodeSet voters;         // of the configuration that it uses
     };
 
-    // The position in which the cluster starts.
+    // Creates the position of a fresh cluster.
     explicit Position(const Setup& setup);
 
     Server& operator[](NodeId id) { return servers[id.value]; }
@@ -39,9 +39,10 @@ struct Position {
     NodeId previous = node(1);  // the leader before it
 };
 
-// The steps wait for the real cluster where the moment matters: an election, a message, an answer.
-// But the position is only a guess, so they need `lenient on`. A wrong guess costs a run its aim,
-// and never makes it unfair, because a correct Raft survives these steps in any state.
+// A builder for the steps of a scenario. The steps wait for the real cluster where timing matters:
+// for an election, a message, or an answer. But `position` is only a guess, so they need `lenient
+// on`. A wrong guess can't cause a false alarm, because a correct Raft survives these steps in any
+// state.
 class Script {
   public:
     // The steps use only the clients from `first_client` on, and none of the `missing` features.
@@ -51,21 +52,24 @@ class Script {
     const std::string& text() const { return text_; }
     const Setup& setup() const { return setup_; }
     NodeSet servers() const { return NodeSet::first(setup_.machines()); }
-    NodeSet reached() const { return reached_; }  // those that confine() has left together
+    NodeSet reached() const { return reached_; }  // the group of the last confine()
     bool may_use(Feature feature) const { return !missing_.contains(feature); }
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
-    Duration trip() const;  // of a request and its answer
-    Duration round() const { return setup_.raft.heartbeat + trip(); }  // so all have heard of it
+    Duration trip() const;  // the time for a request and its answer, with syncs
+    // Until all followers have news.
+    Duration round() const { return setup_.raft.heartbeat + trip(); }
     Duration timeout() const { return setup_.raft.election.max; }
 
     // -- Random choices. Each call makes a new one, so never make two in one expression ----------
     Draws draw();
-    // Returns whether to use a tactic now. Only one of `rarity` scripts has it, but uses it often.
+    // Returns whether to use a tactic now. One in `rarity` scripts has the tactic, and uses it half
+    // of the time.
     bool tries(std::string_view tactic, std::uint64_t rarity);
     // Returns one of these servers, or of all if there are none.
     NodeId one_of(NodeSet some);
-    // Adds random servers of `from`, until `group` has `size` of them or there are no more.
+    // Returns `group` with random servers of `from` added, until it has `size` of those or there
+    // are no more.
     NodeSet filled(NodeSet group, NodeSet from, std::uint32_t size);
 
     // -- Steps ------------------------------------------------------------------------------------
@@ -77,7 +81,7 @@ class Script {
     void wait_up_to(Duration time);
     // Waits until the `count`-th message of this kind is on its way.
     void await_message(std::string_view kind, std::uint32_t count);
-    // Lets only these servers take part. Each script has its way to keep the others out.
+    // Lets only the servers in `group` communicate. The others are partitioned, crashed, or paused.
     void confine(NodeSet group);
     // Ends all faults but those of clocks.
     void repair();
@@ -90,10 +94,12 @@ class Script {
     // Makes the election timeout of a server expire soon.
     void hurry(NodeId id);
 
-    // Via `nobody`, the client asks the latest leader.
+    // Whether the script waits for a client's answer. With `via` = nobody, the client asks the
+    // latest leader.
     enum class Answer : std::uint8_t { awaited, ignored };
     void write(NodeId via, Answer answer);
-    void write_padded(NodeId via, Answer answer, std::uint32_t size);  // of the value, at least
+    // Pads the value to `size` bytes.
+    void write_padded(NodeId via, Answer answer, std::uint32_t size);
     void read(NodeId via, Answer answer);
 
     Position position;

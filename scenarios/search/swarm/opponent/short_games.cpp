@@ -1,6 +1,7 @@
 // Games with one subject, after which the liveness phase begins at once.
 //
-// In a long game, the next election or restart resets whatever was stuck, and most requests fail.
+// These find stalls that a long game hides, because there the next election or restart resets
+// whatever was stuck.
 #include <vector>
 
 #include "scenarios/search/swarm/opponent/opponent.hpp"
@@ -185,7 +186,7 @@ class ShortGame {
 
     Script& script_;
     Draws draws_;
-    NodeId leader_;  // the first one
+    NodeId leader_;  // the leader at the start of the game
     NodeSet others_;
 };
 
@@ -214,7 +215,7 @@ void play_short_game(Script& script) {
     (game.*subjects[draws.index_below(subjects.size())])();
 }
 
-// The client's retry would be a later write, so that is lost, too.
+// Also drops the client's retry, because that would be a later write, and repair the loss.
 void lose_last_write(Script& script) {
     if (script.setup().clients == 0 || script.servers().size() == 1) return;
     const std::string all = names_of(script.servers());

@@ -1,7 +1,7 @@
 // Games with a single fault, which hits an ordinary task of the cluster at a random point.
 //
-// The other games know which message matters, so they leave out those that nobody thought of. These
-// only count messages. They are also the cheapest runs of the swarm.
+// The other games target particular messages, so they miss those that nobody thought of. These pick
+// a message by counting. They are also the cheapest runs of the swarm.
 #include <vector>
 
 #include "scenarios/search/swarm/opponent/opponent.hpp"
@@ -18,7 +18,8 @@ class SingleFault {
           leader_(script.position.leader),
           peer_(script.one_of(followers())) {}
 
-    // No later fault frees a server that waits for this message forever.
+    // Drops or delays one message during an ordinary task. No later fault follows that could free a
+    // server which waits for this message forever.
     void lose_one_message() {
         if (!draws_["up to date"].one_in(3)) leave_peer_behind();
         const Task task = draw_task();
@@ -45,7 +46,8 @@ class SingleFault {
         ask(leader_);
     }
 
-    // The server and the rest of the cluster then disagree about who the members are.
+    // Isolates a server during a change of members, so that it and the others disagree about the
+    // members.
     void cut_off_during_a_change() {
         const NodeId victim = draws_["leader"].one_in(3) ? leader_ : script_.one_of({});
         script_.add("let before = now");
@@ -68,7 +70,8 @@ class SingleFault {
         ask(victim);
     }
 
-    // The learners and a minority of the voters must neither confirm a read nor commit an entry.
+    // Leaves the leader with only the learners and a minority of the voters. Together, they must
+    // neither confirm a read nor commit an entry.
     void strand_the_leader() {
         const NodeSet others = script_.filled({}, followers(), voters().size() / 2 + 1);
         if (!draws_["running clock"].one_in(3)) script_.freeze(leader_);
@@ -105,7 +108,8 @@ class SingleFault {
     NodeSet followers() const { return script_.position.followers_of(leader_); }
     Duration round() const { return two_digits(script_.round()); }
 
-    // The peer misses entries. It may have been the leader, and have others in their place.
+    // Makes the peer miss some entries. Sometimes it leads first, and has conflicting entries
+    // instead.
     void leave_peer_behind() {
         const Draws draws = script_.draw();
         const bool has_led = voters().size() >= 3 && draws["has led"].one_in(2);
@@ -128,7 +132,7 @@ class SingleFault {
         script_.confine(script_.servers());
     }
 
-    // Also notes the kinds of messages that the task needs.
+    // Returns a random task, and sets `kinds_` to the kinds of messages that the task uses.
     Task draw_task() {
         std::vector<Task> tasks{&SingleFault::ask_peer, &SingleFault::restart_peer,
                                 &SingleFault::restart_leader, &SingleFault::elect_peer};

@@ -1,8 +1,9 @@
 // A game against a guest's own storage code.
 //
-// Each round gives one server's store some work, and disturbs it. Each start is compared with that
-// server's promises, so no majority has to fail. There is no load in the background, because the
-// sync of the next append would often save what the store forgot to sync.
+// Each round gives one server's store some work, and disturbs it. After each restart, the server's
+// state is compared with what it had promised, so one server is enough to show a bug. There is no
+// background load, because the sync of the next append would often save what the store forgot to
+// sync.
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 
 namespace whitewater::scenarios {
@@ -24,7 +25,8 @@ class StoreRound {
         settle();
         script_.add("disk {} mends", name_);
         restart();
-        // By now it has acknowledged what it found, even if that was only in the page cache.
+        // Write more, so that the server acknowledges what it recovered, even if that was only in
+        // the page cache.
         if (draws_["goes on"].one_in(3)) {
             write(nobody, draws_["goes on"].between(1, 3), awaited);
             settle();
@@ -52,7 +54,8 @@ class StoreRound {
         disturb(2, [&] { write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored); });
     }
 
-    // The sync of the new leader's first entry would save the vote, too. So that may not arrive.
+    // Disturbs the victim while it saves a vote. Half of the time, it gets no appends, because the
+    // sync of the new leader's first entry would also save a vote that the store forgot to sync.
     void vote() {
         const bool stays_alone = draws_["only the vote"].one_in(2);
         if (stays_alone) script_.add("drop append_entries from all to {}", name_);
@@ -65,8 +68,8 @@ class StoreRound {
         restart();
     }
 
-    // The victim gets the request late, so it is at any sync of its vote when the others have
-    // elected.
+    // Fails one of the syncs with which the victim saves its vote. The request reaches it late, so
+    // it may be at any of those syncs when the election ends and the fault begins.
     void fail_within_vote() {
         const NodeId candidate = script_.one_of(voters() - NodeSet::of(victim_));
         const Duration lag = script_.trip() * draws_["lag"].between(10, 60) / 100;
@@ -80,7 +83,7 @@ class StoreRound {
         write(nobody, draws_.between(1, 4), awaited);
         settle();
         disturb(8, [&] { script_.add("snapshot {}", name_); });
-        script_.wait(script_.setup().disk.sync.max * 8);  // no condition tells of its end
+        script_.wait(script_.setup().disk.sync.max * 8);  // no condition can await its end
     }
 
     void install_snapshot() {
@@ -121,7 +124,8 @@ class StoreRound {
         script_.add("restart {} just in case", name_);
     }
 
-    // `begin` starts work that takes about this many writes, and as many syncs.
+    // Calls `begin`, and may crash the victim or break its disk during the work that this starts.
+    // That work takes about `actions` writes, and as many syncs.
     template <class Begin>
     void disturb(std::uint32_t actions, Begin begin) {
         using enum Way;
@@ -137,8 +141,9 @@ class StoreRound {
         script_.wait(script_.trip());
     }
 
-    // `after sync` means that the sync has begun. If the moment doesn't come, a later round gets
-    // it.
+    // Schedules a crash or a kill at a random write, sync, send, or rename. `after sync` means that
+    // the sync has begun. If the moment doesn't come in this round, the crash happens in a later
+    // one.
     void aim_end(std::uint32_t actions) {
         const Draws draws = script_.draw();
         const std::string_view moment =
@@ -172,7 +177,8 @@ class StoreRound {
                                            : power_loss());
     }
 
-    // A start blocks at its first sync, so the rest of the recovery is still to come.
+    // Restarts the servers, and sometimes crashes the victim again during its recovery. A start
+    // blocks at its first sync, so the crash can still hit the rest.
     void restart() {
         script_.add("restart all just in case");
         if (script_.tries("in recovery", 3)) {
@@ -183,7 +189,8 @@ class StoreRound {
         settle();
     }
 
-    // Large values cross sectors and blocks, and soon fill a segment.
+    // Adds `count` writes. Some have large values, which cross sectors and blocks, and soon fill a
+    // segment.
     void write(NodeId via, std::uint32_t count, Script::Answer answer) {
         for (std::uint32_t i = 0; i < count; ++i) {
             const bool is_large = script_.tries("large values", 2);

@@ -72,7 +72,7 @@ class TermOfGame {
         if (position_.previous != position_.leader && draws["returns"].one_in(2))
             return position_.previous;
         NodeSet others;
-        NodeSet rivals;  // they would overwrite something
+        NodeSet rivals;  // those that can win, and lack entries of the leader
         for (const NodeId id : script_.servers() - leader()) {
             if (!position_[id].voters.contains(id)) continue;
             others.insert(id);
@@ -116,7 +116,8 @@ class TermOfGame {
         if (script_.tries("stale reads", script_.has_leases() ? 1 : 2)) read_from_the_past(script_);
     }
 
-    // Held messages wait for a later term, in which their receiver may lead again.
+    // May hold back messages of the leader or slow a disk. Held replies can arrive in a later term,
+    // in which their receiver leads again.
     void hinder() {
         const Draws draws = script_.draw();
         const std::string at = name_of(position_.leader);
@@ -152,7 +153,8 @@ void interrupt_something(Script& script) {
 
 }  // namespace
 
-// The read may be confirmed by answers that were sent before the write.
+// Releases held replies during the read, because a buggy leader may let those old replies confirm
+// it.
 void read_from_the_past(Script& script) {
     const NodeId previous = script.position.previous;
     script.write(script.position.leader, Script::Answer::awaited);
@@ -175,7 +177,8 @@ void play_game(Script& script) {
     const Draws draws = script.draw();
     const NodeId first = script.one_of(NodeSet::first(script.setup().nodes));
     script.position.leader = script.position.previous = first;
-    // The other clocks are then faster than this one by exactly the bound.
+    // Slow the first leader's clock, so that the other clocks are faster by exactly the drift
+    // bound.
     if (const Ratio bound = script.setup().raft.drift_bound;
         script.has_leases() && script.setup().clock.drift == Range<Ratio>())
         script.add("clock {} drift {}", name_of(first),
