@@ -10,6 +10,7 @@
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_json.hpp"
 #include "scenarios/failure/words.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/search/shrink/shrunk_text.hpp"
@@ -160,12 +161,8 @@ void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun
     const auto save_as_plain = [&](const Scenario& scenario) {
         write(folder.file(failure_files::plain), with_found_with(print(scenario), finder_.raft));
     };
-    const auto is_chaos = [](const Step& step) {
-        return std::holds_alternative<Chaos>(step.action);
-    };
     // Without chaos, each fault is a step already, and no further run has to confirm that.
-    if (std::none_of(run.scenario.steps.begin(), run.scenario.steps.end(), is_chaos))
-        return save_as_plain(run.scenario);
+    if (!has_step_of<Chaos>(run.scenario)) return save_as_plain(run.scenario);
     const Finding& failure = run.result.findings.front();
     const auto plain = plain_steps(run.scenario, run.trace, failure, Loads::kept);
     const std::optional<RunResult> result = plain ? result_of(*plain) : std::nullopt;

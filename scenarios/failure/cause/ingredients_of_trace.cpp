@@ -15,12 +15,11 @@ namespace {
 
 class IngredientReader {
   public:
-    IngredientReader(const sim::Trace& trace, const Finding& first)
-        : trace_(trace), first_(first) {}
+    explicit IngredientReader(const sim::Trace& trace) : trace_(trace) {}
 
-    Ingredients read() {
+    Ingredients read_up_to(const Finding& first) {
         const sim::Seq size = trace_.records.size();
-        const sim::Seq last = first_.event == 0 ? size : std::min(first_.event, size);
+        const sim::Seq last = first.event == 0 ? size : std::min(first.event, size);
         for (sim::Seq seq = 1; seq <= last; ++seq) {
             read_world(event(seq));
             read_raft(event(seq));
@@ -113,7 +112,6 @@ class IngredientReader {
     }
 
     const sim::Trace& trace_;
-    const Finding& first_;
     raft::Traits traits_ = kv::traits_in(trace_);
     std::map<NodeId, Server> servers_;
     std::uint64_t leaders_ = 0;
@@ -123,7 +121,7 @@ class IngredientReader {
 }  // namespace
 
 Ingredients ingredients_of(const sim::Trace& trace, const Finding& first) {
-    return IngredientReader(trace, first).read();
+    return IngredientReader(trace).read_up_to(first);
 }
 
 }  // namespace whitewater::scenarios

@@ -17,8 +17,8 @@ namespace {
 
 bool is_during_elect(const sim::Trace& trace, sim::Seq event) {
     for (; event > 0; --event)
-        if (trace.records[event - 1].kind == static_cast<sim::Kind>(kv::TraceKind::step))
-            return kv::StepKind{trace.records[event - 1].label} == kv::StepKind::elect;
+        if (const auto kind = kv::step_kind(trace.records[event - 1]))
+            return kind == kv::StepKind::elect;
     return false;
 }
 

@@ -33,13 +33,16 @@ std::uint64_t highest_term(const kv::Cluster& cluster) {
     return highest.value;
 }
 
+raft::EntryId end_of_log(const kv::ServerView& view) {
+    return {view.term_at(view.last), view.last};
+}
+
 // Returns the running voters with the best log. Only they are sure to get every vote (§3.6.1).
 NodeSet best_voters(const kv::Cluster& cluster) {
     NodeSet best;
     raft::EntryId end;
     for (const NodeId id : cluster.up() & cluster.configuration().voters()) {
-        const kv::ServerView& view = cluster.view(id);
-        const raft::EntryId last{view.term_at(view.last), view.last};
+        const raft::EntryId last = end_of_log(cluster.view(id));
         if (last > end) best = {};
         end = std::max(end, last);
         if (last == end) best.insert(id);
@@ -69,10 +72,7 @@ NodeSet stranded_voters(const kv::Cluster& cluster) {
 // Returns true if no running voter could get enough votes, and the best log is at a server that
 // doesn't consider itself a voter.
 bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
-    const auto end_at = [&](NodeId id) {
-        const kv::ServerView& view = cluster.view(id);
-        return raft::EntryId{view.term_at(view.last), view.last};
-    };
+    const auto end_at = [&](NodeId id) { return end_of_log(cluster.view(id)); };
     bool has_other_server = false;
     for (const NodeId id : cluster.up()) {
         const raft::Configuration& used = cluster.membership().used_by(id);

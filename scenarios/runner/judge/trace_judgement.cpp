@@ -22,7 +22,7 @@ namespace {
 
 sim::Record answer_to(OperationId op, const sim::Trace& trace) {
     for (const sim::Record& event : trace.records) {
-        if (event.kind != static_cast<sim::Kind>(kv::TraceKind::result) || event.op != op) continue;
+        if (!has_kind(event, kv::TraceKind::result) || event.op != op) continue;
         if (static_cast<kv::ResultWord>(event.label) < kv::ResultWord::refused) return event;
     }
     return {};

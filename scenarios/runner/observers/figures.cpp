@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <variant>
 
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
 
 namespace whitewater::scenarios {
@@ -14,10 +14,7 @@ namespace {
 
 std::uint64_t fairness_of(const Scenario& scenario, const RunFigures& figures) {
     if (figures.fault_counts.empty()) return 5;
-    const bool has_chaos =
-        std::any_of(scenario.steps.begin(), scenario.steps.end(),
-                    [](const Step& step) { return std::holds_alternative<Chaos>(step.action); });
-    return has_chaos ? 1 : 0;
+    return has_step_of<Chaos>(scenario) ? 1 : 0;
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "kv/cluster/workload.hpp"
 #include "kv/trace_schema.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "sim/fault.hpp"
 
 namespace whitewater::scenarios {
@@ -20,9 +21,7 @@ constexpr std::uint64_t sets_of_values = 6;
 // Returns the event with which the phase began, or null.
 const sim::Record* start_of_phase(const sim::Trace& trace) {
     for (const sim::Record& event : trace.records)
-        if (has_kind(event, kv::TraceKind::step) &&
-            kv::StepKind{event.label} == kv::StepKind::closing)
-            return &event;
+        if (kv::step_kind(event) == kv::StepKind::closing) return &event;
     return nullptr;
 }
 
@@ -122,7 +121,7 @@ std::string rest_of_phase(const Scenario& plain, const sim::Trace& trace, const 
         if (event.seq <= start.seq || event.seq > failure.event) continue;
         if (event.kind == sim::Kind::fault_on && event.cause != start.seq)
             add(event.time, sim::fault_as_step(trace, event.seq));
-        if (event.kind != static_cast<sim::Kind>(kv::TraceKind::invoke)) continue;
+        if (!has_kind(event, kv::TraceKind::invoke)) continue;
         const std::string who = name_of(plain.setup.clients == 0 ? client(1) : event.node);
         add(event.time, static_cast<kv::OperationKind>(event.label) == kv::OperationKind::get
                             ? fmt::format("{} get {}", who, key)
@@ -161,9 +160,7 @@ std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& 
     Scenario head = plain;
     head.setup.liveness = LivenessScope::off;
     head.setup.clients = std::max<std::uint32_t>(head.setup.clients, 1);
-    const bool has_load = std::any_of(head.steps.begin(), head.steps.end(), [](const Step& step) {
-        return std::holds_alternative<Load>(step.action);
-    });
+    const bool has_load = has_step_of<Load>(head);
     const std::string repairs = (has_load ? "stop load\n" : "") + repairs_at(*start, trace);
     std::vector<Draft> drafts;
     for (std::uint64_t set = 0; set < sets_of_values; ++set) {

@@ -62,8 +62,7 @@ class RunWriter {
     bool is_crash_called_off(const Record& off) const {
         const std::string_view verb = sim::row_of(off).verb;
         if (off.cause == 0 || (verb != "crash" && verb != "kill")) return false;
-        const Record& cause = trace_.records[off.cause - 1];
-        return has_kind(cause, TraceKind::step) && StepKind{cause.label} == StepKind::closing;
+        return kv::step_kind(trace_.records[off.cause - 1]) == StepKind::closing;
     }
 
     void wait_until(Time time) {

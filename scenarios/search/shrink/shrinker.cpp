@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
 #include "scenarios/search/shrink/convincing.hpp"
@@ -50,10 +51,7 @@ Scenario with_seed(Scenario scenario, std::uint64_t seed) {
 }
 
 bool is_random(const Scenario& scenario) {
-    return std::any_of(scenario.steps.begin(), scenario.steps.end(), [](const Step& step) {
-        return std::holds_alternative<Load>(step.action) ||
-               std::holds_alternative<Chaos>(step.action);
-    });
+    return has_step_of<Load>(scenario) || has_step_of<Chaos>(scenario);
 }
 
 bool is_lost_write(const Finding& finding) {

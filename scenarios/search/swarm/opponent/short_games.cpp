@@ -141,8 +141,7 @@ class ShortGame {
     }
 
   private:
-    static constexpr auto awaited = Script::Answer::awaited;
-    static constexpr auto ignored = Script::Answer::ignored;
+    using enum Script::Answer;
 
     NodeSet voters() const { return script_.position[leader_].voters; }
     NodeSet followers() const { return script_.position.followers_of(leader_); }

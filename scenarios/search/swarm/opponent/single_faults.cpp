@@ -101,8 +101,7 @@ class SingleFault {
   private:
     using Task = void (SingleFault::*)();
 
-    static constexpr auto awaited = Script::Answer::awaited;
-    static constexpr auto ignored = Script::Answer::ignored;
+    using enum Script::Answer;
 
     NodeSet voters() const { return script_.position[leader_].voters; }
     NodeSet followers() const { return script_.position.followers_of(leader_); }
