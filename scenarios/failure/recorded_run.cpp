@@ -57,19 +57,19 @@ bool tells_actions(const RecordedRun& run) {
                        [](const CallPart& part) { return part.kind != CallPart::Kind::call; });
 }
 
-std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace) {
+std::set<sim::Seq> faults_of_elect(const sim::Trace& trace) {
     using enum sim::Kind;
-    std::set<sim::Seq> tricks;
+    std::set<sim::Seq> elect_faults;
     std::set<std::uint64_t> faults;  // their ordinals
     for (const sim::Record& event : trace.records) {
         if (event.kind == fault_on && event.cause != 0 &&
             kv::step_kind(trace.records[event.cause - 1]) == kv::StepKind::elect)
             faults.insert(event.a);
         if (((event.kind == fault_on || event.kind == fault_off) && faults.contains(event.a)) ||
-            (event.kind == clock_changed && tricks.contains(event.cause)))
-            tricks.insert(event.seq);
+            (event.kind == clock_changed && elect_faults.contains(event.cause)))
+            elect_faults.insert(event.seq);
     }
-    return tricks;
+    return elect_faults;
 }
 
 bool has_stopped_itself(const RecordedRun& run) {

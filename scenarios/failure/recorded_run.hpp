@@ -36,7 +36,7 @@ bool tells_actions(const RecordedRun& run);
 
 // Returns the events of the faults and clock changes that `elect` steps inject to make their
 // candidate win.
-std::set<sim::Seq> tricks_of_elect(const sim::Trace& trace);
+std::set<sim::Seq> faults_of_elect(const sim::Trace& trace);
 
 // Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
 bool has_stopped_itself(const RecordedRun& run);

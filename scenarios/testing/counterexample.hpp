@@ -5,7 +5,7 @@
 #include <string>
 
 #include "scenarios/failure/files.hpp"
-#include "scenarios/failure/project/retrial.hpp"
+#include "scenarios/failure/project/retry.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"

@@ -27,7 +27,7 @@ std::string file_of_project() {
     return scenarios::find_project().value_or(project_of_sources());
 }
 
-scenarios::Venue venue_with(const scenarios::RunOptions& options) {
+scenarios::RetryRunner runner_with(const scenarios::RunOptions& options) {
     const auto executor = [options](const std::set<std::string>& known) {
         return std::make_unique<scenarios::LocalExecutor>(knowing(options, known));
     };
@@ -80,17 +80,17 @@ void TestProject::apply_settings(scenarios::Swarm& swarm) const {
     swarm.base.setup = base.setup;
 }
 
-const scenarios::Retrial& TestProject::trial_of(const KeptExample& example) {
+const scenarios::RetryResult& TestProject::trial_of(const KeptExample& example) {
     if (const auto found = trials_.find(example.folder); found != trials_.end())
         return found->second;
     scenarios::RunOptions options = run_options();
     example.add_options_to(options);
-    return trials_[example.folder] = try_again(example, venue_with(options));
+    return trials_[example.folder] = try_again(example, runner_with(options));
 }
 
 const KeptFailure* TestProject::owner_of(const scenarios::FailedRun& failed) {
     const auto explains_it = [&failed](const std::optional<scenarios::Cause>& cause) {
-        return cause && has_cause(failed.signs, *cause);
+        return cause && has_cause(failed.pattern, *cause);
     };
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
@@ -107,7 +107,7 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
                                           scenarios::RunResult& result) {
     if (result.findings.empty() || kept_.empty()) return {};
     const KeptFailure* owner = nullptr;
-    for (const auto& failed : venue_with(run_options()).judge(scenario, result).failures) {
+    for (const auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
         owner = owner_of(failed);
         if (owner == nullptr) return failed.behind;
         result.exemptions.push_back(exemption_for(failed.finding, *owner));
@@ -121,10 +121,10 @@ std::string TestProject::retry_kept() {
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
             if (kept.entry) continue;
-            const scenarios::Retrial& trial = trial_of(example);
+            const scenarios::RetryResult& trial = trial_of(example);
             for (const scenarios::JudgedRun& run : trial.runs)
                 for (const scenarios::FailedRun& failed : run.failures) {
-                    const bool is_back = trial.cause && has_cause(failed.signs, *trial.cause);
+                    const bool is_back = trial.cause && has_cause(failed.pattern, *trial.cause);
                     if (!is_back && owner_of(failed) != nullptr) continue;
                     scenarios::RunResult alone = run.result;
                     alone.verdict = failed.finding.verdict;

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/project/retrial.hpp"
+#include "scenarios/failure/project/retry.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 
 namespace whitewater::testing {
@@ -34,13 +34,13 @@ class TestProject {
   private:
     std::vector<Diagnostic> read(const std::string& file);
     const scenarios::KeptFailure* owner_of(const scenarios::FailedRun& failed);
-    const scenarios::Retrial& trial_of(const scenarios::KeptExample& example);
+    const scenarios::RetryResult& trial_of(const scenarios::KeptExample& example);
 
     std::string mistakes_;
     scenarios::OptionValues options_;
     std::vector<std::string> settings_;
     std::vector<scenarios::KeptFailure> kept_;
-    std::map<std::string, scenarios::Retrial> trials_;  // by folder
+    std::map<std::string, scenarios::RetryResult> trials_;  // by folder
 };
 
 }  // namespace whitewater::testing

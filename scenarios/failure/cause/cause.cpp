@@ -6,7 +6,7 @@
 
 namespace whitewater::scenarios {
 
-Ingredients lacking(const Signs& run, const Cause& cause) {
+Ingredients lacking(const FailurePattern& run, const Cause& cause) {
     Ingredients missing = cause.needs;
     std::erase_if(missing, [&run](const std::string& name) {
         return run.ingredients.contains(name) ||
@@ -15,11 +15,11 @@ Ingredients lacking(const Signs& run, const Cause& cause) {
     return missing;
 }
 
-bool has_cause(const Signs& run, const Cause& cause) {
+bool has_cause(const FailurePattern& run, const Cause& cause) {
     return cause.symptoms.contains(run.symptom) && lacking(run, cause).empty();
 }
 
-Cause cause_of(const Signs& shrunk) {
+Cause cause_of(const FailurePattern& shrunk) {
     Cause cause{.symptoms = {shrunk.symptom}};
     for (const std::string& name : shrunk.ingredients)
         if (kind_of_ingredient(name) != IngredientKind::default_option) cause.needs.insert(name);

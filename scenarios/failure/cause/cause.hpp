@@ -8,8 +8,8 @@
 #include <set>
 #include <string>
 
+#include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/failure/cause/rate.hpp"
-#include "scenarios/failure/cause/signs.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::scenarios {
@@ -24,14 +24,14 @@ struct Cause {
 // Returns the features and options that the cause needs, and the run lacks. Circumstances don't
 // count, because the runs of one bug differ in them: 234 of 236 stale reads of hashicorp/raft came
 // from a leader, and two from a server that had just stepped down.
-Ingredients lacking(const Signs& run, const Cause& cause);
+Ingredients lacking(const FailurePattern& run, const Cause& cause);
 
 // Returns true if the failure has the symptom of the cause, and lacks nothing.
-bool has_cause(const Signs& run, const Cause& cause);
+bool has_cause(const FailurePattern& run, const Cause& cause);
 
 // Returns the cause that one shrunk run suggests: its symptom, and its ingredients except for
 // options that have their default.
-Cause cause_of(const Signs& shrunk);
+Cause cause_of(const FailurePattern& shrunk);
 
 // The file with the cause in a failure's folder.
 inline constexpr const char* cause_file = "cause.json";

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/failure/cause/signs.hpp"
+#include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/runner/tally.hpp"
 
 namespace whitewater::scenarios {
@@ -16,7 +16,7 @@ namespace whitewater::scenarios {
 struct FailedRun {
     RunId run{};
     Finding finding{};  // the worst finding of this failure
-    Signs signs{};
+    FailurePattern pattern{};
     // The IDs that --known must excuse before `finding` sets the run's verdict.
     std::set<std::string> behind{};
     bool is_drawn = true;     // the swarm generated the whole scenario
@@ -35,37 +35,37 @@ Options knowing(Options options, const std::set<std::string>& ids) {
 
 // Returns the IDs of all findings that belong to the failure.
 inline std::set<std::string> ids_of(const FailedRun& failed) {
-    std::set<std::string> ids = failed.signs.later;
-    ids.insert({failed.finding.id, id_in(failed.signs.symptom)});
+    std::set<std::string> ids = failed.pattern.later;
+    ids.insert({failed.finding.id, id_in(failed.pattern.symptom)});
     return ids;
 }
 
-// A sample of the failed runs. It keeps the first 200 runs of each sort, and only counts the rest.
-// Two runs are of one sort if they have the same scenario, finding IDs, and features.
+// A sample of the failed runs. It keeps the first 200 runs of each bucket, and only counts the
+// rest. Two runs are in one bucket if they have the same scenario, finding IDs, and features.
 class FailedRuns {
   public:
     void add(FailedRun failed) {
         constexpr std::size_t enough = 200;
-        std::string sort = failed.finding.id + ' ' + failed.signs.symptom;
-        for (const std::string& id : failed.signs.later) sort += ' ' + id;
-        for (const std::string& name : failed.signs.ingredients)
-            if (kind_of_ingredient(name) == IngredientKind::feature) sort += ' ' + name;
+        std::string bucket = failed.finding.id + ' ' + failed.pattern.symptom;
+        for (const std::string& id : failed.pattern.later) bucket += ' ' + id;
+        for (const std::string& name : failed.pattern.ingredients)
+            if (kind_of_ingredient(name) == IngredientKind::feature) bucket += ' ' + name;
         const RunId run = failed.run;
-        Sort& alike = sorts_[{run.scenario, sort}];
+        Bucket& alike = buckets_[{run.scenario, bucket}];
         ++alike.count;
         alike.first.emplace(run, std::move(failed));
         // Shards deliver their runs in any order, so drop the highest seed, not the latest arrival.
         if (alike.first.size() > enough) alike.first.erase(std::prev(alike.first.end()));
     }
 
-    // Returns the kept runs, and sets each one's `count` so that those of a sort add up to its
+    // Returns the kept runs, and sets each one's `count` so that those of a bucket add up to its
     // total. The pointers are valid until the next call of add().
     std::vector<const FailedRun*> all() {
         std::vector<const FailedRun*> runs;
-        for (auto& [key, sort] : sorts_) {
+        for (auto& [key, bucket] : buckets_) {
             std::uint64_t position = 0;
-            for (auto& [id, run] : sort.first) {
-                run.count = (sort.count + position++) / sort.first.size();
+            for (auto& [id, run] : bucket.first) {
+                run.count = (bucket.count + position++) / bucket.first.size();
                 runs.push_back(&run);
             }
         }
@@ -73,12 +73,12 @@ class FailedRuns {
     }
 
   private:
-    struct Sort {
+    struct Bucket {
         std::map<RunId, FailedRun> first;
         std::uint64_t count = 0;
     };
 
-    std::map<std::pair<std::size_t, std::string>, Sort> sorts_;
+    std::map<std::pair<std::size_t, std::string>, Bucket> buckets_;
 };
 
 using RunList = std::vector<const FailedRun*>;

@@ -19,13 +19,13 @@ constexpr std::size_t runs_to_trust_a_default = 16;
 constexpr std::ptrdiff_t most_needed_options = 3;
 
 bool has_ingredient(const FailedRun* run, const std::string& name) {
-    return run->signs.ingredients.contains(name);
+    return run->pattern.ingredients.contains(name);
 }
 
 // Returns the ingredients that can tell two causes of the symptom apart: features and options. If
 // the symptom is a broken rule, options don't count, because they are only different ways to reach
 // one bug. hashicorp/raft saves half of a vote after a crash, and also with `store-errors on`.
-Ingredients separating(Ingredients all, const std::string& symptom) {
+Ingredients separating_ingredients(Ingredients all, const std::string& symptom) {
     std::erase_if(all, [is_rule = is_broken_rule(symptom)](const std::string& name) {
         const IngredientKind kind = kind_of_ingredient(name);
         return kind != IngredientKind::feature && (kind != IngredientKind::option || is_rule);
@@ -35,11 +35,12 @@ Ingredients separating(Ingredients all, const std::string& symptom) {
 
 // Returns the separating ingredient of the group's shrunk example that most of `runs` have, or ""
 // if the example has none.
-std::string core_of(const CauseGroup& group, const RunList& runs) {
+std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
     std::string core;
     std::ptrdiff_t most = 0;
-    const std::string& symptom = group.example->signs.symptom;
-    for (const std::string& name : separating(group.shrunk.value_or(Ingredients()), symptom)) {
+    const std::string& symptom = group.example->pattern.symptom;
+    for (const std::string& name :
+         separating_ingredients(group.shrunk.value_or(Ingredients()), symptom)) {
         const std::ptrdiff_t count = std::count_if(
             runs.begin(), runs.end(), [&](const auto* run) { return has_ingredient(run, name); });
         if (count <= most || !has_ingredient(group.example, name)) continue;
@@ -51,7 +52,8 @@ std::string core_of(const CauseGroup& group, const RunList& runs) {
 
 // Sets the group's cause to the symptom and the ingredients that all its runs share.
 void describe(CauseGroup& group) {
-    Cause& cause = group.cause = {{group.example->signs.symptom}, group.example->signs.ingredients};
+    Cause& cause =
+        group.cause = {{group.example->pattern.symptom}, group.example->pattern.ingredients};
     std::erase_if(cause.needs, [&group](const std::string& name) {
         if (kind_of_ingredient(name) == IngredientKind::default_option)
             return group.runs.size() < runs_to_trust_a_default;
@@ -69,14 +71,14 @@ void describe(CauseGroup& group) {
 
 // Divides runs into one group for each cause. REQUIRES: the runs have the same symptom.
 std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shrink) {
-    const std::string& symptom = runs.front()->signs.symptom;
+    const std::string& symptom = runs.front()->pattern.symptom;
     // If one run breaks the rule without any optional feature, the bug needs none. Then all runs
     // have one cause, even if some of them happen to use snapshots.
     const auto is_plain_breach = [&symptom](const Ingredients& ingredients) {
-        return is_broken_rule(symptom) && separating(ingredients, symptom).empty();
+        return is_broken_rule(symptom) && separating_ingredients(ingredients, symptom).empty();
     };
     bool is_one = std::any_of(runs.begin(), runs.end(), [&](const FailedRun* run) {
-        return is_plain_breach(run->signs.ingredients);
+        return is_plain_breach(run->pattern.ingredients);
     });
     std::vector<CauseGroup> groups;
     for (RunList rest = runs; !rest.empty();) {
@@ -88,7 +90,7 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
             return {groups.front()};
         }
         const std::string core =
-            groups.size() == most_causes_per_symptom ? "" : core_of(group, rest);
+            groups.size() == most_causes_per_symptom ? "" : commonest_ingredient(group, rest);
         for (const FailedRun* run : std::exchange(rest, {}))
             (core.empty() || has_ingredient(run, core) ? group.runs : rest).push_back(run);
     }
@@ -99,7 +101,7 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
 
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink) {
     std::map<std::string, RunList> by_symptom;
-    for (const FailedRun* run : runs) by_symptom[run->signs.symptom].push_back(run);
+    for (const FailedRun* run : runs) by_symptom[run->pattern.symptom].push_back(run);
     std::multimap<std::uint64_t, RunList, std::greater<>> by_size;
     for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), alike);
 

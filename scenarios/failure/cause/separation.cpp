@@ -60,16 +60,17 @@ ObservedRun repeated(const Repetition& repeat, const std::set<std::string>& know
 void add_consequences(const RunResult& result, std::vector<FailedRun>& failures) {
     for (FailedRun& failure : failures)
         for (const ExcusedFinding& each : result.excused)
-            if (each.word == failure.signs.symptom && each.finding.id != each.word)
-                failure.signs.later.insert(each.finding.id);
+            if (each.word == failure.pattern.symptom && each.finding.id != each.word)
+                failure.pattern.later.insert(each.finding.id);
 }
 
 // Returns the worst finding of a failure: its symptom or one of its consequences. `before` is the
 // run with the failure, and `after` is the same run with the symptom excused.
-const Finding& worst_of(const Signs& signs, const RunResult& before, const RunResult& after) {
+const Finding& worst_of(const FailurePattern& pattern, const RunResult& before,
+                        const RunResult& after) {
     return *std::find_if(before.findings.begin(), before.findings.end(), [&](const Finding& each) {
-        return each.id == signs.symptom ||
-               (signs.later.contains(each.id) && !has_id(after, each.id));
+        return each.id == pattern.symptom ||
+               (pattern.later.contains(each.id) && !has_id(after, each.id));
     });
 }
 
@@ -82,7 +83,7 @@ void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
         if (each.verdict != Verdict::vacuous && listed.insert(each.id).second)
             failures.push_back(
                 {.finding = each,
-                 .signs = {each.id, {}, run.ingredients, run.result.figures.records}});
+                 .pattern = {each.id, {}, run.ingredients, run.result.figures.records}});
 }
 
 }  // namespace
@@ -109,9 +110,9 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
             next = repeated(repeat, known, events);
         for (const std::size_t position : outranked) failures[position].behind.insert(symptom);
         FailedRun& failure = failures.emplace_back();
-        failure.signs = {symptom, {}, now.ingredients, now.result.figures.records};
+        failure.pattern = {symptom, {}, now.ingredients, now.result.figures.records};
         add_consequences(next.result, failures);
-        failure.finding = worst_of(failure.signs, now.result, next.result);
+        failure.finding = worst_of(failure.pattern, now.result, next.result);
         failure.behind = earlier;
         if (failure.finding.id != now.result.findings.front().id)
             outranked.insert(failures.size() - 1);

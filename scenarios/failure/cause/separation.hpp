@@ -30,9 +30,10 @@ enum class Reach : std::uint8_t {
     whole_run,  // also look for failures after the finding that ended the original run
 };
 
-// Returns the separate failures of a run in the order in which they began, with `finding`, `signs`,
-// and `behind` filled in. The last call of `repeat` is the run that got furthest. If `repeat` is
-// empty, consequences can't be identified, so each finding ID becomes a failure of its own.
+// Returns the separate failures of a run in the order in which they began, with `finding`,
+// `pattern`, and `behind` filled in. The last call of `repeat` is the run that got furthest. If
+// `repeat` is empty, consequences can't be identified, so each finding ID becomes a failure of its
+// own.
 std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& repeat, Reach reach);
 
 }  // namespace whitewater::scenarios

@@ -13,7 +13,7 @@ using Answer = Script::Answer;
 
 // Adds steps that let the broken rule take effect: the unsafe message arrives, and a client gets
 // its answer. Meanwhile, they may keep the entry from other servers and from the culprit's disk.
-void let_it_spread(const Past& past, Script& script) {
+void let_it_spread(const RunPrefix& past, Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = past.position.leader;
     if (draws["slow disk"].one_in(4))
@@ -45,7 +45,7 @@ void outrun_the_disks(Script& script) {
 
 // Adds steps that restart servers to drop unsynced data, and then elect a leader among servers that
 // lack the entry at risk, as far as possible.
-void elect_without_holders(const Past& past, Script& script) {
+void elect_without_holders(const RunPrefix& past, Script& script) {
     const Draws draws = script.draw();
     const NodeSet lacking = script.servers() - past.holders - NodeSet::of(past.position.leader);
     const NodeId candidate = draws["culprit"].one_in(5) ? past.culprit : script.one_of(lacking);
@@ -66,7 +66,7 @@ void elect_without_holders(const Past& past, Script& script) {
 
 // Adds steps for a split brain: first the culprit leads and writes with a majority of the voters
 // that it knows, and then a rival does so with the other servers.
-void let_both_sides_serve(const Past& past, Script& script) {
+void let_both_sides_serve(const RunPrefix& past, Script& script) {
     const Position& position = past.position;
     const NodeSet side = script.filled(NodeSet::of(past.culprit), position[past.culprit].voters,
                                        position.majority_for(past.culprit));
@@ -83,7 +83,7 @@ void let_both_sides_serve(const Past& past, Script& script) {
 
 // Adds steps that isolate an earlier leader, write through the current one, and then read from the
 // earlier one.
-void read_behind_the_leader(const Past& past, Script& script) {
+void read_behind_the_leader(const RunPrefix& past, Script& script) {
     const NodeSet leader = NodeSet::of(past.position.leader);
     const NodeId stale = script.one_of((past.leaders | past.involved) - leader);
     script.add("isolate {}", name_of(stale));
@@ -93,7 +93,8 @@ void read_behind_the_leader(const Past& past, Script& script) {
 
 }  // namespace
 
-Scenario future_of(const Past& past, const Draws& draws, const std::set<Feature>& missing) {
+Scenario continuation_of(const RunPrefix& past, const Draws& draws,
+                         const std::set<Feature>& missing) {
     Script script(draws, past.scenario.setup, missing, past.first_idle_client);
     script.position = past.position;
     script.add("stop load");

@@ -37,7 +37,7 @@ std::optional<Draft> steps_up_to(const Finding& finding, const Scenario& scenari
     return draft;
 }
 
-void read_servers(const sim::Trace& trace, const Finding& finding, Past& past) {
+void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& past) {
     kv::ObservationDecoder decoder(trace);
     kv::ServerViews views;
     kv::Membership members(kv::configuration_at(trace, 0));
@@ -72,8 +72,8 @@ void read_servers(const sim::Trace& trace, const Finding& finding, Past& past) {
 
 }  // namespace
 
-std::optional<Past> past_of(const Scenario& scenario, const sim::Trace& trace,
-                            const Finding& finding) {
+std::optional<RunPrefix> prefix_up_to(const Scenario& scenario, const sim::Trace& trace,
+                                      const Finding& finding) {
     if (finding.event == 0 || finding.event > trace.records.size()) return std::nullopt;
     std::optional<Draft> draft = steps_up_to(finding, scenario, trace);
     if (!draft) return std::nullopt;
@@ -83,7 +83,7 @@ std::optional<Past> past_of(const Scenario& scenario, const sim::Trace& trace,
     setup.is_lenient = true;
     setup.liveness = LivenessScope::all;
     setup.limit = std::max(setup.limit, finding.at - Time{} + setup.raft.election.max * 200);
-    Past past{scenario_of(*draft), busy + 1, Position(setup)};
+    RunPrefix past{scenario_of(*draft), busy + 1, Position(setup)};
     read_servers(trace, finding, past);
     return past;
 }

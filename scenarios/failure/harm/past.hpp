@@ -10,7 +10,7 @@
 
 namespace whitewater::scenarios {
 
-struct Past {
+struct RunPrefix {
     // The steps up to right after the finding. Appending steps doesn't change the run before that
     // point.
     Scenario scenario;
@@ -26,10 +26,11 @@ struct Past {
 
 // Returns the run up to the finding as plain steps, with the servers' state at that moment. Returns
 // nullopt if the scenario language can't express the run.
-std::optional<Past> past_of(const Scenario& scenario, const sim::Trace& trace,
-                            const Finding& finding);
+std::optional<RunPrefix> prefix_up_to(const Scenario& scenario, const sim::Trace& trace,
+                                      const Finding& finding);
 
 // Returns the past with random further steps, which aim at what the finding has put at risk.
-Scenario future_of(const Past& past, const Draws& draws, const std::set<Feature>& missing);
+Scenario continuation_of(const RunPrefix& past, const Draws& draws,
+                         const std::set<Feature>& missing);
 
 }  // namespace whitewater::scenarios

@@ -18,24 +18,24 @@ namespace whitewater::scenarios {
 namespace {
 
 constexpr std::uint64_t runs_per_round = 32;
-constexpr std::uint64_t futures_per_past = 16;
+constexpr std::uint64_t continuations_per_lead = 16;
 // After harm that no client has seen, the search goes on for this many runs.
 constexpr std::uint64_t runs_for_clearer_harm = 600;
 // The limit of events for each run of the search, because a diverged Raft may flood the network.
-constexpr std::uint64_t most_events_of_a_future = 100'000;
+constexpr std::uint64_t most_events_per_run = 100'000;
 
 // How well a finding convinces, from least to most.
-enum class Clarity : std::uint8_t { no_harm, stop, broken_property, wrong_answer, lost_write };
+enum class HarmRank : std::uint8_t { no_harm, stop, broken_property, wrong_answer, lost_write };
 
-Clarity clarity_of(const Finding& finding) {
-    if (finding.gravity != raft::Gravity::harm) return Clarity::no_harm;
+HarmRank harm_rank_of(const Finding& finding) {
+    if (finding.gravity != raft::Gravity::harm) return HarmRank::no_harm;
     const std::optional<raft::Check> check = raft::check_named(finding.name);
     if (check == raft::Check::durability && !raft::tells_of_logged_read(finding.sentence))
-        return Clarity::lost_write;
-    if (check == raft::Check::linearizability) return Clarity::wrong_answer;
-    if (check) return Clarity::broken_property;
+        return HarmRank::lost_write;
+    if (check == raft::Check::linearizability) return HarmRank::wrong_answer;
+    if (check) return HarmRank::broken_property;
     const bool has_stopped = finding.verdict == Verdict::safety || finding.name == "recovery";
-    return has_stopped ? Clarity::stop : Clarity::no_harm;
+    return has_stopped ? HarmRank::stop : HarmRank::no_harm;
 }
 
 // Returns true if an earlier broken rule, other than the one under search and its consequences,
@@ -70,7 +70,8 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
     const Finding* best = nullptr;
     for (const ExcusedFinding& each : result.excused)
         if (each.word == word && each.finding.event <= last &&
-            clarity_of(each.finding) > (best != nullptr ? clarity_of(*best) : Clarity::no_harm))
+            harm_rank_of(each.finding) >
+                (best != nullptr ? harm_rank_of(*best) : HarmRank::no_harm))
             best = &each.finding;
     return best;
 }
@@ -98,7 +99,7 @@ class HarmSearch {
         for (std::uint64_t round = 0; !is_over() && round < question_.most_runs; ++round) {
             const Draws draws(Key(round).with("harm"));
             if (leads_.empty() || round % 3 == 2)
-                look_for_other_pasts(draws);
+                look_for_other_leads(draws);
             else
                 follow_lead(draws);
         }
@@ -118,16 +119,16 @@ class HarmSearch {
     void follow_lead(const Draws& draws) {
         const Lead lead = std::move(leads_.front());
         leads_.pop_front();
-        const std::optional<Past> past =
-            past_of(lead.scenario, executor_.record(lead.scenario), lead.finding);
+        const std::optional<RunPrefix> past =
+            prefix_up_to(lead.scenario, executor_.record(lead.scenario), lead.finding);
         if (!past) return;
         std::vector<Scenario> futures;
-        for (std::uint64_t i = 0; i < futures_per_past; ++i)
-            futures.push_back(future_of(*past, draws[std::to_string(i)], question_.missing));
+        for (std::uint64_t i = 0; i < continuations_per_lead; ++i)
+            futures.push_back(continuation_of(*past, draws[std::to_string(i)], question_.missing));
         try_all(std::move(futures), lead.finding.at);
     }
 
-    void look_for_other_pasts(const Draws& draws) {
+    void look_for_other_leads(const Draws& draws) {
         std::vector<Scenario> others;
         for (std::uint64_t i = 0; i < runs_per_round; ++i)
             others.push_back(other_run(draws[std::to_string(i)]));
@@ -167,7 +168,7 @@ class HarmSearch {
     void try_all(std::vector<Scenario> scenarios, Time since) {
         std::erase_if(scenarios, [&](const auto& each) { return !executor_.is_applicable(each); });
         std::size_t next = 0;
-        executor_.run(scenarios, {most_events_of_a_future, {}}, [&](const RunResult& result) {
+        executor_.run(scenarios, {most_events_per_run, {}}, [&](const RunResult& result) {
             ++answer_.runs;
             note_harm(scenarios[next], result);
             note_leads(scenarios[next++], result, since);
@@ -178,7 +179,7 @@ class HarmSearch {
     void note_harm(const Scenario& scenario, const RunResult& result) {
         const Finding* harm = harm_in(result, question_.word);
         if (harm == nullptr) return;
-        const Clarity clarity = clarity_of(*harm);
+        const HarmRank rank = harm_rank_of(*harm);
         // Prefer a run without initial logs and without a second broken rule. With initial logs, a
         // reader may doubt that Raft can reach that state. With a second rule, it is unclear which
         // is to blame.
@@ -187,13 +188,13 @@ class HarmSearch {
             std::none_of(result.findings.begin(), result.findings.end(), [&](const Finding& each) {
                 return each.gravity == raft::Gravity::hazard && each.event < harm->event;
             });
-        if (std::pair(clarity, is_pure) <= best_) return;
-        best_ = {clarity, is_pure};
+        if (std::pair(rank, is_pure) <= best_) return;
+        best_ = {rank, is_pure};
         answer_.harm = Shrunk{scenario, *harm, result.figures.records};
         const std::uint64_t more =
-            clarity >= Clarity::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
+            rank >= HarmRank::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
         last_run_ = std::min(question_.most_runs, answer_.runs + more);
-        if (clarity == Clarity::broken_property) leads_.push_front({scenario, *harm});
+        if (rank == HarmRank::broken_property) leads_.push_front({scenario, *harm});
     }
 
     // Queues the run's broken rules as leads. A rule that broke as a consequence of the searched
@@ -218,7 +219,7 @@ class HarmSearch {
     std::deque<Lead> leads_;
     HarmAnswer answer_;
     // The best harm so far: its clarity, and `is_pure` of note_harm().
-    std::pair<Clarity, bool> best_{};
+    std::pair<HarmRank, bool> best_{};
 };
 
 // Shows a shrinker only the harm that follows from a hazard.
@@ -269,9 +270,9 @@ std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor
     if (variants.empty() || executor.is_interrupted()) return std::nullopt;
     std::optional<Scenario> found;
     std::size_t next = 0;
-    executor.run(variants, {most_events_of_a_future, {}}, [&](const RunResult& result) {
+    executor.run(variants, {most_events_per_run, {}}, [&](const RunResult& result) {
         if (!result.findings.empty() &&
-            clarity_of(result.findings.front()) >= Clarity::wrong_answer)
+            harm_rank_of(result.findings.front()) >= HarmRank::wrong_answer)
             found = variants[next];
         return !found && ++next < variants.size();
     });
@@ -296,7 +297,7 @@ HarmAnswer search_harm(const HarmQuestion& question, Executor& executor) {
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor) {
     HarmExecutor only_harm(executor, word);
     Shrunk shrunk = Shrinker(only_harm).shrink(harm.scenario).value_or(harm);
-    if (clarity_of(shrunk.finding) != Clarity::broken_property) return shrunk;
+    if (harm_rank_of(shrunk.finding) != HarmRank::broken_property) return shrunk;
     const std::optional<Scenario> clearer = with_harm_to_client(shrunk.scenario, only_harm);
     return clearer ? Shrinker(only_harm).shrink(*clearer).value_or(shrunk) : shrunk;
 }

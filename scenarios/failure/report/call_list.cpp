@@ -73,11 +73,11 @@ struct CallItem {
 class CallList {
   public:
     explicit CallList(const RecordedRun& run) : run_(run), formatter_(run.trace) {
-        const std::set<sim::Seq> tricks = tricks_of_elect(run.trace);
+        const std::set<sim::Seq> elect_faults = faults_of_elect(run.trace);
         std::size_t next = 0;
         for (const sim::Record& event : run.trace.records) {
             for (; next < run.calls.size() && run.calls[next].after < event.seq; ++next) add(next);
-            if (!tricks.contains(event.seq)) add(event);
+            if (!elect_faults.contains(event.seq)) add(event);
         }
         for (; next < run.calls.size(); ++next) add(next);
         fold();

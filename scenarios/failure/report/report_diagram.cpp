@@ -42,9 +42,9 @@ bool is_election(const sim::Record& event) {
 class SmallDiagram {
   public:
     explicit SmallDiagram(const sim::Trace& trace)
-        : trace_(trace), formatter_(trace), tricks_(tricks_of_elect(trace)) {
+        : trace_(trace), formatter_(trace), elect_faults_(faults_of_elect(trace)) {
         for (const sim::Record& event : trace.records) {
-            if (ends_message(event)) fates_.emplace(event.msg, event.seq);
+            if (ends_message(event)) message_ends_.emplace(event.msg, event.seq);
             if (has_kind(event, kv::TraceKind::result) && event.cause != 0)
                 answers_.emplace(event.cause, event.seq);
             if (is_election(event)) last_votes_.insert(event.cause);
@@ -66,7 +66,8 @@ class SmallDiagram {
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
             add(event, CrashStyle{event.label} == CrashStyle::stopped ? "shuts down" : "crashes");
-        else if (event.kind == sim::Kind::fault_on && !tricks_.contains(seq) && !crashes(event))
+        else if (event.kind == sim::Kind::fault_on && !elect_faults_.contains(seq) &&
+                 !crashes(event))
             add(event, fault_words(event));
     }
 
@@ -101,8 +102,8 @@ class SmallDiagram {
 
     // Returns the event at which `seq` is drawn. For a send, that is the message's arrival or loss.
     sim::Seq drawn_for(sim::Seq seq) const {
-        const auto fate = fates_.find(seq);
-        return fate == fates_.end() ? seq : fate->second;
+        const auto end = message_ends_.find(seq);
+        return end == message_ends_.end() ? seq : end->second;
     }
 
     bool crashes(const sim::Record& fault) const {
@@ -152,10 +153,10 @@ class SmallDiagram {
 
     const sim::Trace& trace_;
     EventFormatter formatter_;
-    std::set<sim::Seq> tricks_;
-    std::set<sim::Seq> last_votes_;         // the events that completed an election
-    std::map<sim::Seq, sim::Seq> fates_;    // of each message: its first arrival, or its loss
-    std::map<sim::Seq, sim::Seq> answers_;  // the results of clients, by their causes
+    std::set<sim::Seq> elect_faults_;
+    std::set<sim::Seq> last_votes_;              // the events that completed an election
+    std::map<sim::Seq, sim::Seq> message_ends_;  // of each message: its first arrival, or its loss
+    std::map<sim::Seq, sim::Seq> answers_;       // the results of clients, by their causes
     std::map<sim::Seq, std::string> labels_;
     NodeSet participants_;
     sim::Seq marked_ = 0;

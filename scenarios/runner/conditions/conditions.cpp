@@ -8,14 +8,14 @@
 #include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/look.hpp"
+#include "scenarios/runner/conditions/evaluation.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
 
-using Question = Look::Question;
-using Running = Look::Running;
+using Question = Evaluation::Question;
+using Running = Evaluation::Running;
 
 Role role_of(const kv::ServerView& view) {
     if (!view.is_up) return Role::down;
@@ -33,7 +33,7 @@ bool has_terms(const kv::ServerView& view, const std::vector<std::uint64_t>& ter
 
 // Evaluates one condition, with one overload for each kind.
 struct Evaluator {
-    Look& look;
+    Evaluation& look;
     const Conditions& at = look.at;
     const kv::Cluster& cluster = at.cluster;
 
@@ -234,7 +234,7 @@ struct Evaluator {
     }
 };
 
-std::string answer_of(Look look, const Condition& condition) {
+std::string answer_of(Evaluation look, const Condition& condition) {
     std::visit(Evaluator{look}, condition.test);
     return look.answer;
 }
@@ -242,7 +242,7 @@ std::string answer_of(Look look, const Condition& condition) {
 }  // namespace
 
 bool Conditions::holds(const Condition& condition, Key key) const {
-    Look look{*this, key};
+    Evaluation look{*this, key};
     return std::visit(Evaluator{look}, condition.test);
 }
 

@@ -13,14 +13,14 @@ namespace {
 constexpr std::size_t max_listed = 6;
 
 // A step that is in force. It may have several faults, such as one for each round of `repeat`.
-struct Listed {
+struct ListedFault {
     const Step* step = nullptr;
     Time since;
     NodeSet nodes{};  // the nodes that it still keeps down or isolated
     bool is_delay = false;
 };
 
-void add(Listed& listed, const sim::Fault& fault, NodeSet up) {
+void add(ListedFault& listed, const sim::Fault& fault, NodeSet up) {
     const auto* on = std::get_if<sim::OnMachines>(&fault);
     if (on != nullptr && std::holds_alternative<Crash>(on->fault))
         listed.nodes = listed.nodes | (on->nodes - up);
@@ -33,7 +33,7 @@ void add(Listed& listed, const sim::Fault& fault, NodeSet up) {
 }
 
 // Returns "'isolate n1' (line 12, since 1.204s)".
-std::string listed_words(const Listed& listed) {
+std::string listed_words(const ListedFault& listed) {
     std::string text = listed.step->text;
     if (!listed.nodes.is_empty())
         text =
@@ -55,11 +55,11 @@ void FaultsInForce::note(const Chaos&, const Step& step) {
 }
 
 std::string FaultsInForce::clause() const {
-    std::map<int, Listed> listed;  // by line
+    std::map<int, ListedFault> listed;  // by line
     for (const auto& [event, noted] : steps_) {
         const auto* chaos = std::get_if<Chaos>(&noted.step->action);
         if (chaos != nullptr && cluster_.world().now() < noted.began + chaos->lasting)
-            listed.emplace(noted.step->at.line, Listed{noted.step, noted.began});
+            listed.emplace(noted.step->at.line, ListedFault{noted.step, noted.began});
     }
     std::vector<std::string> drawn;
     for (const sim::FaultInForce& each : cluster_.world().faults_in_force()) {
@@ -69,8 +69,8 @@ std::string FaultsInForce::clause() const {
         if (std::holds_alternative<Chaos>(step->action))
             drawn.push_back(fmt::format("'{}' (chaos, since {})", each.text, to_text(each.since)));
         else
-            add(listed.emplace(step->at.line, Listed{step, each.since}).first->second, each.fault,
-                cluster_.up());
+            add(listed.emplace(step->at.line, ListedFault{step, each.since}).first->second,
+                each.fault, cluster_.up());
     }
     std::vector<std::string> faults;
     faults.reserve(listed.size() + drawn.size());

@@ -44,7 +44,7 @@ class FeatureWatch::Server final : public raft::Consensus {
     // A library that decides itself when to take a snapshot may wait for this many entries.
     static constexpr std::uint64_t long_log = 100;
 
-    void ask(Position feature) {
+    void ask(Row feature) {
         if (pending_.none()) pending_since_ = now_;
         pending_.set(feature);
     }

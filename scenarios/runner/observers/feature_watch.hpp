@@ -47,7 +47,7 @@ class FeatureWatch {
   private:
     class Server;
     // The index of each feature in `watched_features`.
-    enum Position : std::uint8_t { reads, leases, snapshots, members, learners, joint, transfers };
+    enum Row : std::uint8_t { reads, leases, snapshots, members, learners, joint, transfers };
     using Features = std::bitset<watched_features.size()>;
 
     static std::set<std::string> names_in(Features features);

@@ -9,15 +9,15 @@ namespace whitewater::scenarios {
 
 // How often a suspicious pattern must occur for a hint. A correct server may show one once or
 // twice.
-constexpr int times_of_a_habit = 10;
+constexpr int suspicious_count = 10;
 constexpr std::size_t equal_draws = 4;
 
 void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft::Input* input,
                       const raft::Effects& effects) {
     using namespace raft;
     if (std::get_if<DeadlinePassed>(input) != nullptr) {
-        at_once = now == ticked ? at_once + 1 : 0;
-        ticked = now;
+        instant_ticks = now == last_tick ? instant_ticks + 1 : 0;
+        last_tick = now;
         postponed = 0;
     }
     // A follower rightly moves its timer for a heartbeat, and a leader for a proposal that it sends
@@ -30,14 +30,15 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
         static_cast<int>(effects.syncs.size()) - (std::get_if<Synced>(input) != nullptr ? 1 : 0);
     for (const FileChange& change : effects.file_changes) syncs += change.is_sync() ? 1 : 0;
     // n1 and n2 rightly begin an election every 20 ms if they are asked to hand over that often.
-    if (std::get_if<TransferLeadership>(input) != nullptr) hasty = 0;
+    if (std::get_if<TransferLeadership>(input) != nullptr) early_elections = 0;
     for (const Observation& seen : effects.observations) {
         if (seen.kind == ObservationKind::role_changed) leads = seen.role == raft::Role::leader;
         if (seen.kind != ObservationKind::voted || seen.peer != settings.self) continue;
-        if (hasty < times_of_a_habit)
-            hasty = now < stood + settings.election_min / 2 ? hasty + 1 : 0;
-        if (waits.size() < equal_draws) waits.push_back(now - stood);
-        stood = now;
+        if (early_elections < suspicious_count)
+            early_elections =
+                now < last_candidacy + settings.election_min / 2 ? early_elections + 1 : 0;
+        if (waits.size() < equal_draws) waits.push_back(now - last_candidacy);
+        last_candidacy = now;
     }
 }
 
@@ -47,15 +48,16 @@ std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) 
     NodeSet voters;  // those that have heard from another server
     for (const NodeId id : cluster.up()) {
         const TimerWatch& server = servers[id.value];
-        if (server.at_once >= times_of_a_habit * times_of_a_habit)
+        if (server.instant_ticks >= suspicious_count * suspicious_count)
             return name_of(id) + " keeps asking for a tick at a time that has come" + rounding;
-        if (server.hasty >= times_of_a_habit)
+        if (server.early_elections >= suspicious_count)
             return fmt::format("{} began {} elections in a row long before its timeout of {}{}",
-                               name_of(id), server.hasty, to_text(settings.election_min), rounding);
+                               name_of(id), server.early_elections, to_text(settings.election_min),
+                               rounding);
         if (!cluster.membership().used_by(id).voters().contains(id)) continue;
         if (server.has_heard) voters.insert(id);
-        if (cluster.world().local_time(id) < server.ticked + settings.election_max * 2) continue;
-        if (server.postponed >= times_of_a_habit)
+        if (cluster.world().local_time(id) < server.last_tick + settings.election_max * 2) continue;
+        if (server.postponed >= suspicious_count)
             return name_of(id) +
                    " got no tick, because its next_tick_us kept moving with the "
                    "requests of clients. Report a fixed time, and not now plus an interval.";

@@ -42,15 +42,15 @@ class RunMeter::Duties {
     void add(const sim::Record& event) {
         finish({});
         is_over_ = is_over_ || event.seq > most_events || event.seq < last_.seq;
-        what_ = is_over_ ? duties::What::nothing : duties::what_is(event);
-        if (what_ != duties::What::nothing) last_ = event;
+        what_ = is_over_ ? duties::Trigger::nothing : duties::trigger_of(event);
+        if (what_ != duties::Trigger::nothing) last_ = event;
     }
 
     // Passes the last event to the duties, now that its details are known. A second call does
     // nothing.
     void finish(sim::Details details) {
-        if (what_ == duties::What::nothing) return;
-        const duties::What what = std::exchange(what_, duties::What::nothing);
+        if (what_ == duties::Trigger::nothing) return;
+        const duties::Trigger what = std::exchange(what_, duties::Trigger::nothing);
         advance_to(last_.time);
         if (!is_node(last_.node)) return model.follow_others(last_, details);
         const duties::Event event = model.read(what, last_, details);
@@ -85,7 +85,7 @@ class RunMeter::Duties {
     }
 
     sim::Record last_;
-    duties::What what_ = duties::What::nothing;
+    duties::Trigger what_ = duties::Trigger::nothing;
     Time next_look_;
     bool is_over_ = false;
 };

@@ -38,7 +38,7 @@ constexpr std::size_t batch = 16;
 
 // Parses a draft's text. Returns nullopt if it is invalid, or if more than `unwritten` steps expect
 // a value that no step writes. Such a step would fail only because we removed its write.
-std::optional<Scenario> checked(const std::string& text, std::size_t unwritten) {
+std::optional<Scenario> parse_draft(const std::string& text, std::size_t unwritten) {
     Result<Scenario> parsed = parse(text, "the shrunk scenario");
     if (!parsed || !missing_features(parsed.value()).empty()) return std::nullopt;
     if (unwritten_values(parsed.value()).size() > unwritten) return std::nullopt;
@@ -383,7 +383,7 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& draft
             const std::uint64_t seed = other == 0 ? drafts[i].setup.seed : other;
             if (tried_.insert(combine(hash, seed)).second) seeds.push_back(seed);
         }
-        const auto scenario = seeds.empty() ? std::nullopt : checked(text, unwritten);
+        const auto scenario = seeds.empty() ? std::nullopt : parse_draft(text, unwritten);
         if (scenario && executor_.is_applicable(*scenario))
             for (const std::uint64_t seed : seeds) candidates.push_back(with_seed(*scenario, seed));
         origins.resize(candidates.size(), i);

@@ -16,14 +16,14 @@ constexpr std::int64_t allowance_of_chaos = 2'000;
 constexpr std::int64_t allowance_of_own_chaos = 3'500;
 // Even the longest scenario is kept for one in this many seeds, because some bugs need a long log
 // or an idle minute.
-constexpr std::int64_t rarest = 10;
+constexpr std::int64_t most_allowances = 10;
 
 // The estimated events per server for each part of a run. They were fitted to our own Raft, etcd's,
 // hashicorp's, and raft-rs, and the estimate is within a factor of two for most runs.
-constexpr std::int64_t of_start_and_recovery = 250;
-constexpr std::int64_t of_heartbeat = 4;
-constexpr std::int64_t of_operation = 4;
-constexpr std::int64_t of_step = 6;
+constexpr std::int64_t events_of_start_and_recovery = 250;
+constexpr std::int64_t events_per_heartbeat = 4;
+constexpr std::int64_t events_per_operation = 4;
+constexpr std::int64_t events_per_step = 6;
 
 std::int64_t operations_of(const Load& load, const Setup& setup) {
     if (load.operations) return static_cast<std::int64_t>(*load.operations);
@@ -45,23 +45,23 @@ Duration time_of_service_check(const Setup& setup, const Swarm& swarm) {
 
 std::int64_t events_of_one_server(const Scenario& scenario, const Swarm& swarm) {
     const Setup& setup = scenario.setup;
-    std::int64_t events = of_start_and_recovery;
+    std::int64_t events = events_of_start_and_recovery;
     Duration time = setup.raft.election.max * 4 + time_of_service_check(setup, swarm);
     std::int64_t rounds = 1;  // of the latest `repeat`
     for (const Step& step : scenario.steps) {
         if (step.depth == 0) rounds = 1;
-        events += of_step * rounds;
+        events += events_per_step * rounds;
         if (const auto* repeat = std::get_if<Repeat>(&step.action))
             rounds = static_cast<std::int64_t>(repeat->times);
         if (const auto* wait = std::get_if<Wait>(&step.action))
             time = time + wait->lasting * rounds;
         if (const auto* load = std::get_if<Load>(&step.action))
-            events += of_operation * operations_of(*load, setup);
+            events += events_per_operation * operations_of(*load, setup);
     }
     // Libraries also have timers that no setting changes, such as hashicorp/raft's CommitTimeout.
     const Duration beat = is_for_guest(swarm) ? std::min(setup.raft.heartbeat, milliseconds(100))
                                               : setup.raft.heartbeat;
-    return events + of_heartbeat * time.us / beat.us;
+    return events + events_per_heartbeat * time.us / beat.us;
 }
 
 }  // namespace
@@ -75,7 +75,7 @@ bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm) {
         is_for_guest(swarm) ? allowance_of_chaos : allowance_of_own_chaos;
     const std::int64_t allowance = setup.is_lenient ? allowance_of_games : for_chaos;
     const std::int64_t events =
-        std::min(servers * events_of_one_server(scenario, swarm), allowance * rarest);
+        std::min(servers * events_of_one_server(scenario, swarm), allowance * most_allowances);
     return draws["kept"].between(1, static_cast<std::uint32_t>(events)) <= allowance;
 }
 

@@ -25,12 +25,13 @@ TEST(Futures, BreakTheSameRuleAtTheSameTime) {
     for (const char* bug : {"vote_before_persist", "ack_before_fsync"}) {
         const Scenario calm = calm_run_with(bug);
         const Finding hazard = run_here(calm, {}).findings.at(0);
-        const std::optional<Past> past = past_of(calm, LocalExecutor().record(calm), hazard);
+        const std::optional<RunPrefix> past =
+            prefix_up_to(calm, LocalExecutor().record(calm), hazard);
         ASSERT_TRUE(past);
         EXPECT_EQ(past->culprit, hazard.servers.at(0));
         EXPECT_EQ(run_here(past->scenario, {}).findings.at(0).at, hazard.at);
         for (std::uint64_t i = 0; i < 20; ++i) {
-            const Scenario future = future_of(*past, Draws(Key(i)), {});
+            const Scenario future = continuation_of(*past, Draws(Key(i)), {});
             const std::vector<Finding> all = run_here(future, {}).findings;
             EXPECT_TRUE(std::any_of(all.begin(), all.end(), [&](const Finding& each) {
                 return each.at == hazard.at && each.sentence == hazard.sentence;

@@ -43,7 +43,7 @@ std::string separated(const std::map<Ids, RunResult>& runs, Reach reach) {
     };
     std::string text;
     for (const FailedRun& each : failures_in(repeat({}, 0), repeat, reach))
-        text += fmt::format("{} from {} behind [{}]\n", each.finding.id, each.signs.symptom,
+        text += fmt::format("{} from {} behind [{}]\n", each.finding.id, each.pattern.symptom,
                             fmt::join(each.behind, " "));
     return text;
 }
@@ -141,15 +141,15 @@ TEST(Rate, RisesOnlyBeyondChanceAndByTheFactor) {
 
 class Causes : public ::testing::Test {
   protected:
-    void add(int count, const Signs& signs) {
+    void add(int count, const FailurePattern& pattern) {
         for (int i = 0; i < count; ++i)
-            runs.push_back(&kept.emplace_back(FailedRun{{runs.size()}, {}, signs}));
+            runs.push_back(&kept.emplace_back(FailedRun{{runs.size()}, {}, pattern}));
     }
     // Shrinking removes the learner, which no bug here needs.
     std::vector<CauseGroup> groups() {
         return group_by_cause(runs, [this](const FailedRun& run) {
             ++shrunk;
-            Ingredients rest = run.signs.ingredients;
+            Ingredients rest = run.pattern.ingredients;
             rest.erase("learner");
             return rest;
         });

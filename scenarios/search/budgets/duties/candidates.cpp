@@ -75,7 +75,7 @@ void on_message_to_candidate(Model& at, const Event& event) {
     if (!event.is_prompt) return;
     if (m.answers_vote() && m.answer == Message::Answer::yes) on_support(at, event);
     // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
-    const bool is_only_successor = at[event.record.peer].office.called == NodeSet::of(s.id);
+    const bool is_only_successor = at[event.record.peer].leading.called == NodeSet::of(s.id);
     if (m.kind == MessageKind::timeout_now && m.term == s.term && s.is_voter() &&
         is_only_successor && !s.is_replacement && s.role == Role::follower &&
         s.members_index >= s.last_change)
@@ -86,11 +86,11 @@ void on_message_to_candidate(Model& at, const Event& event) {
 
 void watch_candidates(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == What::changes_role || event.what == What::changes_term)
+    if (event.what == Trigger::changes_role || event.what == Trigger::changes_term)
         if (!s.leads()) look_at_election_timer(at, s);
-    if (event.what == What::gets) return on_message_to_candidate(at, event);
-    if (event.what == What::votes && event.record.peer == s.id) return on_own_vote(at, event);
-    if (event.what != What::sends || event.message->kind != MessageKind::pre_vote) return;
+    if (event.what == Trigger::gets) return on_message_to_candidate(at, event);
+    if (event.what == Trigger::votes && event.record.peer == s.id) return on_own_vote(at, event);
+    if (event.what != Trigger::sends || event.message->kind != MessageKind::pre_vote) return;
     if (s.candidacy.began == at.now()) return;
     if (!at.raft.pre_vote && at.has(Feature::no_pre_vote)) at.count("ignored_pre_vote", s, {true});
     on_timeout(at, s);

@@ -12,8 +12,8 @@ auto answer_test(const Model& at, NodeId client) {
 // Returns true if the leader has a lease, or has enough recent replies to claim one. The round of
 // heartbeats that a follower has answered may have begun a heartbeat interval before that message.
 bool deserves_lease(const Model& at, const Server& s) {
-    if (s.office.lease_end > at.now() + at.at_once && s.clock.changed < s.role_began) return true;
-    if (s.office.asked_to_transfer != long_ago || s.members.voters().size() < 2) return false;
+    if (s.leading.lease_end > at.now() + at.at_once && s.clock.changed < s.role_began) return true;
+    if (s.leading.asked_to_transfer != long_ago || s.members.voters().size() < 2) return false;
     const Time began = s.of_quorum(&Peer::confirmed, at.now()) - at.raft.heartbeat * 11 / 10;
     const Duration timeout = at.raft.election.min;
     const Duration length = timeout - timeout * at.raft.drift_bound.ppm / Ratio::one;
@@ -23,13 +23,13 @@ bool deserves_lease(const Model& at, const Server& s) {
 
 Time last_addition(const Server& s) {
     Time last = long_ago;
-    for (const Peer& peer : s.office.peers) last = std::max(last, peer.added);
+    for (const Peer& peer : s.leading.peers) last = std::max(last, peer.added);
     return last;
 }
 
 void on_read(Model& at, const Event& event) {
     Server& s = event.server;
-    Office& office = s.office;
+    LeaderState& leading = s.leading;
     const NodeId client = event.record.peer;
     const bool is_ready = event.is_prompt && s.is_settled() && at.has(Feature::majorities);
     if (is_ready && at.raft.reads == ReadMode::lease && deserves_lease(at, s))
@@ -37,18 +37,18 @@ void on_read(Model& at, const Event& event) {
     // A read must start a round of heartbeats at once only if no earlier round is open. Otherwise,
     // it may wait for that round to end, or for a lost RPC to time out.
     const bool is_first =
-        is_ready && at.raft.reads == ReadMode::index && office.reads.empty() &&
+        is_ready && at.raft.reads == ReadMode::index && leading.reads.empty() &&
         (!at.makes_calls() || at.is_faultless()) &&
-        s.of_quorum(&Peer::confirmed, at.now()) > std::max(office.had_reads, last_addition(s));
+        s.of_quorum(&Peer::confirmed, at.now()) > std::max(leading.had_reads, last_addition(s));
     if (is_first)
         at.expect_in_role("late_reads", s, at.at_once,
                           [&s, seq = at.seq()] { return s.sent > seq; });
-    office.reads.push_back(
+    leading.reads.push_back(
         {client, event.record.op, at.now(), is_first ? at.now() : at.now() + at.in_time});
 }
 
 void on_confirmation(Model& at, Server& s) {
-    Office::Read& read = s.office.reads.front();
+    LeaderState::Read& read = s.leading.reads.front();
     if (!s.is_settled() || !at.has(Feature::majorities) || !at.is_free(s) ||
         s.of_quorum(&Peer::confirmed, at.now()) < read.round)
         return;
@@ -87,7 +87,7 @@ void on_request(Model& at, const Event& event) {
                               });
         // If the client has given this operation up, we no longer know whether it was a read. It
         // may have started a round, so stop assuming that the leader has no open reads.
-        if (!at.is_current(s.got_from, event.record.op)) s.office.had_reads = Time::never();
+        if (!at.is_current(s.got_from, event.record.op)) s.leading.had_reads = Time::never();
     } else if (event.is_prompt && s.heard_from != nobody && at.is_recent(s, s.heard_leader)) {
         if (is_read) on_read_at_follower(at, s);
         at.expect_in_role("ignored_requests", s, at.at_once,
@@ -99,14 +99,14 @@ void on_request(Model& at, const Event& event) {
 // `uncommitted`. A guest may have any limit, so it must have nothing pending.
 bool has_room(const Model& at, const Server& s) {
     if (at.has(Feature::own_raft)) return s.last() - s.committed < at.raft.uncommitted;
-    return s.last() == s.committed && s.office.reads.empty();
+    return s.last() == s.committed && s.leading.reads.empty();
 }
 
 void on_answer_to_client(Model& at, const Event& event) {
     Server& s = event.server;
     if (event.message->answer == Message::Answer::yes) s.served = at.seq();
     std::erase(s.readers, event.record.peer);
-    std::vector<Office::Read>& reads = s.office.reads;
+    std::vector<LeaderState::Read>& reads = s.leading.reads;
     const auto read = std::find_if(reads.begin(), reads.end(),
                                    [&](const auto& each) { return each.op == event.record.op; });
     if (read != reads.end()) {
@@ -116,9 +116,9 @@ void on_answer_to_client(Model& at, const Event& event) {
             event.message->answer == Message::Answer::yes && at.raft.reads == ReadMode::lease &&
             s.members.voters().size() > 1 &&
             s.of_quorum(&Peer::may_have_heard, at.now()) < at.now() - at.at_once)
-            at.count("wrong_status", s, {s.office.lease_end == Time{}});
+            at.count("wrong_status", s, {s.leading.lease_end == Time{}});
         reads.erase(read);
-        s.office.had_reads = std::max(s.office.had_reads, at.now());
+        s.leading.had_reads = std::max(s.leading.had_reads, at.now());
     }
     if (event.message->answer != Message::Answer::no || event.record.cause != s.got_at ||
         event.record.peer != s.got_from || s.highest_term_heard > s.term)
@@ -136,9 +136,10 @@ void on_answer_to_client(Model& at, const Event& event) {
 // leader may have sent a read index, the reads only wait for the follower's log, and are exempt.
 void watch_readers(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == What::gets && event.message->kind == MessageKind::other) s.readers.clear();
-    const bool has_other_leader = event.what == What::changes_role && event.record.peer != s.leader;
-    if (!has_other_leader && event.what != What::changes_term) return;
+    if (event.what == Trigger::gets && event.message->kind == MessageKind::other) s.readers.clear();
+    const bool has_other_leader =
+        event.what == Trigger::changes_role && event.record.peer != s.leader;
+    if (!has_other_leader && event.what != Trigger::changes_term) return;
     for (const NodeId client : s.readers)
         at.expect("abandoned_reads", s, at.in_time,
                   [&s, leader = s.leader, is_answered = answer_test(at, client)] {
@@ -151,17 +152,17 @@ void watch_readers(Model& at, const Event& event) {
 
 void watch_clients(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == What::gets_request) return on_request(at, event);
-    if (event.what == What::answers_client) return on_answer_to_client(at, event);
+    if (event.what == Trigger::gets_request) return on_request(at, event);
+    if (event.what == Trigger::answers_client) return on_answer_to_client(at, event);
     if (!s.readers.empty()) watch_readers(at, event);
     // A message of an unknown kind may be a read that a follower has forwarded.
-    if (event.what == What::gets && event.message->kind == MessageKind::other)
-        s.office.had_reads = Time::never();
-    if (!s.leads() || s.office.reads.empty()) return;
-    if (event.what == What::gets && s.peer(event.record.peer).heard == at.now())
+    if (event.what == Trigger::gets && event.message->kind == MessageKind::other)
+        s.leading.had_reads = Time::never();
+    if (!s.leads() || s.leading.reads.empty()) return;
+    if (event.what == Trigger::gets && s.peer(event.record.peer).heard == at.now())
         on_confirmation(at, s);
-    if (event.what != What::changes_role || Role{event.record.label} == Role::leader) return;
-    for (const Office::Read& read : s.office.reads)
+    if (event.what != Trigger::changes_role || Role{event.record.label} == Role::leader) return;
+    for (const LeaderState::Read& read : s.leading.reads)
         at.expect("abandoned_reads", s, at.in_time, answer_test(at, read.client));
 }
 

@@ -39,16 +39,16 @@ bool Model::is_steady(const Server& s, NodeId other) const {
 
 // Allows two election timeouts, because a leader should abort a transfer after about one (§3.10).
 bool Model::may_be_transferring(const Server& s) const {
-    const Time asked = s.office.asked_to_transfer;
+    const Time asked = s.leading.asked_to_transfer;
     return asked != long_ago &&
            time_since(s, std::max(asked, s.slow_sync_ended)) < raft.election.max * 2 + in_time;
 }
 
-void Model::count(Duty duty, const Server& s, Case one) {
+void Model::count(Duty duty, const Server& s, DutyCase one) {
     count_at(duty, s.id, now_, one);
 }
 
-void Model::count_at(Duty duty, NodeId server, Time time, Case one) {
+void Model::count_at(Duty duty, NodeId server, Time time, DutyCase one) {
     Count& sum = counts_[duty.row];
     ++sum.cost.all;
     if (one.is_bad && sum.cost.needless++ == 0) sum = {sum.cost, server, time};

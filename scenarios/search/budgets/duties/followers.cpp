@@ -38,10 +38,11 @@ void compare_logs(const Server& follower, const Server& leader, Message& rejecti
     while (common > follower.committed && follower.term_at(common) != leader.term_at(common))
         --common;
     if (common <= leader.snapshot || common == prev) return;
-    Number worth = std::min(prev, follower.last());
-    while (worth > common && follower.term_at(worth) == follower.term_at(prev)) --worth;
+    Number highest_retry = std::min(prev, follower.last());
+    while (highest_retry > common && follower.term_at(highest_retry) == follower.term_at(prev))
+        --highest_retry;
     rejection.common = common;
-    rejection.worth = worth;
+    rejection.highest_retry = highest_retry;
 }
 
 }  // namespace
@@ -49,12 +50,12 @@ void compare_logs(const Server& follower, const Server& leader, Message& rejecti
 void watch_followers(Model& at, const Event& event) {
     const Server& s = event.server;
     Message* m = event.message;
-    if (event.what == What::gets && event.is_prompt && m->replicates() && m->term >= s.term)
+    if (event.what == Trigger::gets && event.is_prompt && m->replicates() && m->term >= s.term)
         on_replication(at, event);
-    if (event.what == What::sends && m->answer == Message::Answer::no && m->request != nullptr &&
+    if (event.what == Trigger::sends && m->answer == Message::Answer::no && m->request != nullptr &&
         m->request->prev != 0 && m->request->term == m->term)
         compare_logs(s, at[event.record.peer], *m);
-    if (event.what == What::writes)
+    if (event.what == Trigger::writes)
         at.expect("unsynced_writes", s, at.at_once,
                   [&s, file = event.record.label] { return !s.is_dirty.at(file); });
 }

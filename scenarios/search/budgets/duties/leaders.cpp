@@ -10,13 +10,14 @@ namespace {
 void expect_entries(Model& at, Server& s, const Peer& peer, Number last) {
     if (!peer.is_flowing || peer.match != peer.may_match) return;
     if (std::max(peer.sent, peer.match) >= last || !at.is_recent(s, peer.heard)) return;
-    const bool pipelines = peer.prev != 0 && peer.flight.size() < at.raft.inflight &&
+    const bool pipelines = peer.prev != 0 && peer.in_flight.size() < at.raft.inflight &&
                            at.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
                            at.has(Feature::inflight);
     const bool may_wait = peer.is_awaited && !at.has(Feature::inflight);
     if (pipelines || (peer.match >= peer.sent && !may_wait))
-        at.expect_in_role("late_entries", s, at.at_once,
-                          [&peer, seq = at.seq()] { return peer.fed > seq || !peer.is_flowing; });
+        at.expect_in_role("late_entries", s, at.at_once, [&peer, seq = at.seq()] {
+            return peer.last_data > seq || !peer.is_flowing;
+        });
 }
 
 void on_acknowledgement(Model& at, Server& s, Peer& peer) {
@@ -39,15 +40,15 @@ void on_answer_to_leader(Model& at, const Event& event, Peer& peer) {
     peer.may_have_heard = at.now();
     const bool is_unknown = m.kind == MessageKind::other || m.term == 0;
     if (!is_unknown && (!m.answers_leader() || m.term != s.term)) return;
-    if (m.kind != MessageKind::install_snapshot_reply) peer.tries = {long_ago, long_ago};
+    if (m.kind != MessageKind::install_snapshot_reply) peer.resends = {long_ago, long_ago};
     const Number before = peer.may_match;
     if (m.answer == Message::Answer::yes) peer.may_match = std::max(before, m.index);
     if (is_unknown || (m.answer == Message::Answer::untold && !m.has_details))
         peer.may_match = std::max(before, at[event.record.peer].last());
-    std::erase_if(peer.flight, [&peer](Number last) { return last <= peer.may_match; });
+    std::erase_if(peer.in_flight, [&peer](Number last) { return last <= peer.may_match; });
     // When a bare heartbeat is answered, a leader may send one more append beyond its window, in
     // case that the earlier ones were lost.
-    if (m.index == 0) peer.flight_is_lost = true;
+    if (m.index == 0) peer.may_seem_lost = true;
     if (m.answer == Message::Answer::no) peer.is_flowing = false;
     if (!event.is_intact || is_unknown || peer.has_returned) return;
     // A follower rejects an append of an earlier term with the current term, so the reply's term
@@ -59,7 +60,7 @@ void on_answer_to_leader(Model& at, const Event& event, Peer& peer) {
     if (is_current) peer.confirmed = std::max(peer.confirmed, m.request->sent);
     if (m.answer == Message::Answer::yes) {
         peer.match = std::max(peer.match, m.index);
-        if (m.index == s.last() && event.is_prompt) peer.had_all = at.now();
+        if (m.index == s.last() && event.is_prompt) peer.caught_up = at.now();
         if (m.index <= before) return;
         peer.advanced = at.seq();
         peer.is_flowing = true;
@@ -79,14 +80,15 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
     const bool is_repair = cause != nullptr && cause->answer == Message::Answer::no &&
                            cause->request != nullptr && cause->request->prev != 0;
     if (is_repair && cause->common != 0 && m.prev < cause->request->prev) {
-        at.count("slow_repairs", s, {m.prev > std::max(cause->worth, peer.may_match)});
+        at.count("slow_repairs", s, {m.prev > std::max(cause->highest_retry, peer.may_match)});
         at.count("long_repairs", s, {m.prev < cause->common});
     }
     const bool is_outdated =
         is_repair && cause->request->prev > std::max(peer.sent, peer.prev) && m.prev >= peer.prev;
-    const bool is_hasty = at.now() - peer.tries[0] < at.raft.heartbeat / 3 &&
-                          std::max(s.disturbed, peer.may_have_heard + at.at_once) < peer.tries[0] &&
-                          s.clock.is_accurate();
+    const bool is_hasty =
+        at.now() - peer.resends[0] < at.raft.heartbeat / 3 &&
+        std::max(s.disturbed, peer.may_have_heard + at.at_once) < peer.resends[0] &&
+        s.clock.is_accurate();
     const bool is_double =
         at.now() == s.role_began && s.disturbed < at.now() && peer.may_have_heard < at.now();
     // It handles this answer, not the previous.
@@ -97,15 +99,16 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
               (is_hasty || is_double || (is_clear && (is_outdated || has_them)))});
     // Don't time retransmissions that waited for a save. They leave together, however far apart the
     // leader made them.
-    if (s.synced < at.now()) peer.tries = {peer.tries[1], at.now()};
-    peer.flight.clear();
+    if (s.synced < at.now()) peer.resends = {peer.resends[1], at.now()};
+    peer.in_flight.clear();
     if (cause == nullptr || cause->answer != Message::Answer::yes) peer.is_flowing = false;
 }
 
 void count_limits(Model& at, const Server& s, Peer& peer, const Message& m) {
-    if (peer.flight.size() <= 1 && s.synced < at.now()) peer.flight_is_lost = false;
-    if (peer.flight.size() >= at.raft.inflight && !peer.flight_is_lost && at.has(Feature::inflight))
-        at.count("ignored_inflight", s, {peer.flight.size() > at.raft.inflight});
+    if (peer.in_flight.size() <= 1 && s.synced < at.now()) peer.may_seem_lost = false;
+    if (peer.in_flight.size() >= at.raft.inflight && !peer.may_seem_lost &&
+        at.has(Feature::inflight))
+        at.count("ignored_inflight", s, {peer.in_flight.size() > at.raft.inflight});
     const Number backlog = std::max(s.last(), m.index) - m.prev;
     if (backlog < 2 || !at.has(Feature::batch)) return;
     if (backlog > at.raft.batch) at.count("ignored_batch", s, {m.index - m.prev > at.raft.batch});
@@ -119,17 +122,17 @@ void on_append_sent(Model& at, const Event& event, Peer& peer) {
     if (m.index == 0 && m.has_details) return;  // a bare heartbeat
     peer.gets_snapshot = false;
     if (m.index != 0) peer.is_awaited = true;
-    if (!at.is_recent(s, peer.heard) || s.slow_sync_ended > peer.heard) peer.flight_is_lost = true;
+    if (!at.is_recent(s, peer.heard) || s.slow_sync_ended > peer.heard) peer.may_seem_lost = true;
     if (m.prev < peer.prev) peer.went_back = at.seq();
     if (m.prev == 0) {  // the beginning of the log, or the adapter doesn't tell
-        peer.fed = at.seq();
+        peer.last_data = at.seq();
         peer.sent = std::max(peer.sent, m.index);
-        peer.flight.assign(m.index > peer.may_match ? 1 : 0, m.index);
+        peer.in_flight.assign(m.index > peer.may_match ? 1 : 0, m.index);
     } else if (m.index > m.prev) {
         if (m.prev < peer.sent) on_retransmission(at, event, peer);
-        peer.fed = at.seq();
+        peer.last_data = at.seq();
         peer.sent = m.index;
-        if (m.index > peer.may_match) peer.flight.push_back(m.index);
+        if (m.index > peer.may_match) peer.in_flight.push_back(m.index);
         count_limits(at, s, peer, m);
         // In some Rafts, only heartbeats carry the commit index.
         if (m.commit != 0)
@@ -151,41 +154,42 @@ void on_elected(Model& at, const Server& s) {
 
 // Checks that a leader had a reason to step down (§6.2), and that a removed one calls a successor.
 void on_step_down(Model& at, const Server& s) {
-    if (!s.is_voter() && s.is_settled() && s.highest_term_heard <= s.office.term &&
+    if (!s.is_voter() && s.is_settled() && s.highest_term_heard <= s.leading.term &&
         at.has(Feature::transfers) && at.is_recent(s, s.of_quorum(&Peer::heard, at.now())) &&
         s.disturbed < s.members_began)
-        at.expect("missed_handovers", s, at.at_once, [&s] { return s.office.handed_over != 0; });
-    if (s.highest_term_heard > s.office.term || !s.is_voter() || s.members.is_joint()) return;
-    if (s.office.handed_over != 0 || s.members_index < s.last_change) return;
+        at.expect("missed_handovers", s, at.at_once, [&s] { return s.leading.handed_over != 0; });
+    if (s.highest_term_heard > s.leading.term || !s.is_voter() || s.members.is_joint()) return;
+    if (s.leading.handed_over != 0 || s.members_index < s.last_change) return;
     const Time heard = std::max(s.of_quorum(&Peer::heard, at.now()), s.role_began);
     const bool has_quorum = at.is_recent(s, heard) && at.has(Feature::majorities) &&
                             std::max(s.disturbed, s.slow_sync_ended) < heard;
     // A leader that resigns on purpose may call its successors only afterwards.
     if (has_quorum || (!at.raft.check_quorum && at.has(Feature::no_check_quorum)))
-        at.expect("hasty_step_downs", s, at.at_once, [&s] { return s.office.handed_over != 0; });
+        at.expect("hasty_step_downs", s, at.at_once, [&s] { return s.leading.handed_over != 0; });
 }
 
 }  // namespace
 
 void watch_leaders(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == What::changes_role && s.leads() != (Role{event.record.label} == Role::leader))
+    if (event.what == Trigger::changes_role &&
+        s.leads() != (Role{event.record.label} == Role::leader))
         return s.leads() ? on_step_down(at, s) : on_elected(at, s);
     if (!s.leads()) return;
-    if (event.what == What::appends || event.what == What::changes_members)
+    if (event.what == Trigger::appends || event.what == Trigger::changes_members)
         for (const NodeId id : s.others())
-            if (event.what == What::appends || event.members.members().contains(id))
+            if (event.what == Trigger::appends || event.members.members().contains(id))
                 expect_entries(at, s, s.peer(id), event.record.a);
-    if (event.what != What::gets && event.what != What::sends) return;
+    if (event.what != Trigger::gets && event.what != Trigger::sends) return;
     if (!s.others().contains(event.record.peer)) return;
     Peer& peer = s.peer(event.record.peer);
     const Message& m = *event.message;
-    if (event.what == What::gets) return on_answer_to_leader(at, event, peer);
+    if (event.what == Trigger::gets) return on_answer_to_leader(at, event, peer);
     if (m.kind == MessageKind::append_entries) return on_append_sent(at, event, peer);
     if (m.kind != MessageKind::install_snapshot && m.kind != MessageKind::other) return;
-    peer.fed = peer.went_back = at.seq();
+    peer.last_data = peer.went_back = at.seq();
     peer.is_flowing = false;
-    if (m.kind == MessageKind::install_snapshot) peer.flight.clear();
+    if (m.kind == MessageKind::install_snapshot) peer.in_flight.clear();
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -30,31 +30,31 @@ void read_detail(const sim::Detail& detail, Message& m) {
 
 }  // namespace
 
-Event Model::read(What what, const sim::Record& record, sim::Details details) {
+Event Model::read(Trigger what, const sim::Record& record, sim::Details details) {
     seq_ = record.seq;
     Event event{what, record, (*this)[record.node]};
-    if (what == What::sends || what == What::answers_client) read_sent(event, details);
-    if (what == What::gets) read_delivered(event);
-    if (what == What::gets_request) event.is_prompt = is_free(event.server);
-    if (what == What::changes_members)
+    if (what == Trigger::sends || what == Trigger::answers_client) read_sent(event, details);
+    if (what == Trigger::gets) read_delivered(event);
+    if (what == Trigger::gets_request) event.is_prompt = is_free(event.server);
+    if (what == Trigger::changes_members)
         event.members = raft::Configuration(details.nodes(kv::TraceDetail::voters) & machines,
                                             details.nodes(kv::TraceDetail::learners) & machines,
                                             details.nodes(kv::TraceDetail::old_voters) & machines);
-    if (is_node(record.peer) && !machines.contains(record.peer)) event.what = What::nothing;
+    if (is_node(record.peer) && !machines.contains(record.peer)) event.what = Trigger::nothing;
     return event;
 }
 
 void Model::read_sent(Event& event, sim::Details details) {
     const sim::Record& record = event.record;
     const Server& s = event.server;
-    Message& m = event.what == What::sends ? messages_.emplace_back() : to_client_ = {};
+    Message& m = event.what == Trigger::sends ? messages_.emplace_back() : to_client_ = {};
     event.message = &m;
     m.seq = seq_;
     m.sent = now_;
     m.kind =
         std::min(MessageKind{record.label}, MessageKind::other);  // adapters have no later ones
     // n2 follows, and passes a chunk of its own snapshot to n3. That doesn't make it n3's leader.
-    if (m.kind == MessageKind::install_snapshot && !s.leads() && s.office.term != record.term)
+    if (m.kind == MessageKind::install_snapshot && !s.leads() && s.leading.term != record.term)
         m.kind = MessageKind::other;
     m.term = record.term;
     m.senders_term = s.term;
@@ -66,11 +66,12 @@ void Model::read_sent(Event& event, sim::Details details) {
     has_seen_fetch_ = has_seen_fetch_ || is_fetch;
     m.has_details = !details.is_empty() && !is_fetch;
     for (const sim::Detail& detail : details) read_detail(detail, m);
-    if (event.what != What::sends) return;
+    if (event.what != Trigger::sends) return;
     if (by_seq_.size() <= seq_) by_seq_.resize(2 * seq_ + 1);
     by_seq_[seq_] = &m;
     m.previous = s.links[record.peer.value].sent;
-    if (m.sent == long_ago) event.what = What::nothing;  // its transport acts, and not the server
+    if (m.sent == long_ago)
+        event.what = Trigger::nothing;  // its transport acts, and not the server
     m.is_for_transfer = m.kind == MessageKind::request_vote && m.term == s.candidacy.transfer_term;
     const Message* cause = s.cause_of(record);
     if (cause == nullptr || s.got_from != record.peer) return;
@@ -83,7 +84,7 @@ void Model::read_delivered(Event& event) {
     const sim::Record& record = event.record;
     event.message = record.msg < by_seq_.size() ? by_seq_[record.msg] : nullptr;
     if (event.message == nullptr) {
-        event.what = What::nothing;
+        event.what = Trigger::nothing;
         return;
     }
     const Message& m = *event.message;

@@ -14,34 +14,35 @@ namespace whitewater::scenarios::duties {
 using kv::TraceKind;
 using sim::Kind;
 
-What what_is(const sim::Record& record) {
+Trigger trigger_of(const sim::Record& record) {
     static constexpr auto by_kind = [] {
-        std::array<What, 256> all{};
-        const auto set = [&all](What what, auto... kinds) {
+        std::array<Trigger, 256> all{};
+        const auto set = [&all](Trigger what, auto... kinds) {
             ((all[static_cast<std::size_t>(kinds)] = what), ...);
         };
         using enum TraceKind;
-        set(What::other, Kind::boot, Kind::crash, Kind::pause, Kind::resume, Kind::clock_changed,
+        set(Trigger::other, Kind::boot, Kind::crash, Kind::pause, Kind::resume, Kind::clock_changed,
             Kind::sync_begun, Kind::sync_done, Kind::fault_on, Kind::fault_off, recovered,
             truncated, snapshot_loaded, match_advanced, leased, replaced, stalled, unreported,
             invoke, requested);
-        set(What::other, Kind::file_call, Kind::file_synced, Kind::file_error);
-        set(What::changes_role, role_changed);
-        set(What::changes_term, term_changed);
-        set(What::changes_members, configured);
-        set(What::votes, voted);
-        set(What::appends, appended);
-        set(What::commits, committed);
-        set(What::takes_snapshot, snapshot_taken);
-        set(What::saves, persisting);
-        set(What::writes, Kind::disk_write);
+        set(Trigger::other, Kind::file_call, Kind::file_synced, Kind::file_error);
+        set(Trigger::changes_role, role_changed);
+        set(Trigger::changes_term, term_changed);
+        set(Trigger::changes_members, configured);
+        set(Trigger::votes, voted);
+        set(Trigger::appends, appended);
+        set(Trigger::commits, committed);
+        set(Trigger::takes_snapshot, snapshot_taken);
+        set(Trigger::saves, persisting);
+        set(Trigger::writes, Kind::disk_write);
         return all;
     }();
     if (record.kind != Kind::send && record.kind != Kind::deliver)
         return by_kind[static_cast<std::size_t>(record.kind)];
-    if (is_client(record.node) || record.peer == nobody) return What::nothing;
-    if (record.kind == Kind::send) return is_node(record.peer) ? What::sends : What::answers_client;
-    return is_node(record.peer) ? What::gets : What::gets_request;
+    if (is_client(record.node) || record.peer == nobody) return Trigger::nothing;
+    if (record.kind == Kind::send)
+        return is_node(record.peer) ? Trigger::sends : Trigger::answers_client;
+    return is_node(record.peer) ? Trigger::gets : Trigger::gets_request;
 }
 
 Model::Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_traits)
@@ -104,10 +105,10 @@ void Model::disturb_slow_servers() {
 
 void Model::follow(const Event& event) {
     Server& s = event.server;
-    if (event.what == What::nothing) return;
-    if (event.what == What::sends) return follow_sent(event);
-    if (event.what == What::gets) return follow_delivered(event);
-    if (event.what == What::answers_client) s.sent = answers_[event.record.peer.value] = seq_;
+    if (event.what == Trigger::nothing) return;
+    if (event.what == Trigger::sends) return follow_sent(event);
+    if (event.what == Trigger::gets) return follow_delivered(event);
+    if (event.what == Trigger::answers_client) s.sent = answers_[event.record.peer.value] = seq_;
     if (event.record.kind < Kind::first_program_kind) return follow_machine(event.record, s);
     follow_state(event, s);
     follow_log(event.record, s);
@@ -140,7 +141,7 @@ void Model::follow_machine(const sim::Record& record, Server& s) {
             s.download = {};
         s.download.has_restarted = true;
         s.is_paused = false;
-        static_cast<Life&>(s) = {};
+        static_cast<VolatileState&>(s) = {};
     }
     if (record.kind != Kind::clock_changed) return;
     const Duration offset{static_cast<std::int64_t>(record.a)};
@@ -153,8 +154,8 @@ void Model::add_peers(Server& s, NodeSet added) const {
     for (const NodeId id : added) {
         Peer& peer = s.peer(id) = {};
         peer.added = now_;
-        peer.has_returned = s.office.ever_members.contains(id);
-        s.office.ever_members.insert(id);
+        peer.has_returned = s.leading.ever_members.contains(id);
+        s.leading.ever_members.insert(id);
     }
 }
 
@@ -180,11 +181,11 @@ void Model::follow_state(const Event& event, Server& s) {
         if (s.role == Role::pre_candidate || s.role == Role::candidate) s.has_stood = true;
         s.duties_began = seq_;
         if (!s.leads()) return;
-        s.office = {};
-        s.office.term = s.term;
-        s.office.peers.resize(servers_.size());
+        s.leading = {};
+        s.leading.term = s.term;
+        s.leading.peers.resize(servers_.size());
         // A leader that resumes its term may ignore answers to what it sent before the restart.
-        if (s.restarted != long_ago && s.term == s.started_in) s.office.ever_members = machines;
+        if (s.restarted != long_ago && s.term == s.started_in) s.leading.ever_members = machines;
         add_peers(s, s.others());
     } else if (kind == TraceKind::configured) {
         if (s.leads()) add_peers(s, event.members.members() - s.members.members());
@@ -196,7 +197,7 @@ void Model::follow_state(const Event& event, Server& s) {
     if (kind == TraceKind::voted) s.vote = record.peer;
     if (kind == TraceKind::match_advanced && s.leads() && machines.contains(record.peer))
         s.peer(record.peer).reported_match = record.a;
-    if (kind == TraceKind::leased) s.office.lease_end = {static_cast<std::int64_t>(record.b)};
+    if (kind == TraceKind::leased) s.leading.lease_end = {static_cast<std::int64_t>(record.b)};
     if (kind == TraceKind::replaced) s.is_replacement = true;
     if (kind == TraceKind::unreported) untold_.set(record.label);
     if (kind == TraceKind::stalled)

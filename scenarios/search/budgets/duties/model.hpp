@@ -15,7 +15,7 @@
 
 namespace whitewater::scenarios::duties {
 
-enum class What : std::uint8_t {
+enum class Trigger : std::uint8_t {
     nothing,  // an event that no duty needs
     other,    // an event that updates the model, but triggers no duty
     sends,
@@ -32,11 +32,11 @@ enum class What : std::uint8_t {
     saves,
     writes,
 };
-What what_is(const sim::Record& record);
+Trigger trigger_of(const sim::Record& record);
 
 // One event of the trace, prepared for the duties.
 struct Event {
-    What what;
+    Trigger what;
     const sim::Record& record;
     Server& server;
     Message* message = nullptr;
@@ -46,7 +46,7 @@ struct Event {
 };
 
 // One occasion on which a server had a duty. It is bad if the server neglected it.
-struct Case {
+struct DutyCase {
     bool is_bad = false;
 };
 
@@ -58,7 +58,7 @@ class Model {
     // For each event, call advance_to() first. Then call read() and follow() if the event is at a
     // server, or follow_others() if it isn't.
     void advance_to(Time time);
-    Event read(What what, const sim::Record& record, sim::Details details);
+    Event read(Trigger what, const sim::Record& record, sim::Details details);
     void follow(const Event& event);
     void follow_others(const sim::Record& record, sim::Details details);
 
@@ -94,7 +94,7 @@ class Model {
     bool may_be_transferring(const Server& s) const;
 
     // Counts one case of a duty, which is good by default.
-    void count(Duty duty, const Server& s, Case one = {});
+    void count(Duty duty, const Server& s, DutyCase one = {});
     // Expects `is_done` to become true before the server has been unblocked for `within`, and
     // counts a good or a bad case. If a fault disturbs the server before then, it counts nothing.
     void expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done);
@@ -132,7 +132,7 @@ class Model {
 
     void disturb_slow_servers();
     void judge(Expectation& open);
-    void count_at(Duty duty, NodeId server, Time time, Case one);
+    void count_at(Duty duty, NodeId server, Time time, DutyCase one);
     void read_sent(Event& event, sim::Details details);
     void read_delivered(Event& event);
     void follow_sent(const Event& event);

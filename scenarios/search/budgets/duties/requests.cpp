@@ -6,7 +6,7 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 bool is_transferring(const Model& at, const Server& s) {
-    const Time began = s.office.transfer_began;
+    const Time began = s.leading.transfer_began;
     return at.is_recent(s, began) && std::max(s.disturbed, s.members_began) < began;
 }
 
@@ -16,27 +16,27 @@ void expect_no_entry(Model& at, const Server& s) {
 }
 
 void expect_handover(Model& at, Server& s) {
-    const Peer& successor = s.peer(s.office.successor);
+    const Peer& successor = s.peer(s.leading.successor);
     if (successor.match != s.last() || !at.is_recent(s, successor.heard)) return;
     at.expect_in_role("late_transfers", s, at.at_once,
-                      [&s, seq = s.office.transfer_seq, last = s.last()] {
-                          return s.office.handed_over > seq || s.last() > last;
+                      [&s, seq = s.leading.transfer_seq, last = s.last()] {
+                          return s.leading.handed_over > seq || s.last() > last;
                       });
 }
 
 // Checks that TimeoutNow goes to a suitable server. A leader that is being removed may hand over
 // without a request, but then to the voter with the longest log.
 void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
-    if (s.office.peers.empty() || s.office.term != s.term) return;
-    s.office.called.insert(to);
+    if (s.leading.peers.empty() || s.leading.term != s.term) return;
+    s.leading.called.insert(to);
     const Peer& successor = s.peer(to);
     if (s.leads() && s.is_voter() && s.members_index >= s.last_change) {
-        const bool is_late = s.office.wanted.contains(to) && !at.may_be_transferring(s);
+        const bool is_late = s.leading.wanted.contains(to) && !at.may_be_transferring(s);
         const bool is_behind = std::max(successor.may_match, at[to].last()) < s.last();
         at.count("wrong_transfers", s, {is_late || is_behind});
         // The leader began this transfer itself.
-        if (!s.office.wanted.contains(to)) s.office.asked_to_transfer = at.now();
-    } else if (!s.is_voter() && !s.office.wanted.contains(to) && s.synced < at.now()) {
+        if (!s.leading.wanted.contains(to)) s.leading.asked_to_transfer = at.now();
+    } else if (!s.is_voter() && !s.leading.wanted.contains(to) && s.synced < at.now()) {
         Number best = 0;
         for (const NodeId id : s.members.voters())
             if (at.is_recent(s, s.peer(id).heard)) best = std::max(best, s.peer(id).match);
@@ -46,12 +46,12 @@ void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
 
 // Checks that a new voter had caught up recently when it got its vote (§4.2.1).
 void on_promotion(Model& at, Server& s, const Peer& peer) {
-    Time had_all = peer.may_have_heard;
-    if (peer.may_match < s.last()) had_all = std::min(had_all, s.log[peer.may_match].appended);
+    Time caught_up = peer.may_have_heard;
+    if (peer.may_match < s.last()) caught_up = std::min(caught_up, s.log[peer.may_match].appended);
     // A Raft may use a configuration long after it has appended it.
     const Time decided = s.log[s.last_change - 1].appended;
     at.count("early_promotions", s,
-             {at.time_since(s, std::max(had_all, s.slow_sync_ended)) >
+             {at.time_since(s, std::max(caught_up, s.slow_sync_ended)) >
               at.now() - decided + at.raft.election.max * 2});
 }
 
@@ -61,11 +61,11 @@ void on_members_changed(Model& at, const Event& event) {
     const NodeSet before = s.members.voters();
     const NodeSet after = event.members.new_voters();
     for (const NodeId id : after - before - NodeSet::of(s.id)) on_promotion(at, s, s.peer(id));
-    if (!s.office.change || s.office.asked_to_change != at.now() || s.members.is_joint()) return;
-    const NodeSet target = s.office.change->target.voters();
+    if (!s.leading.change || s.leading.asked_to_change != at.now() || s.members.is_joint()) return;
+    const NodeSet target = s.leading.change->target.voters();
     const bool is_detour =
         !(after - before - target).is_empty() || !((before - after) & target).is_empty();
-    const bool is_partial = s.office.change->method == raft::ChangeMembers::Method::joint &&
+    const bool is_partial = s.leading.change->method == raft::ChangeMembers::Method::joint &&
                             at.has(Feature::joint_consensus) && after != before && after != target;
     at.count("wrong_changes", s, {is_detour || is_partial || event.members == s.members});
 }
@@ -75,29 +75,29 @@ void on_members_changed(Model& at, const Event& event) {
 void on_asked_to_transfer(Model& at, Server& s, NodeId to) {
     if (!s.leads()) return;
     const bool is_free = !at.may_be_transferring(s) && at.is_free(s) && s.is_settled();
-    s.office.asked_to_transfer = at.now();
-    s.office.wanted.insert(to);
-    s.office.transfer_began = long_ago;  // a new request may replace the old one
+    s.leading.asked_to_transfer = at.now();
+    s.leading.wanted.insert(to);
+    s.leading.transfer_began = long_ago;  // a new request may replace the old one
     if (!is_free || to == s.id || !s.members.new_voters().contains(to)) return;
-    s.office.successor = to;
-    s.office.transfer_seq = at.seq();
-    s.office.transfer_began = at.now();
+    s.leading.successor = to;
+    s.leading.transfer_seq = at.seq();
+    s.leading.transfer_began = at.now();
     expect_handover(at, s);
 }
 
 void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request) {
     if (!s.leads()) return;
-    s.office.change.reset();
+    s.leading.change.reset();
     if (is_transferring(at, s) && at.is_free(s)) expect_no_entry(at, s);
     if (!at.is_free(s) || !s.is_settled() || s.members.is_joint() || !s.is_voter()) return;
-    s.office.change = request;
-    s.office.asked_to_change = at.now();
+    s.leading.change = request;
+    s.leading.asked_to_change = at.now();
     if (request.target == s.members || at.may_be_transferring(s)) return;
     if (!request.target.voters().contains(s.id)) return;  // it may leave that to a successor
     for (const NodeId id : request.target.voters() - s.members.voters()) {
-        const Time had_all = s.peer(id).had_all;
-        if (!s.members.learners().contains(id) || !at.is_recent(s, had_all) ||
-            had_all <= std::max(s.disturbed, s.members_began))
+        const Time caught_up = s.peer(id).caught_up;
+        if (!s.members.learners().contains(id) || !at.is_recent(s, caught_up) ||
+            caught_up <= std::max(s.disturbed, s.members_began))
             return;
     }
     at.expect_in_role("ignored_changes", s, at.in_time,
@@ -107,24 +107,25 @@ void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request
 void watch_requests(Model& at, const Event& event) {
     Server& s = event.server;
     const NodeId peer = event.record.peer;
-    if (event.what == What::sends) {
+    if (event.what == Trigger::sends) {
         const MessageKind kind = event.message->kind;
         if (kind == MessageKind::timeout_now) on_timeout_now_sent(at, s, peer);
         if (kind == MessageKind::timeout_now ||
-            (kind == MessageKind::other && s.office.wanted.contains(peer)))
-            s.office.handed_over = at.seq();
+            (kind == MessageKind::other && s.leading.wanted.contains(peer)))
+            s.leading.handed_over = at.seq();
     }
     if (!s.leads()) return;
     // A message of an unknown kind may be a forwarded request for a transfer.
-    if (event.what == What::gets && event.message->kind == MessageKind::other &&
+    if (event.what == Trigger::gets && event.message->kind == MessageKind::other &&
         at.has(Feature::transfers))
-        s.office.asked_to_transfer = at.now();
-    if (event.what == What::changes_members) on_members_changed(at, event);
-    if (s.office.transfer_began == long_ago || !is_transferring(at, s)) return;
-    if (event.what == What::gets && event.is_prompt && peer == s.office.successor &&
+        s.leading.asked_to_transfer = at.now();
+    if (event.what == Trigger::changes_members) on_members_changed(at, event);
+    if (s.leading.transfer_began == long_ago || !is_transferring(at, s)) return;
+    if (event.what == Trigger::gets && event.is_prompt && peer == s.leading.successor &&
         s.peer(peer).advanced == at.seq())
         expect_handover(at, s);
-    if (event.what == What::gets_request && event.is_prompt && at.read_of(peer) != event.record.op)
+    if (event.what == Trigger::gets_request && event.is_prompt &&
+        at.read_of(peer) != event.record.op)
         expect_no_entry(at, s);
 }
 

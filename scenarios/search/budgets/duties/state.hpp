@@ -45,7 +45,7 @@ struct Message {
     // For a rejection: the last index at which both logs match, and the highest `prev` that the
     // leader should retry after skipping the follower's gap or conflicting term.
     Number common = 0;
-    Number worth = 0;
+    Number highest_retry = 0;
 
     bool asks_for_vote() const {
         return kind == MessageKind::request_vote || kind == MessageKind::pre_vote;
@@ -86,7 +86,7 @@ struct Peer {
     // When the leader last got an intact reply from it.
     Time heard = long_ago;
     // When it last acknowledged the leader's whole log.
-    Time had_all = long_ago;
+    Time caught_up = long_ago;
     Time confirmed = long_ago;  // the send time of the newest request that it has answered
     // The highest and the lowest match index that the leader can have, and the one in its status.
     Number may_match = 0;
@@ -95,13 +95,13 @@ struct Peer {
     sim::Seq advanced = 0;    // the event that last raised `may_match` and `match`
     bool is_flowing = false;  // since that event, no append was rejected or sent again
 
-    Number prev = 0;              // the prevLogIndex of the last append
-    Number sent = 0;              // the last entry of the last append that had any
-    std::vector<Number> flight;   // the last index of each unanswered append
-    bool flight_is_lost = false;  // the leader may consider the unanswered appends lost
-    std::array<Time, 2> tries{long_ago, long_ago};  // the last two unanswered retransmissions
+    Number prev = 0;                // the prevLogIndex of the last append
+    Number sent = 0;                // the last entry of the last append that had any
+    std::vector<Number> in_flight;  // the last index of each unanswered append
+    bool may_seem_lost = false;     // the leader may consider the unanswered appends lost
+    std::array<Time, 2> resends{long_ago, long_ago};  // the last two unanswered retransmissions
     bool is_awaited = false;  // a leader that doesn't pipeline may be waiting for its answer
-    sim::Seq fed = 0;         // the last message with entries or a snapshot
+    sim::Seq last_data = 0;   // the last message with entries or a snapshot
     // The last message with which the leader retried from an earlier entry, or sent a snapshot.
     sim::Seq went_back = 0;
 
@@ -114,7 +114,7 @@ struct Peer {
 };
 
 // The state of a leader during one term.
-struct Office {
+struct LeaderState {
     struct Read {
         NodeId client;
         OperationId op;
@@ -177,7 +177,7 @@ struct Clock {
 };
 
 // The state that a crash destroys.
-struct Life {
+struct VolatileState {
     bool is_up = false;
     Role role{};
     Time role_began;
@@ -227,10 +227,10 @@ struct Life {
     NodeId got_from;
     std::vector<NodeId> readers;  // clients whose reads wait for an answer of its leader
     Candidacy candidacy;
-    Office office;
+    LeaderState leading;
 };
 
-struct Server : Life {
+struct Server : VolatileState {
     NodeId id;
     Clock clock;
     Time disturbed;  // the end of the last start, pause, stall, slow apply, or clock change
@@ -254,7 +254,7 @@ struct Server : Life {
     bool is_settled() const {
         return has_own_commit() && committed >= last_change && members_index >= last_change;
     }
-    Peer& peer(NodeId other) { return office.peers[other.value]; }
+    Peer& peer(NodeId other) { return leading.peers[other.value]; }
     // Returns the message that led to this event, or null.
     const Message* cause_of(const sim::Record& event) const {
         return event.cause == got_at ? got : nullptr;
@@ -265,7 +265,7 @@ struct Server : Life {
     T of_quorum(T Peer::*field, T own) const {
         if (members.new_voters().is_empty()) return own;
         return members.reached(
-            [&](NodeId voter) { return voter == id ? own : office.peers[voter.value].*field; });
+            [&](NodeId voter) { return voter == id ? own : leading.peers[voter.value].*field; });
     }
 };
 

@@ -6,12 +6,12 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 void look_at_quorum(Model& at, Server& s) {
-    if (!at.raft.check_quorum || s.office.is_stale || !at.has(Feature::majorities)) return;
+    if (!at.raft.check_quorum || s.leading.is_stale || !at.has(Feature::majorities)) return;
     const Time heard = std::max({s.of_quorum(&Peer::may_have_heard, at.now()), s.role_began,
                                  s.members_began, s.slow_sync_ended});
-    s.office.is_stale =
+    s.leading.is_stale =
         at.is_free(s) && at.time_since(s, heard) > at.raft.election.max * 2 + at.in_time;
-    if (s.office.is_stale) at.count("late_step_downs", s, {true});
+    if (s.leading.is_stale) at.count("late_step_downs", s, {true});
 }
 
 }  // namespace

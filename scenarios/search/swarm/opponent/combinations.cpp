@@ -130,7 +130,7 @@ void restart_under_lease(Script& script) {
     script.reboot(followers - NodeSet::of(rival));
     script.add("release");
     script.elect(rival);
-    read_from_the_past(script);
+    read_from_old_leader(script);
     script.position.replicate(followers);
 }
 

@@ -94,7 +94,7 @@ void interrupt_transfer(Script& script) {
     if (draws["fails"].one_in(2)) return break_off(script, heir);
     script.confine((script.servers() - NodeSet::of(leader)) | NodeSet::of(heir));
     script.elect(heir);
-    read_from_the_past(script);
+    read_from_old_leader(script);
     script.position.replicate(script.reached());
 }
 
@@ -212,7 +212,7 @@ void interrupt_writes(Script& script) {
     }
 }
 
-void interrupt_time(Script& script) {
+void set_clocks_back(Script& script) {
     script.confine(script.servers());
     script.wait(script.round());
     script.add("clock {} -{}", names_of(script.servers()), to_text(script.timeout() * 10));
@@ -221,7 +221,7 @@ void interrupt_time(Script& script) {
     script.wait(script.timeout() * 4);
 }
 
-void interrupt_life(Script& script) {
+void interrupt_replacement(Script& script) {
     const std::string timeout = to_text(script.timeout() * 4);
     script.repair();
     script.add("await converged within {}\nlet replaced = follower", timeout);

@@ -37,7 +37,7 @@ void play_terms(Script& script, std::uint32_t count);
 // Cuts off all servers outside `group`, and lets the leader replicate `count` writes to the rest.
 void write_to(NodeSet group, std::uint32_t count, Script& script);
 // Lets the leader serve a write, and then asks the one before it for a read.
-void read_from_the_past(Script& script);
+void read_from_old_leader(Script& script);
 
 // Reads while a joint change turns most voters into learners, and then gives their votes back.
 void read_during_demotions(Script& script);
@@ -79,9 +79,9 @@ void interrupt_follower(Script& script);
 void interrupt_writes(Script& script);
 // Sets all clocks back, and then usually isolates the leader. REQUIRES: no leases, which this
 // breaks.
-void interrupt_time(Script& script);
+void set_clocks_back(Script& script);
 // Wipes, removes, and adds a follower again while its old replies are held back. Use it only as the
 // last move, because a game may lose only one disk.
-void interrupt_life(Script& script);
+void interrupt_replacement(Script& script);
 
 }  // namespace whitewater::scenarios

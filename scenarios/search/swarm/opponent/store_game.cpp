@@ -38,7 +38,7 @@ class StoreRound {
 
   private:
     using enum Script::Answer;
-    enum class Way { none, aimed_end, sudden_end, first_error, later_error };
+    enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
 
     NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
     std::string patience() const { return to_text(two_digits(script_.timeout() * 2)); }
@@ -128,8 +128,8 @@ class StoreRound {
     // That work takes about `actions` writes, and as many syncs.
     template <class Begin>
     void disturb(std::uint32_t actions, Begin begin) {
-        using enum Way;
-        const Way way = draws_["way"].any_of(
+        using enum Disturbance;
+        const Disturbance way = draws_["way"].any_of(
             {none, aimed_end, aimed_end, aimed_end, sudden_end, first_error, later_error});
         if (way == aimed_end) aim_end(actions);
         if (way == first_error) break_disk();

@@ -113,7 +113,8 @@ class TermOfGame {
             script_.wait(script_.trip());
         }
         position_.replicate(script_.reached());
-        if (script_.tries("stale reads", script_.has_leases() ? 1 : 2)) read_from_the_past(script_);
+        if (script_.tries("stale reads", script_.has_leases() ? 1 : 2))
+            read_from_old_leader(script_);
     }
 
     // May hold back messages of the leader or slow a disk. Held replies can arrive in a later term,
@@ -155,7 +156,7 @@ void interrupt_something(Script& script) {
 
 // Releases held replies during the read, because a buggy leader may let those old replies confirm
 // it.
-void read_from_the_past(Script& script) {
+void read_from_old_leader(Script& script) {
     const NodeId previous = script.position.previous;
     script.write(script.position.leader, Script::Answer::awaited);
     script.read(previous, Script::Answer::ignored);
@@ -211,9 +212,9 @@ void play_game(Script& script) {
     TermOfGame(script).lead();
     interrupt_something(script);
     play_terms(script, draws["terms"].between(1, 5));
-    if (!script.has_leases() && script.tries("clocks", 4)) interrupt_time(script);
+    if (!script.has_leases() && script.tries("clocks", 4)) set_clocks_back(script);
     if (may_change && script.may_use(Feature::replacement) && script.tries("lives", 2))
-        interrupt_life(script);
+        interrupt_replacement(script);
 }
 
 }  // namespace whitewater::scenarios

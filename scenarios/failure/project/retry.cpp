@@ -1,5 +1,5 @@
 // Reruns the scenarios of a kept failure, and also notes any other failure that they show.
-#include "scenarios/failure/project/retrial.hpp"
+#include "scenarios/failure/project/retry.hpp"
 
 #include <fmt/format.h>
 
@@ -20,11 +20,12 @@ constexpr std::uint64_t events_of_other_seeds = 200'000;
 
 class Retrier {
   public:
-    Retrier(const KeptExample& example, const Venue& venue) : example_(example), venue_(venue) {}
+    Retrier(const KeptExample& example, const RetryRunner& runner)
+        : example_(example), runner_(runner) {}
 
-    Retrial run() {
+    RetryResult run() {
         std::vector<Scenario> others = example_.forms;
-        for (Scenario& form : others) keep_defaults(form, example_.defaults, venue_.guest);
+        for (Scenario& form : others) keep_defaults(form, example_.defaults, runner_.guest);
         const Scenario shortest = others.front();
         others.erase(others.begin());
         if (!finds_it_in({shortest})) {
@@ -33,7 +34,7 @@ class Retrier {
                 std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
             for (std::uint64_t step = 1; step <= seeds; ++step)
                 others.emplace_back(shortest).setup.seed += step;
-            venue_.announce_more(others.size());
+            runner_.announce_more(others.size());
             if (!finds_it_in(others) && lookalike_) trial_.runs.push_back(*lookalike_);
         }
         if (trial_.runs.empty()) trial_.runs.push_back({shortest, first_pass_});
@@ -44,7 +45,7 @@ class Retrier {
   private:
     bool finds_it_in(const std::vector<Scenario>& forms) {
         std::size_t position = 0;
-        venue_.executor({})->run(forms, {}, [&](const RunResult& result) {
+        runner_.executor({})->run(forms, {}, [&](const RunResult& result) {
             take(forms[position++], result);
             return !trial_.cause;
         });
@@ -63,13 +64,14 @@ class Retrier {
         const bool is_another_way = !ids.empty() && ways_.insert(ids).second;
         if (!may_be_it && !is_another_way) return;
 
-        JudgedRun run = venue_.judge(form, result);
+        JudgedRun run = runner_.judge(form, result);
         std::erase_if(run.failures, [this](const auto& each) { return !counts(each.finding); });
         for (const FailedRun& each : run.failures) recognize(each, result);
         // A lookalike has the kept symptom, but lacks a feature that the kept cause needs. It is
         // reported only if no other run shows the kept cause.
-        const bool is_lookalike = example_.cause && !trial_.cause && run.failures.size() == 1 &&
-                                  example_.cause->symptoms.contains(run.failures[0].signs.symptom);
+        const bool is_lookalike =
+            example_.cause && !trial_.cause && run.failures.size() == 1 &&
+            example_.cause->symptoms.contains(run.failures[0].pattern.symptom);
         if (is_lookalike && !lookalike_) lookalike_ = run;
         if (trial_.cause || (is_another_way && !is_lookalike))
             trial_.runs.push_back(std::move(run));
@@ -92,16 +94,16 @@ class Retrier {
     // Records the cause if this failure is the kept one. It must begin with the same finding,
     // because the same harm after another broken rule is another bug.
     void recognize(const FailedRun& failure, const RunResult& result) {
-        const Signs& signs = failure.signs;
+        const FailurePattern& pattern = failure.pattern;
         const auto begins_it = [&](const Finding& each) {
-            if (each.id != id_in(signs.symptom)) return false;
+            if (each.id != id_in(pattern.symptom)) return false;
             if (!example_.symptom.empty()) return each.id == example_.symptom;
             return resembles(each) || (!example_.cause && is_it(failure.finding));
         };
         if (std::none_of(result.findings.begin(), result.findings.end(), begins_it)) return;
-        Cause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(signs)));
-        cause.symptoms.insert(signs.symptom);
-        if (!has_cause(signs, cause)) return;
+        Cause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
+        cause.symptoms.insert(pattern.symptom);
+        if (!has_cause(pattern, cause)) return;
         if (!trial_.cause || is_it(failure.finding)) trial_.finding = failure.finding;
         trial_.cause = cause;
     }
@@ -115,8 +117,8 @@ class Retrier {
     }
 
     const KeptExample& example_;
-    const Venue& venue_;
-    Retrial trial_;
+    const RetryRunner& runner_;
+    RetryResult trial_;
     RunResult first_pass_;
     std::optional<JudgedRun> lookalike_;
     std::set<std::set<std::string>> ways_;  // the IDs of each run that has failed
@@ -125,7 +127,7 @@ class Retrier {
 
 }  // namespace
 
-JudgedRun Venue::judge(const Scenario& scenario, const RunResult& result) const {
+JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) const {
     // The repetitions have the same events up to each finding, so one recording serves for all.
     const sim::Trace trace = executor({})->record(scenario);
     const auto observed = [&](const RunResult& run) -> ObservedRun {
@@ -141,12 +143,13 @@ JudgedRun Venue::judge(const Scenario& scenario, const RunResult& result) const 
         return observed(again);
     };
     JudgedRun run{scenario, result, failures_in(observed(result), repeat, Reach::as_run)};
-    for (FailedRun& each : run.failures) each.signs = within(scenario, each.finding, each.signs);
+    for (FailedRun& each : run.failures)
+        each.pattern = within(scenario, each.finding, each.pattern);
     return run;
 }
 
-Retrial try_again(const KeptExample& example, const Venue& venue) {
-    return Retrier(example, venue).run();
+RetryResult try_again(const KeptExample& example, const RetryRunner& runner) {
+    return Retrier(example, runner).run();
 }
 
 Exemption exemption_for(const Finding& finding, const KeptFailure& known) {

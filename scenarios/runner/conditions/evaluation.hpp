@@ -12,7 +12,7 @@
 
 namespace whitewater::scenarios {
 
-struct Look {
+struct Evaluation {
     enum class Question { holds, what_it_saw, missing_for_always, missing_for_never };
     // How many of the selected nodes must be up for a condition to mean anything.
     enum class Running { all, one, none };

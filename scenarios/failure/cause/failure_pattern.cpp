@@ -1,5 +1,5 @@
 // Orders the findings of a run in time.
-#include "scenarios/failure/cause/signs.hpp"
+#include "scenarios/failure/cause/failure_pattern.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -51,12 +51,12 @@ bool is_about_steps(const Finding& finding) {
     return finding.where.line != 0 || finding.verdict == Verdict::vacuous;
 }
 
-Signs within(const Scenario& scenario, const Finding& finding, Signs signs) {
-    if (!is_about_steps(finding) || signs.symptom != finding.id) return signs;
+FailurePattern within(const Scenario& scenario, const Finding& finding, FailurePattern pattern) {
+    if (!is_about_steps(finding) || pattern.symptom != finding.id) return pattern;
     Draft steps = draft_of(scenario);
     steps.setup = {};
     steps.setup.nodes = scenario.setup.nodes;
-    return {fmt::format("{} in {:016x}", signs.symptom, hash_text(print(scenario_of(steps))))};
+    return {fmt::format("{} in {:016x}", pattern.symptom, hash_text(print(scenario_of(steps))))};
 }
 
 // Looks for the exact form of the suffix, because a journal of format 1 has signatures instead of

@@ -12,7 +12,7 @@
 
 namespace whitewater::scenarios {
 
-struct Signs {
+struct FailurePattern {
     std::string symptom{};          // the ID of the finding with which the failure began
     std::set<std::string> later{};  // the IDs of the findings that follow from the symptom
     Ingredients ingredients{};
@@ -36,10 +36,10 @@ Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, con
 
 // Returns true if the finding is about what its scenario expects, and not about a check.
 bool is_about_steps(const Finding& finding);
-// Returns `signs`, with a hash of the scenario's steps appended to the symptom if the failure began
-// with a failed step. `expect leaders = 1` has the same ID in every scenario, but its failures in
-// two scenarios are unrelated.
-Signs within(const Scenario& scenario, const Finding& finding, Signs signs);
+// Returns `pattern`, with a hash of the scenario's steps appended to the symptom if the failure
+// began with a failed step. `expect leaders = 1` has the same ID in every scenario, but its
+// failures in two scenarios are unrelated.
+FailurePattern within(const Scenario& scenario, const Finding& finding, FailurePattern pattern);
 // Returns the finding ID in a symptom, without the hash of steps that within() may have appended.
 std::string id_in(const std::string& symptom);
 

@@ -20,7 +20,7 @@ struct JudgedRun {
 };
 
 // The means to run a kept failure again: an executor, and the Raft under test.
-struct Venue {
+struct RetryRunner {
     // Returns an executor that has these IDs as further known findings.
     std::function<std::unique_ptr<Executor>(const std::set<std::string>&)> executor;
     const GuestRaft* guest = nullptr;  // null: our Raft
@@ -32,7 +32,7 @@ struct Venue {
 };
 
 // The result of running a kept failure again.
-struct Retrial {
+struct RetryResult {
     // One run for each distinct set of finding IDs, or the first run if none has failed.
     std::vector<JudgedRun> runs{};
     std::optional<Cause> cause{};  // nullopt: no run has failed as the example did
@@ -42,7 +42,7 @@ struct Retrial {
 
 // Runs the example's scenarios, and then the shortest with other seeds, until one fails as the
 // example did. The other seeds matter because a change of the code may only have moved the failure.
-Retrial try_again(const KeptExample& example, const Venue& venue);
+RetryResult try_again(const KeptExample& example, const RetryRunner& runner);
 
 // Returns the exemption that replaces a finding which has the cause of a known failure.
 Exemption exemption_for(const Finding& finding, const KeptFailure& known);
