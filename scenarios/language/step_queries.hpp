@@ -1,4 +1,4 @@
-// Questions about a scenario's steps that the runner, the swarm, and the shrinker share.
+// Questions about a scenario's steps that the parser, the runner, and the shrinker share.
 #pragma once
 
 #include <variant>
@@ -13,6 +13,20 @@ bool has_step_of(const Scenario& scenario) {
     for (const Step& step : scenario.steps)
         if (std::holds_alternative<Kind>(step.action)) return true;
     return false;
+}
+
+// The keyword that marks a step as a quality of service: `ideally expect ...`. It needn't be
+// reserved, because no line begins with a name.
+inline constexpr const char* quality_word = "ideally";
+
+// Returns true if the step may have `ideally`: it demands something, and later steps can run even
+// if it fails. They can't after `await leader as boss`, because `boss` would name nobody.
+inline bool can_be_quality(const Action& action) {
+    if (const auto* await = std::get_if<Await>(&action)) return !await->name.has_value();
+    if (const auto* operation = std::get_if<ClientOperation>(&action))
+        return !operation->outcomes.empty();
+    return std::holds_alternative<Expect>(action) || std::holds_alternative<Watch>(action) ||
+           std::holds_alternative<Elect>(action);
 }
 
 }  // namespace whitewater::scenarios

@@ -39,9 +39,8 @@ std::uint64_t events_to_repeat(const RunResult& result, Reach reach) {
         return check && each.gravity == raft::Gravity::harm &&
                can_lead_to(*check, raft::Check::state_machine_safety);
     };
-    return std::any_of(result.findings.begin(), result.findings.end(), diverges)
-               ? 2 * result.figures.records + 20'000
-               : UINT64_MAX;
+    const bool has_diverged = std::any_of(result.findings.begin(), result.findings.end(), diverges);
+    return has_diverged ? 2 * result.figures.records + 20'000 : UINT64_MAX;
 }
 
 // Repeats the run. If it reaches the limit of `events`, this drops the resulting "undecided"

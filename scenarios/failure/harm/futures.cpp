@@ -1,5 +1,4 @@
 // Draws the steps that may turn a broken rule into harm.
-#include <utility>
 
 #include "scenarios/failure/harm/past.hpp"
 #include "scenarios/search/swarm/opponent/opponent.hpp"

@@ -5,7 +5,7 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/lookalikes.hpp"
-#include "scenarios/language/quality.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {

@@ -5,7 +5,7 @@
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/other_words.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/language/quality.hpp"
+#include "scenarios/language/step_queries.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/language/quality.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {

@@ -9,7 +9,7 @@
 #include "raft/consensus.hpp"
 #include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/language/quality.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/step_sequence.hpp"
 #include "sim/fault.hpp"
 

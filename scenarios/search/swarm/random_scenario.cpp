@@ -26,17 +26,22 @@ std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
     return base;
 }
 
+// Marks the setting as fixed, so that random_setup() leaves it alone. Returns true if it wasn't
+// fixed before, in which case the caller may choose its value.
+bool claim(Swarm& swarm, Setting setting) {
+    return swarm.fixed.insert(setting).second;
+}
+
 // Returns a setup for a game: three to five voters, and clients that soon give up on a lost leader.
 Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
-    if (swarm.fixed.insert(Setting::nodes).second)
+    if (claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
-    if (swarm.fixed.insert(Setting::clients).second) swarm.base.setup.clients = clients_of_opponent;
+    if (claim(swarm, Setting::clients)) swarm.base.setup.clients = clients_of_opponent;
     // A learner matters most if a voter never returns.
     if (uses(Feature::learners, draws, swarm) && draws["needs learner"].one_in(3) &&
         swarm.base.setup.machines() < max_nodes) {
-        if (swarm.fixed.insert(Setting::learners).second) swarm.base.setup.learners = 1;
-        if (swarm.fixed.insert(Setting::liveness).second)
-            swarm.base.setup.liveness = LivenessScope::core;
+        if (claim(swarm, Setting::learners)) swarm.base.setup.learners = 1;
+        if (claim(swarm, Setting::liveness)) swarm.base.setup.liveness = LivenessScope::core;
     }
     Setup setup = random_setup(draws, swarm);
     if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
@@ -72,14 +77,13 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
 Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
-    const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
     if (base.machines() + 7 <= max_nodes) {
-        if (has(Feature::learners) && is_free(Setting::learners))
+        if (has(Feature::learners) && claim(swarm, Setting::learners))
             base.learners = draws["learners"].between(0, 1);
-        if (has(Feature::membership) && is_free(Setting::spares))
+        if (has(Feature::membership) && claim(swarm, Setting::spares))
             base.spares = draws["spares"].between(0, 1);
     }
-    if (has(Feature::snapshots) && is_free(Setting::raft_keep))
+    if (has(Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -92,7 +96,7 @@ Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t s
 // for one voter, and two voters need each other for everything.
 Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     if (draws["few voters"].one_in(4) && !swarm.missing.contains(Feature::two_voters) &&
-        swarm.fixed.insert(Setting::nodes).second)
+        claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
     Script script = script_with_all_features(draws, swarm, seed);
     play_short_game(script);
@@ -103,13 +107,13 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
 // lasting fault would take longer than the game.
 Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (swarm.fixed.insert(Setting::nodes).second) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
+    if (claim(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
     // A leader with two learners has three of five members, which a Raft may take for a quorum.
     if (draws["two learners"].one_in(6) && !swarm.missing.contains(Feature::learners) &&
-        base.nodes == 3 && swarm.fixed.insert(Setting::learners).second)
+        base.nodes == 3 && claim(swarm, Setting::learners))
         base.learners = 2;
     if (!swarm.missing.contains(Feature::follower_reads) &&
-        swarm.fixed.insert(Setting::raft_follower_reads).second)
+        claim(swarm, Setting::raft_follower_reads))
         base.raft.follower_reads = draws["follower reads"].one_in(2);
     swarm.fixed.insert(Setting::liveness);
     Script script = script_with_all_features(draws, swarm, seed);
@@ -121,13 +125,12 @@ Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t see
 // because more servers, or large values in tiny chunks, would only cost time.
 Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (swarm.fixed.insert(Setting::nodes).second) base.nodes = 3;
+    if (claim(swarm, Setting::nodes)) base.nodes = 3;
     swarm.fixed.insert(
         {Setting::learners, Setting::spares, Setting::raft_chunk, Setting::liveness});
     if (swarm.fixed.contains(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
-    if (!swarm.missing.contains(Feature::snapshots) &&
-        swarm.fixed.insert(Setting::raft_keep).second)
+    if (!swarm.missing.contains(Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -141,19 +144,18 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
 Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
-    const auto is_free = [&](Setting setting) { return swarm.fixed.insert(setting).second; };
-    if (is_free(Setting::nodes))
+    if (claim(swarm, Setting::nodes))
         base.nodes = has(Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
-    if (is_free(Setting::clients)) base.clients = 3;
-    if (is_free(Setting::spares) && has(Feature::membership) && draws["spare"].one_in(5) &&
+    if (claim(swarm, Setting::clients)) base.clients = 3;
+    if (claim(swarm, Setting::spares) && has(Feature::membership) && draws["spare"].one_in(5) &&
         base.machines() < max_nodes)
         base.spares = 1;
     swarm.fixed.insert({Setting::learners, Setting::raft_chunk, Setting::liveness});
-    if (!is_free(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+    if (!claim(swarm, Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
     if (has(Feature::snapshots)) {
         base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
-        if (is_free(Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
+        if (claim(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
     }
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;

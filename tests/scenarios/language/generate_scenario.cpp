@@ -2,8 +2,8 @@
 #include "tests/scenarios/language/generate_scenario.hpp"
 
 #include "scenarios/language/profiles.hpp"
-#include "scenarios/language/quality.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "sim/base/overloaded.hpp"
 #include "tests/scenarios/language/generator.hpp"

@@ -86,11 +86,11 @@ void on_message_to_candidate(Model& at, const Event& event) {
 
 void watch_candidates(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == Trigger::changes_role || event.what == Trigger::changes_term)
+    if (event.is(Trigger::changes_role) || event.is(Trigger::changes_term))
         if (!s.leads()) look_at_election_timer(at, s);
-    if (event.what == Trigger::gets) return on_message_to_candidate(at, event);
-    if (event.what == Trigger::votes && event.record.peer == s.id) return on_own_vote(at, event);
-    if (event.what != Trigger::sends || event.message->kind != MessageKind::pre_vote) return;
+    if (event.is(Trigger::gets)) return on_message_to_candidate(at, event);
+    if (event.is(Trigger::votes) && event.record.peer == s.id) return on_own_vote(at, event);
+    if (!event.is(Trigger::sends) || event.message->kind != MessageKind::pre_vote) return;
     if (s.candidacy.began == at.now()) return;
     if (!at.raft.pre_vote && at.has(Feature::no_pre_vote)) at.count("ignored_pre_vote", s, {true});
     on_timeout(at, s);

@@ -136,10 +136,9 @@ void on_answer_to_client(Model& at, const Event& event) {
 // leader may have sent a read index, the reads only wait for the follower's log, and are exempt.
 void watch_readers(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == Trigger::gets && event.message->kind == MessageKind::other) s.readers.clear();
-    const bool has_other_leader =
-        event.what == Trigger::changes_role && event.record.peer != s.leader;
-    if (!has_other_leader && event.what != Trigger::changes_term) return;
+    if (event.gets_unknown_message()) s.readers.clear();
+    const bool has_other_leader = event.is(Trigger::changes_role) && event.record.peer != s.leader;
+    if (!has_other_leader && !event.is(Trigger::changes_term)) return;
     for (const NodeId client : s.readers)
         at.expect("abandoned_reads", s, at.in_time,
                   [&s, leader = s.leader, is_answered = answer_test(at, client)] {
@@ -152,16 +151,15 @@ void watch_readers(Model& at, const Event& event) {
 
 void watch_clients(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == Trigger::gets_request) return on_request(at, event);
-    if (event.what == Trigger::answers_client) return on_answer_to_client(at, event);
+    if (event.is(Trigger::gets_request)) return on_request(at, event);
+    if (event.is(Trigger::answers_client)) return on_answer_to_client(at, event);
     if (!s.readers.empty()) watch_readers(at, event);
     // A message of an unknown kind may be a read that a follower has forwarded.
-    if (event.what == Trigger::gets && event.message->kind == MessageKind::other)
-        s.leading.had_reads = Time::never();
+    if (event.gets_unknown_message()) s.leading.had_reads = Time::never();
     if (!s.leads() || s.leading.reads.empty()) return;
-    if (event.what == Trigger::gets && s.peer(event.record.peer).heard == at.now())
+    if (event.is(Trigger::gets) && s.peer(event.record.peer).heard == at.now())
         on_confirmation(at, s);
-    if (event.what != Trigger::changes_role || Role{event.record.label} == Role::leader) return;
+    if (!event.is(Trigger::changes_role) || Role{event.record.label} == Role::leader) return;
     for (const LeaderState::Read& read : s.leading.reads)
         at.expect("abandoned_reads", s, at.in_time, answer_test(at, read.client));
 }

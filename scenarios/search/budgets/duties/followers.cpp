@@ -50,12 +50,12 @@ void compare_logs(const Server& follower, const Server& leader, Message& rejecti
 void watch_followers(Model& at, const Event& event) {
     const Server& s = event.server;
     Message* m = event.message;
-    if (event.what == Trigger::gets && event.is_prompt && m->replicates() && m->term >= s.term)
+    if (event.is(Trigger::gets) && event.is_prompt && m->replicates() && m->term >= s.term)
         on_replication(at, event);
-    if (event.what == Trigger::sends && m->answer == Message::Answer::no && m->request != nullptr &&
+    if (event.is(Trigger::sends) && m->answer == Message::Answer::no && m->request != nullptr &&
         m->request->prev != 0 && m->request->term == m->term)
         compare_logs(s, at[event.record.peer], *m);
-    if (event.what == Trigger::writes)
+    if (event.is(Trigger::writes))
         at.expect("unsynced_writes", s, at.at_once,
                   [&s, file = event.record.label] { return !s.is_dirty.at(file); });
 }

@@ -71,13 +71,13 @@ void expect_role(Model& at, const Server& s, const Message& sent) {
 
 void watch_labels(Model& at, const Event& event) {
     const Server& s = event.server;
-    if (event.what == Trigger::sends) {
+    if (event.is(Trigger::sends)) {
         if (event.message->has_details)
             at.count("wrong_labels", s, {is_mislabeled(s, *event.message)});
         if (event.message->asks_for_vote()) expect_role(at, s, *event.message);
     }
-    if (event.what == Trigger::gets && event.is_prompt) expect_status_after_message(at, event);
-    if (event.what == Trigger::changes_members && s.role == Role::learner)
+    if (event.is(Trigger::gets) && event.is_prompt) expect_status_after_message(at, event);
+    if (event.is(Trigger::changes_members) && s.role == Role::learner)
         at.expect("wrong_status", s, at.at_once,
                   [&s] { return s.role != Role::learner || !s.is_voter(); });
 }

@@ -172,19 +172,18 @@ void on_step_down(Model& at, const Server& s) {
 
 void watch_leaders(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == Trigger::changes_role &&
-        s.leads() != (Role{event.record.label} == Role::leader))
+    if (event.is(Trigger::changes_role) && s.leads() != (Role{event.record.label} == Role::leader))
         return s.leads() ? on_step_down(at, s) : on_elected(at, s);
     if (!s.leads()) return;
-    if (event.what == Trigger::appends || event.what == Trigger::changes_members)
+    if (event.is(Trigger::appends) || event.is(Trigger::changes_members))
         for (const NodeId id : s.others())
-            if (event.what == Trigger::appends || event.members.members().contains(id))
+            if (event.is(Trigger::appends) || event.members.members().contains(id))
                 expect_entries(at, s, s.peer(id), event.record.a);
-    if (event.what != Trigger::gets && event.what != Trigger::sends) return;
+    if (!event.is(Trigger::gets) && !event.is(Trigger::sends)) return;
     if (!s.others().contains(event.record.peer)) return;
     Peer& peer = s.peer(event.record.peer);
     const Message& m = *event.message;
-    if (event.what == Trigger::gets) return on_answer_to_leader(at, event, peer);
+    if (event.is(Trigger::gets)) return on_answer_to_leader(at, event, peer);
     if (m.kind == MessageKind::append_entries) return on_append_sent(at, event, peer);
     if (m.kind != MessageKind::install_snapshot && m.kind != MessageKind::other) return;
     peer.last_data = peer.went_back = at.seq();

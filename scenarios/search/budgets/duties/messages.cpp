@@ -47,7 +47,7 @@ Event Model::read(Trigger what, const sim::Record& record, sim::Details details)
 void Model::read_sent(Event& event, sim::Details details) {
     const sim::Record& record = event.record;
     const Server& s = event.server;
-    Message& m = event.what == Trigger::sends ? messages_.emplace_back() : to_client_ = {};
+    Message& m = event.is(Trigger::sends) ? messages_.emplace_back() : to_client_ = {};
     event.message = &m;
     m.seq = seq_;
     m.sent = now_;
@@ -66,7 +66,7 @@ void Model::read_sent(Event& event, sim::Details details) {
     has_seen_fetch_ = has_seen_fetch_ || is_fetch;
     m.has_details = !details.is_empty() && !is_fetch;
     for (const sim::Detail& detail : details) read_detail(detail, m);
-    if (event.what != Trigger::sends) return;
+    if (!event.is(Trigger::sends)) return;
     if (by_seq_.size() <= seq_) by_seq_.resize(2 * seq_ + 1);
     by_seq_[seq_] = &m;
     m.previous = s.links[record.peer.value].sent;

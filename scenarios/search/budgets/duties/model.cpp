@@ -105,10 +105,10 @@ void Model::disturb_slow_servers() {
 
 void Model::follow(const Event& event) {
     Server& s = event.server;
-    if (event.what == Trigger::nothing) return;
-    if (event.what == Trigger::sends) return follow_sent(event);
-    if (event.what == Trigger::gets) return follow_delivered(event);
-    if (event.what == Trigger::answers_client) s.sent = answers_[event.record.peer.value] = seq_;
+    if (event.is(Trigger::nothing)) return;
+    if (event.is(Trigger::sends)) return follow_sent(event);
+    if (event.is(Trigger::gets)) return follow_delivered(event);
+    if (event.is(Trigger::answers_client)) s.sent = answers_[event.record.peer.value] = seq_;
     if (event.record.kind < Kind::first_program_kind) return follow_machine(event.record, s);
     follow_state(event, s);
     follow_log(event.record, s);

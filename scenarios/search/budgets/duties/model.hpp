@@ -43,6 +43,12 @@ struct Event {
     bool is_intact = false;  // the message is neither damaged, nor a copy, nor overtaken
     bool is_prompt = false;  // it is intact, and no save or stall can be blocking the server
     raft::Configuration members{};
+
+    bool is(Trigger trigger) const { return what == trigger; }
+    // Returns true if the server receives a message whose kind the adapter doesn't name.
+    bool gets_unknown_message() const {
+        return is(Trigger::gets) && message->kind == MessageKind::other;
+    }
 };
 
 // One occasion on which a server had a duty. It is bad if the server neglected it.

@@ -107,7 +107,7 @@ void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request
 void watch_requests(Model& at, const Event& event) {
     Server& s = event.server;
     const NodeId peer = event.record.peer;
-    if (event.what == Trigger::sends) {
+    if (event.is(Trigger::sends)) {
         const MessageKind kind = event.message->kind;
         if (kind == MessageKind::timeout_now) on_timeout_now_sent(at, s, peer);
         if (kind == MessageKind::timeout_now ||
@@ -116,16 +116,14 @@ void watch_requests(Model& at, const Event& event) {
     }
     if (!s.leads()) return;
     // A message of an unknown kind may be a forwarded request for a transfer.
-    if (event.what == Trigger::gets && event.message->kind == MessageKind::other &&
-        at.has(Feature::transfers))
+    if (event.gets_unknown_message() && at.has(Feature::transfers))
         s.leading.asked_to_transfer = at.now();
-    if (event.what == Trigger::changes_members) on_members_changed(at, event);
+    if (event.is(Trigger::changes_members)) on_members_changed(at, event);
     if (s.leading.transfer_began == long_ago || !is_transferring(at, s)) return;
-    if (event.what == Trigger::gets && event.is_prompt && peer == s.leading.successor &&
+    if (event.is(Trigger::gets) && event.is_prompt && peer == s.leading.successor &&
         s.peer(peer).advanced == at.seq())
         expect_handover(at, s);
-    if (event.what == Trigger::gets_request && event.is_prompt &&
-        at.read_of(peer) != event.record.op)
+    if (event.is(Trigger::gets_request) && event.is_prompt && at.read_of(peer) != event.record.op)
         expect_no_entry(at, s);
 }
 

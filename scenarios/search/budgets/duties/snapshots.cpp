@@ -114,7 +114,7 @@ void on_chunk_reply_sent(Model& at, const Event& event) {
 
 void watch_transfer(Model& at, const Event& event, Peer& peer) {
     const Message& m = *event.message;
-    if (event.what == Trigger::gets) {
+    if (event.is(Trigger::gets)) {
         if (event.is_prompt && m.kind == MessageKind::install_snapshot_reply && m.has_details)
             on_chunk_answered(at, event, peer);
     } else if (m.kind == MessageKind::install_snapshot) {
@@ -136,20 +136,20 @@ void expect_snapshot(Model& at, const Server& s, Number committed) {
 
 void watch_snapshots(Model& at, const Event& event) {
     Server& s = event.server;
-    if (event.what == Trigger::takes_snapshot) return on_snapshot_taken(at, event);
-    if (event.what == Trigger::commits) return expect_snapshot(at, s, event.record.a);
-    if (event.what == Trigger::saves && event.record.cause == s.snapshot_step &&
+    if (event.is(Trigger::takes_snapshot)) return on_snapshot_taken(at, event);
+    if (event.is(Trigger::commits)) return expect_snapshot(at, s, event.record.a);
+    if (event.is(Trigger::saves) && event.record.cause == s.snapshot_step &&
         s.saved_snapshot < s.snapshot) {
         s.saved_snapshot = s.snapshot;
         at.count("late_snapshots", s);
     }
-    if (event.what != Trigger::sends && event.what != Trigger::gets) return;
+    if (!event.is(Trigger::sends) && !event.is(Trigger::gets)) return;
     const Message& m = *event.message;
     if (s.leads() && m.term == s.term && s.others().contains(event.record.peer))
         watch_transfer(at, event, s.peer(event.record.peer));
-    if (event.what == Trigger::sends && m.kind == MessageKind::install_snapshot_reply)
+    if (event.is(Trigger::sends) && m.kind == MessageKind::install_snapshot_reply)
         on_chunk_reply_sent(at, event);
-    if (event.what != Trigger::gets || m.kind != MessageKind::install_snapshot) return;
+    if (!event.is(Trigger::gets) || m.kind != MessageKind::install_snapshot) return;
     // Forget the download after its last chunk or for another snapshot. A follower may also start
     // over when it gets the first chunk again.
     if (!is_same_snapshot(s.download.chunk, m) || s.download.chunk->end == m.size || m.offset == 0)

@@ -92,13 +92,13 @@ void on_other_term(Model& at, const Event& event) {
 void watch_voters(Model& at, const Event& event) {
     const Server& s = event.server;
     const Message* m = event.message;
-    if (event.what == Trigger::gets) {
+    if (event.is(Trigger::gets)) {
         if (m->asks_for_vote()) on_vote_request(at, event);
         if (event.is_prompt && m->term != s.term) on_other_term(at, event);
-    } else if (event.what == Trigger::sends) {
+    } else if (event.is(Trigger::sends)) {
         if (m->kind == MessageKind::pre_vote_reply && m->request != nullptr)
             on_pre_vote_reply(at, event);
-    } else if (event.what == Trigger::changes_term) {
+    } else if (event.is(Trigger::changes_term)) {
         const Message* cause = s.cause_of(event.record);
         // If n1 is in term 5 and says so in its request, n2 only catches up by entering term 5.
         if (cause != nullptr && cause->kind == MessageKind::pre_vote &&
