@@ -76,7 +76,7 @@ void tapped_send(ww_harness* tapped, const ww_message* given) {
     const ww_message message = raft::guest::complete(*given);
     TappedMessage& sent =
         server.owner->sent[key_of_message(server.id.value, message.to, message.data)];
-    sent = {sent_words(message), message.text == nullptr ? "" : message.text};
+    sent = {sent_words(message), or_empty(message.text)};
     const std::string when =
         message.after_save == 0 ? "" : fmt::format(" once save {} is on disk", message.after_save);
     server.owner->tell(PartKind::message, server.id,
@@ -122,7 +122,7 @@ void tap_actions(ww_harness& harness) {
         h->serve_read(h, id, index);
     };
     harness.fail = [](ww_harness* h, const char* reason) {
-        h = tell_action(h, change, fmt::format("fail: {}", reason == nullptr ? "" : reason));
+        h = tell_action(h, change, fmt::format("fail: {}", or_empty(reason)));
         h->fail(h, reason);
     };
     harness.crashed = [](ww_harness* h, const ww_crash* crash) {
@@ -149,7 +149,7 @@ void tap_actions(ww_harness& harness) {
         return owner.state = h->state(h, index);
     };
     harness.log = [](ww_harness* h, const char* line) {
-        h = tell_action(h, remark, line == nullptr ? "" : line);
+        h = tell_action(h, remark, or_empty(line));
         h->log(h, line);
     };
     harness.leave = [](ww_harness* h) {
@@ -157,9 +157,7 @@ void tap_actions(ww_harness& harness) {
         h->leave(h);
     };
     harness.stall = [](ww_harness* h, std::uint64_t duration_us, const char* place) {
-        h = tell_action(
-            h, change,
-            fmt::format("stall for {}us: {}", duration_us, place == nullptr ? "" : place));
+        h = tell_action(h, change, fmt::format("stall for {}us: {}", duration_us, or_empty(place)));
         h->stall(h, duration_us, place);
     };
 }
@@ -196,7 +194,7 @@ void tap_files(ww_harness& harness) {
         h->settle(h, id, error);
     };
     harness.halt = [](ww_harness* h, const char* reason) {
-        h = tell_action(h, change, fmt::format("halt: {}", reason == nullptr ? "" : reason));
+        h = tell_action(h, change, fmt::format("halt: {}", or_empty(reason)));
         h->halt(h, reason);
     };
     harness.loaded = pass_on<&ww_harness::loaded>;

@@ -237,10 +237,9 @@ std::string file_words(const ww_file_change& change, std::string_view found_as) 
     const std::uint32_t kind = change.kind - WW_CREATE_FILE;
     std::string text =
         fmt::format(fmt::runtime(kind < forms.size() ? forms[kind] : "use file {file}"),
-                    fmt::arg("name", change.name == nullptr ? "" : change.name),
-                    fmt::arg("to", change.new_name == nullptr ? "" : change.new_name),
-                    fmt::arg("file", change.file), fmt::arg("at", change.offset),
-                    fmt::arg("bytes", change.data.size));
+                    fmt::arg("name", or_empty(change.name)),
+                    fmt::arg("to", or_empty(change.new_name)), fmt::arg("file", change.file),
+                    fmt::arg("at", change.offset), fmt::arg("bytes", change.data.size));
     if (change.id != 0) text += fmt::format(", as sync {}", change.id);
     if (change.error == 0) return text;
     if (!found_as.empty()) text += fmt::format(" (found as '{}')", found_as);
@@ -265,7 +264,7 @@ std::string own_answer_words(const ww_answer& answer) {
 std::string observation_words(const ww_observation& seen) {
     std::string text =
         fmt::format("observe {}position {} of '{}'", seen.is_progress != 0 ? "progress up to " : "",
-                    seen.position, seen.sequence == nullptr ? "" : seen.sequence);
+                    seen.position, or_empty(seen.sequence));
     if (seen.subscriber != 0) text += fmt::format(", for subscriber {}", seen.subscriber);
     return seen.data.size == 0 ? text : text + ": " + field_text(seen.data);
 }
@@ -273,7 +272,7 @@ std::string observation_words(const ww_observation& seen) {
 std::string crash_words(const ww_crash& crash) {
     std::string text = "crash";
     for (const char* part : {crash.kind, crash.message})
-        if (part != nullptr && *part != '\0') text += fmt::format(": {}", part);
+        if (*or_empty(part) != '\0') text += fmt::format(": {}", part);
     return text;
 }
 

@@ -9,6 +9,11 @@
 
 namespace whitewater::scenarios {
 
+// Returns the C string, or "" for null.
+inline const char* or_empty(const char* text) {
+    return text == nullptr ? "" : text;
+}
+
 // Describes how a server starts: its members, and the term, vote, and entries on its disk.
 std::string start_words(const ww_start& from);
 // Describes an input, such as "tick". For a message, it returns only "receives from n2: ", and the

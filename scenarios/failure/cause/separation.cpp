@@ -15,13 +15,6 @@ bool has_id(const RunResult& result, const std::string& id) {
                        [&id](const Finding& each) { return each.id == id; });
 }
 
-// Returns the run with the findings of this ID excused. Their consequences stay, because only a
-// repetition can identify those.
-ObservedRun without_id(ObservedRun run, const std::string& id) {
-    ignore_known(run.result, {id});
-    return run;
-}
-
 // Returns true if repeating the run could reveal more. `rest` is its result with the latest symptom
 // excused. If no finding is left, only Reach::whole_run looks further. If the excused finding ended
 // the run, a repetition would end there, too.
@@ -104,7 +97,9 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
         if (was_interrupted(now.result) || !known.insert(symptom).second) break;
 
         events = std::min(events, events_to_repeat(now.result, reach));
-        ObservedRun next = without_id(now, symptom);
+        // This excuses only the symptom itself. It takes a repetition to identify its consequences.
+        ObservedRun next = now;
+        ignore_known(next.result, {symptom});
         if (repeat && is_worth_repeating(next.result, reach))
             next = repeated(repeat, known, events);
         for (const std::size_t position : outranked) failures[position].behind.insert(symptom);

@@ -33,8 +33,6 @@ class EachMember final : public ServiceCheck {
         return is_late;
     }
 
-    Time wakes_at() const override { return Time::never(); }
-
   private:
     void ask() {
         kv::Task task;

@@ -48,8 +48,6 @@ class ReadBack final : public ServiceCheck {
         return false;
     }
 
-    Time wakes_at() const override { return Time::never(); }
-
   private:
     kv::Cluster& cluster_;
     Duration timeout_;

@@ -33,7 +33,7 @@ class ServiceCheck {
     // event, and at least once per heartbeat.
     virtual bool advance() = 0;
     // Returns a time at which advance() must be called even if no event happens before.
-    virtual Time wakes_at() const = 0;
+    virtual Time wakes_at() const { return Time::never(); }
 
     // Continues the check after the judge has excused its failure. Returns false if nothing is left
     // to do.
