@@ -8,9 +8,10 @@ namespace whitewater::scenarios {
 
 MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     const MustViolate& must = *scenario.setup.must;
-    const auto may_be_first = [&must](std::string_view name) {
-        return std::find(must.alternatives.begin(), must.alternatives.end(), name) !=
-               must.alternatives.end();
+    // Judges a run whose first violation is another one than the expected.
+    const auto judge_other = [&allowed = must.alternatives](std::string_view name) {
+        const bool is_allowed = std::count(allowed.begin(), allowed.end(), name) > 0;
+        return is_allowed ? MustResult::inconclusive : MustResult::unexpected;
     };
     std::vector<Finding> findings;
     for (const Finding& each : result.findings) {
@@ -24,20 +25,17 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
         const Finding& first = findings.front();
         if (first.id == must.property || name_of(first.verdict) == must.property)
             return MustResult::expected;
-        return may_be_first(first.name) || may_be_first(name_of(first.verdict))
-                   ? MustResult::inconclusive
-                   : MustResult::unexpected;
+        if (judge_other(first.name) == MustResult::inconclusive) return MustResult::inconclusive;
+        return judge_other(name_of(first.verdict));
     }
     const bool wants_property = is_property(*raft::check_named(must.property));
     // A broken rule usually leads to a broken property, so rules count only if `must` names a rule.
     for (const Finding& finding : findings) {
         const std::optional<raft::Check> check = raft::check_named(finding.name);
-        if (!check.has_value())
-            return may_be_first(name_of(finding.verdict)) ? MustResult::inconclusive
-                                                          : MustResult::unexpected;
+        if (!check.has_value()) return judge_other(name_of(finding.verdict));
         if (is_property(*check) != wants_property) continue;
         if (finding.name == must.property) return MustResult::expected;
-        return may_be_first(finding.name) ? MustResult::inconclusive : MustResult::unexpected;
+        return judge_other(finding.name);
     }
     return MustResult::inconclusive;
 }

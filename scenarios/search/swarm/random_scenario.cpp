@@ -26,6 +26,10 @@ std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
     return base;
 }
 
+bool supports(const Swarm& swarm, Feature feature) {
+    return !swarm.missing.contains(feature);
+}
+
 // Marks the setting as fixed, so that random_setup() leaves it alone. Returns true if it wasn't
 // fixed before, in which case the caller may choose its value.
 bool claim(Swarm& swarm, Setting setting) {
@@ -76,14 +80,13 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
 // which have too few steps for one feature to hide the bug of another.
 Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
     if (base.machines() + 7 <= max_nodes) {
-        if (has(Feature::learners) && claim(swarm, Setting::learners))
+        if (supports(swarm, Feature::learners) && claim(swarm, Setting::learners))
             base.learners = draws["learners"].between(0, 1);
-        if (has(Feature::membership) && claim(swarm, Setting::spares))
+        if (supports(swarm, Feature::membership) && claim(swarm, Setting::spares))
             base.spares = draws["spares"].between(0, 1);
     }
-    if (has(Feature::snapshots) && claim(swarm, Setting::raft_keep))
+    if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -95,7 +98,7 @@ Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t s
 // Returns a short game. A quarter of them have one or two voters, because libraries have shortcuts
 // for one voter, and two voters need each other for everything.
 Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
-    if (draws["few voters"].one_in(4) && !swarm.missing.contains(Feature::two_voters) &&
+    if (draws["few voters"].one_in(4) && supports(swarm, Feature::two_voters) &&
         claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
     Script script = script_with_all_features(draws, swarm, seed);
@@ -109,11 +112,10 @@ Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t see
     Setup& base = swarm.base.setup;
     if (claim(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
     // A leader with two learners has three of five members, which a Raft may take for a quorum.
-    if (draws["two learners"].one_in(6) && !swarm.missing.contains(Feature::learners) &&
-        base.nodes == 3 && claim(swarm, Setting::learners))
+    if (draws["two learners"].one_in(6) && supports(swarm, Feature::learners) && base.nodes == 3 &&
+        claim(swarm, Setting::learners))
         base.learners = 2;
-    if (!swarm.missing.contains(Feature::follower_reads) &&
-        claim(swarm, Setting::raft_follower_reads))
+    if (supports(swarm, Feature::follower_reads) && claim(swarm, Setting::raft_follower_reads))
         base.raft.follower_reads = draws["follower reads"].one_in(2);
     swarm.fixed.insert(Setting::liveness);
     Script script = script_with_all_features(draws, swarm, seed);
@@ -130,7 +132,7 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
         {Setting::learners, Setting::spares, Setting::raft_chunk, Setting::liveness});
     if (swarm.fixed.contains(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
-    if (!swarm.missing.contains(Feature::snapshots) && claim(swarm, Setting::raft_keep))
+    if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -143,17 +145,16 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
 // other code paths, and has no peer to repair what it loses.
 Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    const auto has = [&](Feature feature) { return !swarm.missing.contains(feature); };
     if (claim(swarm, Setting::nodes))
-        base.nodes = has(Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
+        base.nodes = supports(swarm, Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
     if (claim(swarm, Setting::clients)) base.clients = 3;
-    if (claim(swarm, Setting::spares) && has(Feature::membership) && draws["spare"].one_in(5) &&
-        base.machines() < max_nodes)
+    if (claim(swarm, Setting::spares) && supports(swarm, Feature::membership) &&
+        draws["spare"].one_in(5) && base.machines() < max_nodes)
         base.spares = 1;
     swarm.fixed.insert({Setting::learners, Setting::raft_chunk, Setting::liveness});
     if (!claim(swarm, Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
-    if (has(Feature::snapshots)) {
+    if (supports(swarm, Feature::snapshots)) {
         base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
         if (claim(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
     }
