@@ -125,11 +125,7 @@ void Script::hurry(NodeId id) {
     if (!has_leases()) add("clock {} +{}", name_of(id), to_text(timeout() * 2));
 }
 
-void Script::write(NodeId via, Answer answer) {
-    write_padded(via, answer, 0);
-}
-
-void Script::write_padded(NodeId via, Answer answer, std::uint32_t size) {
+void Script::write(NodeId via, Answer answer, std::uint32_t size) {
     operate(fmt::format("put x {:x>{}}", first_client_ * 100 + operations_, size), via, answer);
 }
 

@@ -97,9 +97,8 @@ class Script {
     // Whether the script waits for a client's answer. With `via` = nobody, the client asks the
     // latest leader.
     enum class Answer : std::uint8_t { awaited, ignored };
-    void write(NodeId via, Answer answer);
-    // Pads the value to `size` bytes.
-    void write_padded(NodeId via, Answer answer, std::uint32_t size);
+    // Adds a `put` whose value is padded to at least `size` bytes.
+    void write(NodeId via, Answer answer, std::uint32_t size = 0);
     void read(NodeId via, Answer answer);
 
     Position position;

@@ -195,7 +195,7 @@ class StoreRound {
         for (std::uint32_t i = 0; i < count; ++i) {
             const bool is_large = script_.tries("large values", 2);
             const std::uint32_t most = script_.draw().any_of({1'000U, 5'000U});
-            script_.write_padded(via, answer, is_large ? script_.draw().between(300, most) : 0);
+            script_.write(via, answer, is_large ? script_.draw().between(300, most) : 0);
         }
     }
 
