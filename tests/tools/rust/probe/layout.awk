@@ -12,7 +12,7 @@ function same(c, rust) {
 }
 
 BEGIN {
-    print "pub struct Quorum; fn width<T, F>(_: fn(&T) -> &F) -> usize { size_of::<F>() }"
+    print "fn width<T, F>(_: fn(&T) -> &F) -> usize { size_of::<F>() }"
     print "fn main() {"
     same("WW_HEADER_VERSION", "HEADER_VERSION")
     renamed["OTHER"] = "OTHER_MESSAGE"

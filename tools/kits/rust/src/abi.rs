@@ -4,6 +4,9 @@ use std::ffi::{CString, c_char, c_void};
 
 pub const HEADER_VERSION: u32 = 8;
 
+/// Names a client's proposal, read, or request.
+pub type RequestId = u64;
+
 /// Returns the value for the field `struct_size`.
 pub const fn size<T>() -> u32 {
     size_of::<T>() as u32
@@ -263,6 +266,18 @@ pub struct Switch {
     pub values: *const c_char,
 }
 
+/// The sizes of the quorums for one number of voters.
+#[derive(Clone, Copy, Debug)]
+#[repr(C)]
+pub struct Quorum {
+    /// The number of voters.
+    pub voters: u32,
+    /// The votes that a candidate needs.
+    pub to_elect: u32,
+    /// The copies that an entry needs.
+    pub to_commit: u32,
+}
+
 #[repr(C)]
 pub struct Raft<S> {
     pub struct_size: u32,
@@ -281,7 +296,7 @@ pub struct Raft<S> {
     pub min_heartbeat_interval_ms: u32,
     pub options: *const Switch,
     pub option_count: u32,
-    pub quorums: *const crate::Quorum,
+    pub quorums: *const Quorum,
     pub quorum_count: u32,
     pub stacks: extern "C" fn(&mut S) -> *const c_char,
     pub files_option: *const c_char,

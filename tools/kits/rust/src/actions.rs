@@ -1,10 +1,9 @@
-//! The actions of a server, apart from saving and sending.
+//! The functions that an adapter calls, apart from those for saving and sending.
 
 use std::fmt::Display;
 use std::time::Duration;
 
-use crate::RequestId;
-use crate::abi::{self, Bytes};
+use crate::abi::{self, Bytes, RequestId};
 use crate::node::{self, act, act_on};
 
 /// Applies a committed command to Whitewater's state machine, which answers its client. Apply each
@@ -55,8 +54,7 @@ pub fn restore(index: u64, state: &[u8]) {
 pub fn fail(reason: impl Display) {
     let reason = abi::text(&reason.to_string());
     // SAFETY: The reason outlives the call.
-    act(|h| unsafe { ((*h).fail)(h, reason.as_ptr()) });
-    node::with(|node| node.has_ended.set(true));
+    node::with(|node| node.end_with(|h| unsafe { ((*h).fail)(h, reason.as_ptr()) }));
 }
 
 /// Says that this server has seen all first members join. With
@@ -69,8 +67,7 @@ pub fn formed() {
 /// Ends the server's process, because it has left the cluster or has shut down. That is no finding.
 pub fn leave() {
     // SAFETY: There is no other argument.
-    act(|h| unsafe { ((*h).leave)(h) });
-    node::with(|node| node.has_ended.set(true));
+    node::with(|node| node.end_with(|h| unsafe { ((*h).leave)(h) }));
 }
 
 /// Returns true if somebody will read log lines and the text of messages. That is false during a
@@ -91,4 +88,15 @@ pub fn log(line: impl Display) {
         // SAFETY: The line outlives the call.
         act_on(line.as_bytes(), |h| unsafe { ((*h).log)(h, line.as_ptr()) });
     }
+}
+
+/// Returns 64 random bits. If you have `rand`, you can use that instead: it follows the seed, too.
+pub fn random() -> u64 {
+    node::with(|node| node.random.next())
+}
+
+/// Returns a random duration that is at least `shortest`, and at most `longest`.
+pub fn random_between(shortest: Duration, longest: Duration) -> Duration {
+    let range = longest.saturating_sub(shortest).as_micros().try_into().unwrap_or(u64::MAX);
+    shortest + Duration::from_micros(node::with(|node| node.random.below(range)))
 }

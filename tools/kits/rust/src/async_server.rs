@@ -4,9 +4,14 @@ use std::cell::OnceCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use crate::description::{Raft, Supports};
+use crate::event::Event;
 use crate::node::{self, Node};
-use crate::task::Origin;
-use crate::{Event, Raft, Role, Server, Start, Status, Supports, calls, disk};
+use crate::server::Server;
+use crate::start::Start;
+use crate::status::{Role, Status, report};
+use crate::task::waits::Origin;
+use crate::{abi, calls, disk};
 
 /// One start of one server of a Raft that has [tasks](crate::task).
 ///
@@ -88,17 +93,14 @@ impl<S: AsyncServer> Server for Async<S> {
             node.is_async.set(true);
             // The server has no status yet, so the checks must not see it wait for its disk.
             node.disk.borrow_mut().blocks = true;
-            node.executor.spawn(
-                Origin::Kit("start"),
-                Box::pin(async move {
-                    let started = S::start(&start).await;
-                    server.get_or_init(|| started);
-                    node::with(|node| {
-                        node.disk.borrow_mut().blocks = false;
-                        node.executor.interruptions.allow();
-                    });
-                }),
-            );
+            node.executor.spawn(Origin::Kit("start"), async move {
+                let started = S::start(&start).await;
+                server.get_or_init(|| started);
+                node::with(|node| {
+                    node.disk.borrow_mut().blocks = false;
+                    node.executor.interruptions.allow();
+                });
+            });
             this.run_until_idle(node);
         });
         this
@@ -128,11 +130,9 @@ impl<S: AsyncServer> Async<S> {
         node.executor.begin_event(now);
         let mut has_changed = false;
         while !node.has_ended.get() {
-            let Some(task) = self.spawn_handler(node).or_else(|| node.executor.choose(node)) else {
-                break;
-            };
+            let Some(task) = self.spawn_handler(node).or_else(|| choose_task(node)) else { break };
             if has_changed {
-                crate::report(&self.status);
+                report(&self.status);
             }
             node.executor.poll(task, now);
             has_changed = self.update_status();
@@ -143,7 +143,7 @@ impl<S: AsyncServer> Async<S> {
         self.server.get()?;
         let (event, server) = (self.inbox.pop_front()?, self.server.clone());
         let handler = async move { server.get().expect("it has started").handle(event).await };
-        Some(node.executor.insert(Origin::Kit("handle"), Box::pin(handler)))
+        Some(node.executor.insert(Origin::Kit("handle"), handler))
     }
 
     /// Returns true if the status has changed in a way whose order matters.
@@ -168,4 +168,13 @@ impl<S: AsyncServer> Async<S> {
         }
         order(&self.status) != before
     }
+}
+
+/// Returns the slot of the task to poll next, and tells the harness of each task that stalls.
+fn choose_task(node: &Node) -> Option<usize> {
+    node.executor.choose(&node.clock, |task, us| {
+        let place = abi::text(&if node.is_recorded { task.place() } else { String::new() });
+        // SAFETY: The place outlives the call.
+        node::act(|h| unsafe { ((*h).stall)(h, us, place.as_ptr()) });
+    })
 }

@@ -1,55 +1,13 @@
 //! Requests and replies on top of messages, which can be lost, late, or doubled.
 
-use std::collections::BTreeMap;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
+use crate::event::Event;
+use crate::message::{CallId, Message, ONE_WAY, REQUEST, Reply};
 use crate::node::{self, Node};
 use crate::sync::oneshot;
-use crate::task::Wait;
-use crate::{Event, Message};
-
-// The last byte of an async server's message. A request and a reply have a `CallId` before it.
-const ONE_WAY: u8 = 0;
-const REQUEST: u8 = 1;
-const REPLY: u8 = 2;
-
-#[derive(Clone, Copy, Debug)]
-struct CallId {
-    /// The start of the caller, so that a later start doesn't take the reply for its own.
-    incarnation: u64,
-    number: u64,
-}
-
-impl CallId {
-    fn append(self, data: &mut Vec<u8>, mark: u8) {
-        data.reserve_exact(17);
-        data.extend(self.number.to_le_bytes());
-        data.extend(self.incarnation.to_le_bytes());
-        data.push(mark);
-    }
-
-    fn remove(data: &mut Vec<u8>) -> Option<Self> {
-        let mut pop = || {
-            let number = u64::from_le_bytes(*data.last_chunk()?);
-            data.truncate(data.len() - 8);
-            Some(number)
-        };
-        Some(Self { incarnation: pop()?, number: pop()? })
-    }
-}
-
-#[derive(Default)]
-pub(crate) struct Calls {
-    count: u64,
-    open: BTreeMap<u64, oneshot::Sender<Vec<u8>>>,
-    /// One bit for each request that has arrived, by caller, incarnation, and number / 64.
-    arrived: BTreeMap<[u64; 3], u64>,
-}
-
-pub(crate) fn mark_as_one_way(message: &mut Message) {
-    message.data.push(ONE_WAY);
-}
+use crate::task::waits::Wait;
 
 /// Returns the event for the adapter, or `None` for a reply or the second copy of a request.
 pub(crate) fn receive(node: &Node, from: u64, mut data: Vec<u8>) -> Option<Event> {
@@ -63,8 +21,8 @@ pub(crate) fn receive(node: &Node, from: u64, mut data: Vec<u8>) -> Option<Event
         let is_new = std::mem::replace(bits, *bits | 1 << (id.number % 64)) != *bits;
         return is_new.then_some(Event::Call { from, data, reply: Reply { to: from, id } });
     }
-    if id.incarnation == node.start.incarnation {
-        calls.open.remove(&id.number)?.send(data).ok()?;
+    if id.incarnation == node.incarnation {
+        calls.open.remove(&id.number)?(data);
     }
     None
 }
@@ -90,10 +48,10 @@ pub fn call(to: u64, mut request: Message) -> Call {
         node.require_async("use `call`; use `send`");
         let calls = &mut *node.calls.borrow_mut();
         calls.count += 1;
-        let id = CallId { incarnation: node.start.incarnation, number: calls.count };
-        calls.open.insert(id.number, sender);
+        let id = CallId { incarnation: node.incarnation, number: calls.count };
+        calls.open.insert(id.number, Box::new(|data| drop(sender.send(data))));
         id.append(&mut request.data, REQUEST);
-        request.transmit(node, to, 0);
+        request.transmit(to, 0);
         Call { number: id.number, reply }
     })
 }
@@ -117,20 +75,5 @@ impl Future for Call {
 impl Drop for Call {
     fn drop(&mut self) {
         node::try_with(|node| node.calls.borrow_mut().open.remove(&self.number));
-    }
-}
-
-/// The way back to a caller. If you drop it, the caller hears nothing.
-#[derive(Debug)]
-pub struct Reply {
-    to: u64,
-    id: CallId,
-}
-
-impl Reply {
-    /// Sends the reply.
-    pub fn send(self, mut message: Message) {
-        self.id.append(&mut message.data, REPLY);
-        node::with(|node| message.transmit(node, self.to, 0));
     }
 }

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use crate::Member;
+use crate::abi::Quorum;
 use crate::disk::Entry;
+use crate::status::Member;
 
 /// The library under test. The header `whitewater.h` explains each part.
 ///
@@ -71,18 +72,6 @@ pub struct Switch {
     pub name: &'static str,
     /// The values, of which the first is the default.
     pub values: &'static [&'static str],
-}
-
-/// The sizes of the quorums for one number of voters.
-#[derive(Clone, Copy, Debug)]
-#[repr(C)]
-pub struct Quorum {
-    /// The number of voters.
-    pub voters: u32,
-    /// The votes that a candidate needs.
-    pub to_elect: u32,
-    /// The copies that an entry needs.
-    pub to_commit: u32,
 }
 
 /// Returns the number that stands for a term with [`Supports::PAIRED_TERMS`], also in entries.

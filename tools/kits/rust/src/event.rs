@@ -1,10 +1,10 @@
 //! The things that happen to a server.
 
+use crate::abi::{self, RequestId};
 use crate::disk::SaveId;
-use crate::{Member, Reply, Request, abi};
-
-/// Names a client's proposal, read, or request.
-pub type RequestId = u64;
+use crate::message::Reply;
+use crate::own_state::Request;
+use crate::status::Member;
 
 /// The input of one step. Those from `Read` on come only for features that the adapter declares.
 #[derive(Debug)]

@@ -5,28 +5,16 @@ use std::ffi::{CString, c_char, c_void};
 use std::ptr;
 use std::sync::{LazyLock, Once, OnceLock};
 
+use crate::clock::Clock;
+use crate::description::Raft;
 use crate::disk::Entry;
+use crate::event::Event;
 use crate::node::Node;
 use crate::process::{self, Process};
-use crate::{Event, Member, Raft, Server, Status, abi, bridge, panics};
-
-/// Makes this crate the adapter for a [`Server`]. For an [`AsyncServer`](crate::AsyncServer), write
-/// `export!(Async<Mine>)`.
-///
-/// It also chooses the system's allocator, so another `#[global_allocator]` doesn't compile. That
-/// one would keep its free lists in statics and thread-local variables, which the kit replaces.
-#[macro_export]
-macro_rules! export {
-    ($server:ty) => {
-        #[global_allocator]
-        static WHITEWATER_NEEDS_THE_SYSTEM_ALLOCATOR: ::std::alloc::System = ::std::alloc::System;
-
-        #[unsafe(no_mangle)]
-        extern "C" fn whitewater_raft() -> *const ::std::ffi::c_void {
-            $crate::describe_to_harness::<$server>()
-        }
-    };
-}
+use crate::server::Server;
+use crate::start::Start;
+use crate::status::{Member, Status};
+use crate::{abi, bridge, panics};
 
 /// The description is on the heap, so that it stays when the statics begin afresh.
 static RAFT: LazyLock<Box<OnceLock<Raft>>> = LazyLock::new(Box::default);
@@ -104,23 +92,26 @@ struct Instance<S> {
 
 impl<S: Server> Instance<S> {
     unsafe extern "C" fn start(harness: *mut abi::Harness, from: &abi::Start) -> Box<Self> {
+        let clock = Clock::new(from, raft().fixed_election_timeout);
         let mut this = Box::new(Self {
             process: Process::new(raft()),
             // SAFETY: These are the arguments of the harness.
-            node: unsafe { Node::new(harness, from, raft()) },
+            node: unsafe { Node::new(harness, from, clock) },
             server: None,
             status: Status::default(),
             members: Vec::new(),
             stacks: CString::default(),
         });
-        this.run(from.now_us, |node, server| {
+        // SAFETY: This is the argument of the harness.
+        let start = unsafe { Start::read(from, &raft().options, &this.node.clock) };
+        this.run(from.now_us, |_, server| {
             static ONCE_FOR_THESE_STATICS: Once = Once::new();
             ONCE_FOR_THESE_STATICS.call_once(|| {
                 panics::install_hook();
                 bridge::install();
             });
             bridge::set_levels();
-            *server = Some(S::start(&node.start));
+            *server = Some(S::start(&start));
         });
         this
     }
@@ -131,7 +122,7 @@ impl<S: Server> Instance<S> {
             // SAFETY: This is the argument of the harness.
             let event = unsafe { Event::read(event) };
             if let Event::Saved(save) = event {
-                node.disk.borrow_mut().mark_durable(save);
+                node.disk.borrow_mut().mark_durable(save.0);
             }
             server.as_mut().expect("it has started").step(event);
         });
@@ -157,7 +148,7 @@ impl<S: Server> Instance<S> {
     }
 
     extern "C" fn stacks(&mut self) -> *const c_char {
-        self.stacks = abi::text(&self.node.executor.describe_waits(&self.node));
+        self.stacks = abi::text(&self.node.executor.describe_waits(&self.node.clock));
         self.stacks.as_ptr()
     }
 

@@ -80,6 +80,20 @@
 )))]
 compile_error!("Whitewater needs Linux with glibc, on x86-64 or AArch64");
 
+// The layers, from the bottom up. A file uses only its own layer and those below, and no files form
+// a circle: tests/source/circles checks that. So take a name from its module, not from this file.
+//
+// 1. abi has the C structs of the harness, which is the part of Whitewater that calls an adapter.
+// 2. The parts of one server's state never call the harness: clock, random, shared,
+//    disk/{entry, log, contents}, and task/{waits, interruptions, executor}.
+// 3. node owns those parts, knows which server is running, and guards the calls of the harness.
+// 4. The functions and types for adapters act on the running node: actions, status, sync, the rest
+//    of disk and task, message, description, start, own_state, event, and calls.
+// 5. server is the trait that an adapter implements, and async_server implements it for tasks.
+// 6. process isolates the servers, panics and bridge report panics and log lines, and export gives
+//    the harness its entry points.
+//
+// search stands apart. It runs in `cargo test`, and starts the program.
 mod abi;
 mod actions;
 mod async_server;
@@ -97,42 +111,45 @@ mod panics;
 mod process;
 mod random;
 mod search;
+mod server;
+mod shared;
 mod start;
 mod status;
 pub mod sync;
 pub mod task;
 
+pub use abi::{Quorum, RequestId};
 pub use actions::{
-    apply, apply_delay, fail, formed, is_recorded, leave, log, refuse, restore, serve_read, state,
-    take_snapshot,
+    apply, apply_delay, fail, formed, is_recorded, leave, log, random, random_between, refuse,
+    restore, serve_read, state, take_snapshot,
 };
 pub use async_server::{Async, AsyncServer};
-pub use calls::{Call, Reply, call};
-pub use description::{Needs, Obeys, Quorum, Raft, Requests, Supports, Switch, paired_term};
-pub use event::{Change, Event, RequestId};
+pub use calls::{Call, call};
+pub use description::{Needs, Obeys, Raft, Requests, Supports, Switch, paired_term};
+pub use event::{Change, Event};
 #[doc(hidden)]
 pub use export::describe_to_harness;
-pub use message::{Message, MessageKind, retransmit, send};
+pub use message::{Message, MessageKind, Reply, retransmit, send};
 pub use own_state::{Observation, Outcome, Request, answer, observe};
-pub use random::{random, random_between};
 pub use search::{Search, search};
+pub use server::Server;
 pub use start::Start;
 pub use status::{Member, Role, Status, Suffrage, report};
 
-/// One start of one server of a Raft that runs step by step.
+/// Makes this crate the adapter for a [`Server`]. For an [`AsyncServer`], write
+/// `export!(Async<Mine>)`.
 ///
-/// A crash drops the value. Its destructor runs, but can neither save nor send.
-pub trait Server: Sized + 'static {
-    /// Describes the library. Whitewater fits its search to that. It shouldn't set up anything,
-    /// because statics begin afresh afterwards.
-    fn describe() -> Raft;
+/// It also chooses the system's allocator, so another `#[global_allocator]` doesn't compile. That
+/// one would keep its free lists in statics and thread-local variables, which the kit replaces.
+#[macro_export]
+macro_rules! export {
+    ($server:ty) => {
+        #[global_allocator]
+        static WHITEWATER_NEEDS_THE_SYSTEM_ALLOCATOR: ::std::alloc::System = ::std::alloc::System;
 
-    /// Creates the server from what has survived on its [`disk`].
-    fn start(start: &Start) -> Self;
-
-    /// Passes an event to the library, and does all that the library wants done.
-    fn step(&mut self, event: Event);
-
-    /// Returns the library's state. Whitewater asks after the start and after each step.
-    fn status(&self) -> Status;
+        #[unsafe(no_mangle)]
+        extern "C" fn whitewater_raft() -> *const ::std::ffi::c_void {
+            $crate::describe_to_harness::<$server>()
+        }
+    };
 }

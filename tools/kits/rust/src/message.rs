@@ -1,8 +1,7 @@
-//! Messages between servers.
+//! Messages between servers, and the bytes by which async servers tell requests from replies.
 
 use crate::disk::SaveId;
-use crate::node::{self, Node};
-use crate::{abi, calls};
+use crate::{abi, node};
 
 /// Tells the checks what a message promises.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -76,7 +75,7 @@ impl Message {
         Self { kind, term, data: data.into(), ..Self::default() }
     }
 
-    pub(crate) fn transmit(&self, node: &Node, to: u64, is_retransmission: u32) {
+    pub(crate) fn transmit(&self, to: u64, is_retransmission: u32) {
         let text = self.text.as_deref().map(abi::text);
         let message = abi::Message {
             struct_size: abi::size::<abi::Message>(),
@@ -99,7 +98,7 @@ impl Message {
         };
         let size = self.data.len() + self.text.as_ref().map_or(0, String::len);
         // SAFETY: The data and the text outlive the call.
-        node.act_on(0, size, |h| unsafe { ((*h).send)(h, &message) });
+        node::with(|node| node.act_on(0, size, |h| unsafe { ((*h).send)(h, &message) }));
     }
 }
 
@@ -116,10 +115,53 @@ pub fn retransmit(to: u64, message: Message) {
 }
 
 fn send_one_way(to: u64, mut message: Message, is_retransmission: u32) {
-    node::with(|node| {
-        if node.is_async.get() {
-            calls::mark_as_one_way(&mut message);
-        }
-        message.transmit(node, to, is_retransmission);
-    });
+    if node::with(|node| node.is_async.get()) {
+        message.data.push(ONE_WAY);
+    }
+    message.transmit(to, is_retransmission);
+}
+
+/// The way back to a caller. If you drop it, the caller hears nothing.
+#[derive(Debug)]
+pub struct Reply {
+    pub(crate) to: u64,
+    pub(crate) id: CallId,
+}
+
+impl Reply {
+    /// Sends the reply.
+    pub fn send(self, mut message: Message) {
+        self.id.append(&mut message.data, REPLY);
+        message.transmit(self.to, 0);
+    }
+}
+
+// The last byte of an async server's message. A request and a reply have a `CallId` before it.
+pub(crate) const ONE_WAY: u8 = 0;
+pub(crate) const REQUEST: u8 = 1;
+const REPLY: u8 = 2;
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CallId {
+    /// The start of the caller, so that a later start doesn't take the reply for its own.
+    pub incarnation: u64,
+    pub number: u64,
+}
+
+impl CallId {
+    pub fn append(self, data: &mut Vec<u8>, mark: u8) {
+        data.reserve_exact(17);
+        data.extend(self.number.to_le_bytes());
+        data.extend(self.incarnation.to_le_bytes());
+        data.push(mark);
+    }
+
+    pub fn remove(data: &mut Vec<u8>) -> Option<Self> {
+        let mut pop = || {
+            let number = u64::from_le_bytes(*data.last_chunk()?);
+            data.truncate(data.len() - 8);
+            Some(number)
+        };
+        Some(Self { incarnation: pop()?, number: pop()? })
+    }
 }

@@ -1,14 +1,16 @@
 //! The kit's state for one start of a server, and the way to the one that is running.
 
 use std::cell::{Cell, OnceCell, RefCell};
+use std::collections::BTreeMap;
 use std::ptr;
+use std::task::{Context, Poll, Waker};
 
-use crate::calls::Calls;
+use crate::abi;
 use crate::clock::Clock;
-use crate::disk::Disk;
+use crate::disk::contents::Disk;
 use crate::random::Random;
-use crate::task::Executor;
-use crate::{Raft, Start, abi};
+use crate::task::executor::Executor;
+use crate::task::waits::Wait;
 
 // The harness fails a call that does more than this.
 const MOST_ACTIONS: usize = 1_000_000;
@@ -29,7 +31,9 @@ pub(crate) struct Node {
     pub is_async: Cell<bool>,
     pub is_recorded: bool,
     pub apply_delay_us: Cell<u64>,
-    pub start: Start,
+    pub incarnation: u64,
+    /// The number of servers in the initial configuration.
+    pub initial_members: usize,
     pub clock: Clock,
     pub random: Random,
     pub disk: RefCell<Disk>,
@@ -37,14 +41,24 @@ pub(crate) struct Node {
     pub executor: Executor,
 }
 
+type OnReply = Box<dyn FnOnce(Vec<u8>)>;
+
+/// The requests that a server has sent with `call`, and those that it has received.
+#[derive(Default)]
+pub(crate) struct Calls {
+    /// The number of requests that it has sent.
+    pub count: u64,
+    /// The callbacks of those that still wait for a reply, by their number.
+    pub open: BTreeMap<u64, OnReply>,
+    /// One bit for each request that has arrived, by caller, incarnation, and number / 64.
+    pub arrived: BTreeMap<[u64; 3], u64>,
+}
+
 impl Node {
     /// # Safety
     ///
     /// `harness` and `from` must be the arguments of the harness's current call.
-    pub unsafe fn new(harness: *mut abi::Harness, from: &abi::Start, raft: &Raft) -> Self {
-        let clock = Clock::new(from, raft.fixed_election_timeout);
-        // SAFETY: Both ask what this function asks.
-        let (start, disk) = unsafe { (Start::read(from, &raft.options, &clock), Disk::read(from)) };
+    pub unsafe fn new(harness: *mut abi::Harness, from: &abi::Start, clock: Clock) -> Self {
         Self {
             harness,
             demand: Cell::default(),
@@ -53,10 +67,12 @@ impl Node {
             is_async: Cell::new(false),
             is_recorded: from.is_recorded != 0,
             apply_delay_us: Cell::new(from.apply_delay_us),
-            start,
+            incarnation: from.incarnation,
+            initial_members: from.member_count as usize,
             clock,
             random: Random::new(from.seed),
-            disk: RefCell::new(disk),
+            // SAFETY: That is the caller's promise.
+            disk: RefCell::new(unsafe { Disk::read(from) }),
             calls: RefCell::default(),
             executor: Executor::new(from),
         }
@@ -68,17 +84,15 @@ impl Node {
         RUNNING.set(self);
         if std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).is_err() {
             // The hook has reported a panic already, but `resume_unwind` doesn't call it.
-            crate::fail("the server unwinds without a panic");
+            let reason = c"the server unwinds without a panic";
+            // SAFETY: The reason is static.
+            self.end_with(|h| unsafe { ((*h).fail)(h, reason.as_ptr()) });
         }
         RUNNING.set(ptr::null());
     }
 
-    /// Passes a valid harness to `action`, unless the server has ended.
-    pub fn act<T: Default>(&self, action: impl FnOnce(*mut abi::Harness) -> T) -> T {
-        self.act_on(0, 0, action)
-    }
-
-    /// Like `act`, for an action with data. Each entry or key is an item.
+    /// Passes a valid harness to `action`, unless the server has ended. `items` is the number of
+    /// entries and keys that the action carries, and `bytes` is the size of its data.
     ///
     /// The harness fails a call that exceeds a limit. At twice the limit, it assumes an endless
     /// loop, and throws an exception, which Rust can't catch. So this ends the loop in between.
@@ -97,12 +111,17 @@ impl Node {
         if self.has_ended.get() { T::default() } else { action(self.harness) }
     }
 
+    /// Does the server's last action. Later ones have no effect.
+    pub fn end_with(&self, action: impl FnOnce(*mut abi::Harness)) {
+        self.act_on(0, 0, action);
+        self.has_ended.set(true);
+    }
+
     /// Ends the run because of something that the simulation can't do, so the Raft gets no blame.
     pub fn give_up(&self, sentence: &str) {
         let sentence = abi::text(sentence);
         // SAFETY: The sentence outlives the call.
-        self.act(|h| unsafe { ((*h).unobservable)(h, sentence.as_ptr()) });
-        self.has_ended.set(true);
+        self.end_with(|h| unsafe { ((*h).unobservable)(h, sentence.as_ptr()) });
     }
 
     pub fn require_async(&self, deed: &str) {
@@ -129,11 +148,34 @@ pub(crate) fn with<T>(work: impl FnOnce(&Node) -> T) -> T {
 }
 
 pub(crate) fn act<T: Default>(action: impl FnOnce(*mut abi::Harness) -> T) -> T {
-    with(|node| node.act(action))
+    with(|node| node.act_on(0, 0, action))
 }
 
 pub(crate) fn act_on(bytes: &[u8], action: impl FnOnce(*mut abi::Harness)) {
     with(|node| node.act_on(0, bytes.len(), action));
+}
+
+/// Polls a future of this crate with `attempt`, unless the running task has to yield first.
+pub(crate) fn poll<T>(
+    wait: Wait,
+    context: &Context,
+    attempt: impl FnOnce(&Waker) -> Poll<T>,
+) -> Poll<T> {
+    with(|node| {
+        let interruptions = &node.executor.interruptions;
+        let result = if interruptions.is_turn_over() {
+            context.waker().wake_by_ref();
+            Poll::Pending
+        } else {
+            attempt(context.waker())
+        };
+        match result {
+            _ if !node.is_async.get() => {} // the adapter has an executor of its own
+            Poll::Ready(_) => interruptions.after_ready_future(),
+            Poll::Pending => node.executor.waits.borrow_mut().push(wait),
+        }
+        result
+    })
 }
 
 /// Ends the run because of a mistake in the adapter.

@@ -1,8 +1,8 @@
 //! The requests, answers, and observations of a server that has its own state machine.
 
-use crate::abi::{self, Bytes};
+use crate::abi::{self, Bytes, RequestId};
+use crate::description::Requests;
 use crate::node::act_on;
-use crate::{RequestId, Requests};
 
 /// An operation of a client. It reaches one start of one server, once, so you need no sessions.
 #[derive(Clone, Debug, PartialEq, Eq)]

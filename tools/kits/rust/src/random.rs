@@ -1,9 +1,6 @@
 //! Random numbers from the seed of a start.
 
 use std::cell::Cell;
-use std::time::Duration;
-
-use crate::node;
 
 /// The generator SplitMix64, by Steele, Lea, and Flood.
 #[derive(Default)]
@@ -26,15 +23,4 @@ impl Random {
     pub fn below(&self, limit: u64) -> u64 {
         ((u128::from(self.next()) * u128::from(limit)) >> 64) as u64
     }
-}
-
-/// Returns 64 random bits. If you have `rand`, you can use that instead: it follows the seed, too.
-pub fn random() -> u64 {
-    node::with(|node| node.random.next())
-}
-
-/// Returns a random duration that is at least `shortest`, and at most `longest`.
-pub fn random_between(shortest: Duration, longest: Duration) -> Duration {
-    let range = longest.saturating_sub(shortest).as_micros().try_into().unwrap_or(u64::MAX);
-    shortest + Duration::from_micros(node::with(|node| node.random.below(range)))
 }

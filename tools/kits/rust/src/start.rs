@@ -4,7 +4,9 @@ use std::ffi::CStr;
 use std::time::Duration;
 
 use crate::clock::Clock;
-use crate::{Member, Switch, abi, node};
+use crate::description::Switch;
+use crate::status::Member;
+use crate::{abi, node};
 
 /// The settings of one start of a server. What has survived a crash is on the
 /// [`disk`](crate::disk).

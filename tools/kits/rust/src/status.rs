@@ -103,15 +103,14 @@ pub fn report(status: &Status) {
         let mut members = Vec::new();
         let status = status.written(node, &mut members);
         // SAFETY: The arrays have the right lengths, and outlive the call.
-        node.act(|h| unsafe { ((*h).report_status)(h, &status) });
+        node::act(|h| unsafe { ((*h).report_status)(h, &status) });
     });
 }
 
 impl Status {
     /// Ends the run unless each list has one value for each member, as the harness assumes.
     pub(crate) fn check_lengths(&self, node: &Node) {
-        let members = if self.members.is_empty() { &node.start.members } else { &self.members };
-        let count = members.len();
+        let count = if self.members.is_empty() { node.initial_members } else { self.members.len() };
         for (name, length) in
             [("match_index", self.match_index.len()), ("votes_received", self.votes_received.len())]
         {

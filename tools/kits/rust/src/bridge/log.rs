@@ -2,6 +2,8 @@
 
 use log::{Log, Metadata, Record};
 
+use crate::actions;
+
 struct Logger;
 
 pub fn install() {
@@ -15,7 +17,7 @@ impl Log for Logger {
     }
 
     fn log(&self, record: &Record<'_>) {
-        crate::log(format_args!("{} {}: {}", record.level(), record.target(), record.args()));
+        actions::log(format_args!("{} {}: {}", record.level(), record.target(), record.args()));
     }
 
     fn flush(&self) {}

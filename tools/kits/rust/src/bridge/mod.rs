@@ -2,6 +2,8 @@
 //!
 //! Both are off during a search, so they cost nearly nothing there.
 
+#[cfg(any(feature = "log", feature = "tracing"))]
+mod level;
 #[cfg(feature = "log")]
 mod log;
 #[cfg(feature = "tracing")]
@@ -17,17 +19,7 @@ pub(crate) fn install() {
 /// Switches logging on if the running server is recorded, and else off.
 pub(crate) fn set_levels() {
     #[cfg(feature = "log")]
-    ::log::set_max_level(level().unwrap_or(::log::LevelFilter::Info));
+    ::log::set_max_level(level::level().unwrap_or(::log::LevelFilter::Info));
     #[cfg(feature = "tracing")]
     tracing_core::callsite::rebuild_interest_cache();
-}
-
-/// Returns `None` for the default, which applies unless `RUST_LOG` is the name of a level.
-#[cfg(any(feature = "log", feature = "tracing"))]
-fn level<Filter: std::str::FromStr>() -> Option<Filter> {
-    if crate::is_recorded() {
-        std::env::var("RUST_LOG").ok()?.parse().ok()
-    } else {
-        "off".parse().ok()
-    }
 }

@@ -15,7 +15,7 @@ pub fn install() {
 
 impl Subscriber for Lines {
     fn max_level_hint(&self) -> Option<LevelFilter> {
-        super::level().or(Some(LevelFilter::INFO))
+        super::level::level().or(Some(LevelFilter::INFO))
     }
 
     fn enabled(&self, metadata: &Metadata<'_>) -> bool {
@@ -31,7 +31,7 @@ impl Subscriber for Lines {
                 name => write!(line, " {name}={value:?}"),
             };
         });
-        crate::log(line);
+        crate::actions::log(line);
     }
 
     fn new_span(&self, _: &Attributes<'_>) -> Id {

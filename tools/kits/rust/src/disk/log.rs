@@ -3,7 +3,7 @@
 
 use std::ops::{Bound, RangeBounds};
 
-use super::{Entry, Snapshot};
+use super::entry::{Entry, Snapshot};
 
 #[derive(Default)]
 pub struct Log {

@@ -14,19 +14,18 @@
 //! }
 //! ```
 
+pub(crate) mod contents;
 mod entry;
 mod log;
 mod save;
 
-use std::collections::BTreeMap;
 use std::ops::RangeBounds;
-use std::task::Waker;
 
 pub use entry::{Entry, EntryKind, Snapshot};
 pub use save::{Save, SaveId};
 
-use crate::{abi, node};
-use log::Log;
+use crate::node;
+use contents::Disk;
 
 /// Returns the term that was saved last, or 0.
 pub fn term() -> u64 {
@@ -81,51 +80,4 @@ pub fn key(name: &str) -> Option<Vec<u8>> {
 
 fn read<T>(look: impl FnOnce(&Disk) -> T) -> T {
     node::with(|node| look(&node.disk.borrow()))
-}
-
-#[derive(Default)]
-pub(crate) struct Disk {
-    term: u64,
-    voted_for: Option<u64>,
-    log: Log,
-    keys: BTreeMap<String, Vec<u8>>,
-    last_begun: SaveId,
-    last_durable: SaveId,
-    waiters: Vec<(SaveId, Waker)>,
-    /// Every save blocks the whole server.
-    pub blocks: bool,
-}
-
-impl Disk {
-    /// # Safety
-    ///
-    /// `from` must be the argument of the harness's current call.
-    pub unsafe fn read(from: &abi::Start) -> Self {
-        // SAFETY: The harness keeps its arrays and bytes until the call ends.
-        unsafe {
-            let entries = abi::slice(from.entries, from.entry_count).iter();
-            let entries = entries.map(|entry| Entry::read(entry)).collect();
-            let snapshot = Snapshot::read(&from.snapshot);
-            let keys = abi::slice(from.keys, from.key_count).iter().map(|each| {
-                (String::from_utf8_lossy(each.key.view()).into(), each.value.view().to_vec())
-            });
-            Self {
-                term: from.term,
-                voted_for: (from.voted_for != 0).then_some(from.voted_for.into()),
-                log: Log { first_index: from.first_index, entries, snapshot },
-                keys: keys.collect(),
-                ..Self::default()
-            }
-        }
-    }
-
-    pub fn mark_durable(&mut self, save: SaveId) {
-        self.last_durable = save;
-        self.waiters.retain(|(awaited, waker)| {
-            if *awaited <= save {
-                waker.wake_by_ref();
-            }
-            *awaited > save
-        });
-    }
 }

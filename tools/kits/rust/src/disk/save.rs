@@ -3,10 +3,11 @@
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
-use super::{Disk, Entry, Snapshot};
+use super::contents::Disk;
+use super::entry::{Entry, Snapshot};
 use crate::abi::{self, Bytes};
 use crate::node;
-use crate::task::Wait;
+use crate::task::waits::Wait;
 
 /// One write, all or nothing. Saves become durable in order, and a crash can fall between two.
 ///
@@ -93,8 +94,8 @@ impl Save {
             if disk.blocks {
                 return SaveId::default();
             }
-            disk.last_begun.0 += 1;
-            disk.last_begun
+            disk.last_begun += 1;
+            SaveId(disk.last_begun)
         })
     }
 
@@ -171,7 +172,7 @@ pub struct SaveId(pub(crate) u64);
 impl SaveId {
     /// Returns true if the disk has said that no crash can lose this save.
     pub fn is_durable(self) -> bool {
-        super::read(|disk| self <= disk.last_durable)
+        node::with(|node| self.0 <= node.disk.borrow().last_durable)
     }
 }
 
@@ -180,11 +181,11 @@ impl Future for SaveId {
 
     #[track_caller]
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<()> {
-        Wait::here("a save").poll(context, |waker| {
+        node::poll(Wait::here("a save"), context, |waker| {
             if self.is_durable() {
                 return Poll::Ready(());
             }
-            node::with(|node| node.disk.borrow_mut().waiters.push((*self, waker.clone())));
+            node::with(|node| node.disk.borrow_mut().waiters.push((self.0, waker.clone())));
             Poll::Pending
         })
     }

@@ -12,6 +12,7 @@
 //! steps of a Raft. A `cdylib` holds its own copy of every crate, `std` too, so all this affects
 //! only the adapter.
 
+mod callers;
 #[cfg(whitewater_coverage)]
 mod coverage;
 mod object;
@@ -22,11 +23,12 @@ mod thread_locals;
 
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
-pub(crate) use statics::with_lasting_statics;
+pub(crate) use callers::callers;
 pub(crate) use thread_locals::drop_thread_locals;
 
-use crate::Raft;
+use crate::description::Raft;
 use crate::node::Node;
+use statics::behind_barrier;
 use thread_locals::ThreadLocals;
 
 /// The number of processes that exist.
@@ -74,10 +76,4 @@ impl Drop for Process {
     fn drop(&mut self) {
         COUNT.fetch_sub(1, Relaxed);
     }
-}
-
-/// Calls the function in a way that the optimizer can't follow. Otherwise, it might move the use of
-/// a variable past the copy that replaces it.
-fn behind_barrier<T, F: FnOnce() -> T>(work: F) -> T {
-    std::hint::black_box::<fn(F) -> T>(|work| work())(work)
 }

@@ -4,7 +4,6 @@ use std::mem::MaybeUninit;
 use std::ptr;
 use std::sync::{Mutex, OnceLock};
 
-use super::behind_barrier;
 use super::object::Object;
 
 /// A copy of the statics at one address.
@@ -52,4 +51,10 @@ fn for_each_image(copy: impl Fn(*mut MaybeUninit<u8>, *mut MaybeUninit<u8>, usiz
     for image in images.lock().unwrap_or_else(|error| error.into_inner()).iter_mut() {
         behind_barrier(|| copy(image.address as _, image.bytes.as_mut_ptr(), image.bytes.len()));
     }
+}
+
+/// Calls the function in a way that the optimizer can't follow. Otherwise, it might move the use of
+/// a variable past the copy that replaces it.
+pub fn behind_barrier<T, F: FnOnce() -> T>(work: F) -> T {
+    std::hint::black_box::<fn(F) -> T>(|work| work())(work)
 }

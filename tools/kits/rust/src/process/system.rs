@@ -7,7 +7,6 @@ use std::sync::OnceLock;
 use super::object::Object;
 use super::thread_locals::{self, Destructor};
 use crate::node::{self, Node};
-use crate::panics;
 
 const SYS_GETRANDOM: c_long = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
 const SYS_FUTEX: c_long = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
@@ -145,5 +144,5 @@ fn forbid(node: &Node, deed: &str, advice: &str) {
 }
 
 fn caller() -> String {
-    panics::callers().into_iter().next().unwrap_or_else(|| "the server".into())
+    super::callers::callers().into_iter().next().unwrap_or_else(|| "the server".into())
 }

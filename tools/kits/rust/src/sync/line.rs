@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::future::poll_fn;
 use std::task::{Poll, Waker};
 
-use super::Shared;
-use crate::task::Wait;
+use crate::node;
+use crate::shared::Shared;
+use crate::task::waits::Wait;
 
 /// A resource, and the tasks that wait for it, by the numbers of their tickets.
 pub struct Line<R> {
@@ -41,7 +42,7 @@ impl<R> Line<R> {
     ) -> T {
         let mut ticket = Ticket { line, number: None };
         poll_fn(|context| {
-            wait.poll(context, |waker| {
+            node::poll(wait, context, |waker| {
                 let mut line = line.lock();
                 let is_first = line.waiting.keys().next().copied() == ticket.number;
                 if let Some(result) = is_first.then(|| attempt(&mut line.resource)).flatten() {

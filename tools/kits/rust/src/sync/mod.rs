@@ -10,7 +10,6 @@ pub mod oneshot;
 pub mod watch;
 
 use std::fmt;
-use std::sync::{Arc, PoisonError};
 use std::task::{Poll, Waker};
 
 pub use mutex::{Mutex, MutexGuard};
@@ -43,27 +42,6 @@ impl<T> fmt::Debug for SendError<T> {
 
 impl std::error::Error for RecvError {}
 impl<T> std::error::Error for SendError<T> {}
-
-/// State with several owners. There is only one thread, but libraries demand `Send` and `Sync`.
-#[derive(Debug, Default)]
-pub(crate) struct Shared<T>(Arc<std::sync::Mutex<T>>);
-
-impl<T> Shared<T> {
-    pub fn new(value: T) -> Self {
-        Self(Arc::new(value.into()))
-    }
-
-    /// Ignores poison, because only destructors run after a panic.
-    pub fn lock(&self) -> std::sync::MutexGuard<'_, T> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-impl<T> Clone for Shared<T> {
-    fn clone(&self) -> Self {
-        Self(self.0.clone())
-    }
-}
 
 /// The tasks that wait for a change. All of them wake, and look again.
 #[derive(Default)]

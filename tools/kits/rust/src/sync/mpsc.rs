@@ -6,8 +6,10 @@ pub use std::sync::mpsc::{TryRecvError, TrySendError};
 use std::task::Poll;
 
 use super::line::Line;
-use super::{SendError, Shared, Waiters};
-use crate::task::Wait;
+use super::{SendError, Waiters};
+use crate::node;
+use crate::shared::Shared;
+use crate::task::waits::Wait;
 
 struct Queue<T> {
     values: VecDeque<T>,
@@ -129,7 +131,7 @@ impl<T> Receiver<T> {
     pub fn recv(&mut self) -> impl Future<Output = Option<T>> {
         let wait = Wait::here("a channel");
         poll_fn(move |context| {
-            wait.poll(context, |waker| match self.try_recv() {
+            node::poll(wait, context, |waker| match self.try_recv() {
                 Err(TryRecvError::Empty) => self.0.lock().resource.receiver.wait(waker),
                 result => Poll::Ready(result.ok()),
             })

@@ -2,9 +2,9 @@
 
 use std::ops::{Deref, DerefMut};
 
-use super::Shared;
 use super::line::Line;
-use crate::task::Wait;
+use crate::shared::Shared;
+use crate::task::waits::Wait;
 
 /// A lock that a task may hold while it waits. Tasks get it in the order in which they asked.
 ///

@@ -3,8 +3,10 @@
 use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
 
-use super::{RecvError, Shared};
-use crate::task::Wait;
+use super::RecvError;
+use crate::node;
+use crate::shared::Shared;
+use crate::task::waits::Wait;
 
 #[derive(Debug)]
 struct State<T> {
@@ -66,7 +68,7 @@ impl<T> Future for Receiver<T> {
     type Output = Result<T, RecvError>;
 
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        self.wait.poll(context, |waker| {
+        node::poll(self.wait, context, |waker| {
             let mut state = self.state.lock();
             if state.is_closed {
                 return Poll::Ready(state.value.take().ok_or(RecvError));

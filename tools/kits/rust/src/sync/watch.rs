@@ -4,8 +4,10 @@ use std::future::poll_fn;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
 use std::task::Poll;
 
-use super::{RecvError, SendError, Shared, Waiters};
-use crate::task::Wait;
+use super::{RecvError, SendError, Waiters};
+use crate::node;
+use crate::shared::Shared;
+use crate::task::waits::Wait;
 
 /// The access to the latest value. Don't hold it while you await or send.
 pub type Ref<'a, T> = RwLockReadGuard<'a, T>;
@@ -114,7 +116,7 @@ impl<T> Receiver<T> {
     pub fn changed(&mut self) -> impl Future<Output = Result<(), RecvError>> {
         let wait = Wait::here("a watched value");
         poll_fn(move |context| {
-            wait.poll(context, |waker| {
+            node::poll(wait, context, |waker| {
                 let mut state = self.channel.state.lock();
                 if std::mem::replace(&mut self.seen, state.version) != state.version {
                     Poll::Ready(Ok(()))

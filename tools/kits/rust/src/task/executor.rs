@@ -9,13 +9,11 @@ use std::task::{Context, Wake, Waker};
 use std::time::Instant;
 
 use super::interruptions::{Interruptions, Resumption};
-use super::{Origin, Wait};
+use super::waits::{Origin, Wait, short_place};
 use crate::abi;
-use crate::node::Node;
+use crate::clock::Clock;
 use crate::random::Random;
-use crate::sync::Shared;
-
-type Work = Pin<Box<dyn Future<Output = ()>>>;
+use crate::shared::Shared;
 
 /// The waker of a task.
 struct Alarm {
@@ -37,28 +35,46 @@ impl Wake for Alarm {
     }
 }
 
-pub(super) struct Task {
-    work: Work,
+pub(crate) struct Task {
+    work: Pin<Box<dyn Future<Output = ()>>>,
     alarm: Arc<Alarm>,
     waker: Waker,
     resumption: Resumption,
-    pub origin: Origin,
+    origin: Origin,
     /// The futures of this crate that were pending in its last turn.
-    pub waits: Vec<Wait>,
-    pub last_turn: Option<Instant>,
+    waits: Vec<Wait>,
+    last_turn: Option<Instant>,
 }
 
 impl Task {
     /// Returns true if it waits, but nobody else holds its waker.
-    pub fn is_forgotten(&self) -> bool {
+    fn is_forgotten(&self) -> bool {
         !self.alarm.is_muted.load(Relaxed) && Arc::strong_count(&self.alarm) == 2
+    }
+
+    /// Returns the line at which the task has last waited, if that is known, and the task's name.
+    pub fn place(&self) -> String {
+        match self.waits.first() {
+            Some(wait) => format!("{}, in {}", short_place(wait.place), self.origin),
+            None => self.origin.to_string(),
+        }
+    }
+
+    fn describe(&self) -> String {
+        let mut waits: Vec<_> = self.waits.iter().map(Wait::to_string).collect();
+        waits.dedup();
+        match (self.is_forgotten(), waits.is_empty()) {
+            (true, _) => format!("{} can never wake, because nothing holds its waker", self.origin),
+            (false, true) => format!("{} waits for a future of another crate", self.origin),
+            (false, false) => format!("{} waits for {}", self.origin, waits.join("\n    or for ")),
+        }
     }
 }
 
 #[derive(Default)]
 pub(crate) struct Executor {
     /// A slot is empty if it is free, or while its task runs.
-    pub(super) slots: RefCell<Vec<Option<Box<Task>>>>,
+    slots: RefCell<Vec<Option<Box<Task>>>>,
     free: RefCell<Vec<usize>>,
     ready: Shared<Vec<usize>>,
     stalled: RefCell<BTreeSet<(Instant, usize)>>,
@@ -66,24 +82,27 @@ pub(crate) struct Executor {
     pub(super) timers: RefCell<BTreeMap<(Instant, u64), Waker>>,
     pub(super) timer_count: Cell<u64>,
     /// The waits of the running task.
-    pub(super) waits: RefCell<Vec<Wait>>,
+    pub waits: RefCell<Vec<Wait>>,
     order: Random,
+    election_timeout_max_us: u64,
     pub interruptions: Interruptions,
 }
 
 impl Executor {
     pub fn new(from: &abi::Start) -> Self {
         let order = Random::new(!from.seed);
-        Self { interruptions: Interruptions::new(from, order.next()), order, ..Self::default() }
+        let interruptions = Interruptions::new(from, order.next());
+        let election_timeout_max_us = u64::from(from.election_timeout_max_ms) * 1000;
+        Self { interruptions, order, election_timeout_max_us, ..Self::default() }
     }
 
-    pub fn spawn(&self, origin: Origin, work: Work) {
+    pub fn spawn(&self, origin: Origin, work: impl Future<Output = ()> + 'static) {
         let slot = self.insert(origin, work);
         self.ready.lock().push(slot);
     }
 
     /// Adds a task that the caller will poll first, and returns its slot.
-    pub fn insert(&self, origin: Origin, work: Work) -> usize {
+    pub fn insert(&self, origin: Origin, work: impl Future<Output = ()> + 'static) -> usize {
         let mut slots = self.slots.borrow_mut();
         let slot = self.free.borrow_mut().pop().unwrap_or_else(|| {
             slots.push(None);
@@ -91,7 +110,7 @@ impl Executor {
         });
         let alarm = Arc::new(Alarm { slot, is_muted: true.into(), ready: self.ready.clone() });
         slots[slot] = Some(Box::new(Task {
-            work,
+            work: Box::pin(work),
             waker: alarm.clone().into(),
             alarm,
             resumption: Resumption::MayStall,
@@ -122,8 +141,9 @@ impl Executor {
         timer.into_iter().chain(self.stalled.borrow().first().map(|stall| stall.0)).min()
     }
 
-    /// Returns the slot of the task to poll next, or `None` if the server is idle.
-    pub fn choose(&self, node: &Node) -> Option<usize> {
+    /// Returns the slot of the task to poll next, or `None` if the server is idle. Passes each
+    /// task that stalls instead of running to `on_stall`, with the stall's microseconds.
+    pub fn choose(&self, clock: &Clock, on_stall: impl Fn(&Task, u64)) -> Option<usize> {
         loop {
             let slot = {
                 let mut ready = self.ready.lock();
@@ -136,10 +156,8 @@ impl Executor {
                 return Some(slot);
             };
             task.resumption = Resumption::HasStalled;
-            task.report_stall(node, stall_us);
-            self.stalled
-                .borrow_mut()
-                .insert((node.clock.now() + node.clock.duration(stall_us), slot));
+            on_stall(task, stall_us);
+            self.stalled.borrow_mut().insert((clock.now() + clock.duration(stall_us), slot));
         }
     }
 
@@ -169,5 +187,28 @@ impl Executor {
             // A destructor may panic because its peer is gone. A real crash would run neither.
             let _ = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| drop(task)));
         }
+    }
+
+    /// Lists the tasks that have waited for longer than any election timeout, those first that can
+    /// never wake.
+    pub fn describe_waits(&self, clock: &Clock) -> String {
+        let (now, long) = (clock.now(), clock.duration(self.election_timeout_max_us));
+        // Only events tell the time. So if no timer is due soon, any wait may have been long.
+        let knows_time = self.next_wake_up().is_some_and(|next| next <= now + 2 * long);
+        let mut groups = BTreeMap::new();
+        for task in self.slots.borrow().iter().flatten() {
+            let Some(since) = task.last_turn else { continue };
+            if !knows_time || now - since > long || task.is_forgotten() {
+                let key = (!task.is_forgotten(), task.describe());
+                let (count, first) = groups.entry(key).or_insert((0, since));
+                (*count, *first) = (*count + 1, since.min(*first));
+            }
+        }
+        let lines = groups.into_iter().map(|((_, text), (count, since))| {
+            let ms = clock.reading_at(since) / 1000;
+            let times = if count > 1 { format!(", {count} times") } else { String::new() };
+            format!("since {}.{:03}s on its clock{times}: {text}\n", ms / 1000, ms % 1000)
+        });
+        lines.collect()
     }
 }

@@ -21,22 +21,21 @@
 //! }
 //! ```
 
-mod executor;
+pub(crate) mod executor;
 mod interruptions;
 mod time;
-mod waits;
+pub(crate) mod waits;
 
 use std::future::poll_fn;
 use std::panic::Location;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
-pub(crate) use executor::Executor;
 pub use time::{Elapsed, Sleep, Timeout, sleep, sleep_until, timeout, timeout_at};
-pub(crate) use waits::{Origin, Wait};
 
 use crate::node;
 use crate::sync::oneshot;
+use waits::{Origin, Wait};
 
 /// Starts a task, which reports name by the place of this call. The future need not be `Send`.
 #[track_caller]
@@ -58,7 +57,7 @@ fn spawn_as<F: Future + 'static>(origin: Origin, future: F) -> JoinHandle<F::Out
     let (sender, receiver) = oneshot::channel_for(Wait::here("a task"));
     node::with(|node| {
         node.require_async("spawn a task");
-        node.executor.spawn(origin, Box::pin(async move { drop(sender.send(future.await)) }));
+        node.executor.spawn(origin, async move { drop(sender.send(future.await)) });
     });
     JoinHandle(receiver)
 }

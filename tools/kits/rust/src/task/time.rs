@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
-use super::Wait;
+use super::waits::Wait;
 use crate::node;
 
 /// Waits for this long.
@@ -35,7 +35,7 @@ impl Future for Sleep {
 
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<()> {
         let Self { deadline, timer, wait } = &mut *self;
-        wait.poll(context, |waker| {
+        node::poll(*wait, context, |waker| {
             node::with(|node| {
                 node.require_async("await a timer; use `Status::next_tick`");
                 if *deadline <= node.clock.now() {

@@ -1,0 +1,55 @@
+//! The kit's copy of a server's disk, which answers all reads.
+
+use std::collections::BTreeMap;
+use std::task::Waker;
+
+use super::entry::{Entry, Snapshot};
+use super::log::Log;
+use crate::abi;
+
+#[derive(Default)]
+pub(crate) struct Disk {
+    pub term: u64,
+    pub voted_for: Option<u64>,
+    pub log: Log,
+    pub keys: BTreeMap<String, Vec<u8>>,
+    pub last_begun: u64,
+    pub last_durable: u64,
+    pub waiters: Vec<(u64, Waker)>,
+    /// Every save blocks the whole server.
+    pub blocks: bool,
+}
+
+impl Disk {
+    /// # Safety
+    ///
+    /// `from` must be the argument of the harness's current call.
+    pub unsafe fn read(from: &abi::Start) -> Self {
+        // SAFETY: The harness keeps its arrays and bytes until the call ends.
+        unsafe {
+            let entries = abi::slice(from.entries, from.entry_count).iter();
+            let entries = entries.map(|entry| Entry::read(entry)).collect();
+            let snapshot = Snapshot::read(&from.snapshot);
+            let keys = abi::slice(from.keys, from.key_count).iter().map(|each| {
+                (String::from_utf8_lossy(each.key.view()).into(), each.value.view().to_vec())
+            });
+            Self {
+                term: from.term,
+                voted_for: (from.voted_for != 0).then_some(from.voted_for.into()),
+                log: Log { first_index: from.first_index, entries, snapshot },
+                keys: keys.collect(),
+                ..Self::default()
+            }
+        }
+    }
+
+    pub fn mark_durable(&mut self, save: u64) {
+        self.last_durable = save;
+        self.waiters.retain(|(awaited, waker)| {
+            if *awaited <= save {
+                waker.wake_by_ref();
+            }
+            *awaited > save
+        });
+    }
+}

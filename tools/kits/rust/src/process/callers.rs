@@ -1,0 +1,73 @@
+//! Names the functions on a server's stack, for the ID of a panic and for error messages.
+
+use std::backtrace::Backtrace;
+
+use super::statics::with_lasting_statics;
+
+/// Returns the functions of the library and its adapter that are running, the innermost first.
+pub(crate) fn callers() -> Vec<String> {
+    let backtrace = Backtrace::force_capture();
+    // The standard library caches megabytes of symbols in a static.
+    callers_in(&with_lasting_statics(|| backtrace.to_string()))
+}
+
+fn callers_in(backtrace: &str) -> Vec<String> {
+    const FOREIGN: [&str; 6] = ["std", "core", "alloc", "hashbrown", "__rustc", "whitewater"];
+    let frames = backtrace.lines().filter_map(|line| line.trim_start().split_once(": "));
+    frames
+        .map(|(_number, name)| plain_name(name))
+        .filter(|name| name.split_once("::").is_some_and(|(root, _)| !FOREIGN.contains(&root)))
+        .collect()
+}
+
+/// Returns `raft::Log::append` for `<raft::Log<T> as raft::Store>::append::{{closure}}`. The parts
+/// that it leaves out depend on the compiler's version, and an ID must not.
+fn plain_name(name: &str) -> String {
+    let name = name.replace("->", "");
+    let (mut plain, mut depth) = (String::new(), 0_u32);
+    let mut rest = name.trim_start_matches(['<', '&']).trim_start_matches("mut ").chars();
+    while let Some(letter) = rest.next() {
+        match letter {
+            '<' | '{' | '[' => depth += 1,
+            '>' | '}' | ']' => depth = depth.saturating_sub(1),
+            ' ' if depth == 0 && rest.as_str().starts_with("as ") => depth = 1,
+            _ if depth == 0 => plain.push(letter),
+            _ => {}
+        }
+    }
+    let parts: Vec<_> = plain.split("::").filter(|part| !part.is_empty()).collect();
+    // In `<usize as core::slice::SliceIndex>::index`, only the trait tells the crate.
+    let is_builtin = name.starts_with('<') && parts.len() <= 2;
+    if is_builtin { String::new() } else { parts.join("::") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_is_the_same_with_either_mangling() {
+        for name in [
+            "raft::Log<T>::append",
+            "<raft::Log<mine::Store<fn() -> u8>>>::append::<u8>::{closure#0}",
+            "<raft::Log<T> as raft::Store<U>>::append::{{closure}}",
+            "<&mut raft::Log<T> as raft::Store>::append",
+        ] {
+            assert_eq!(plain_name(name), "raft::Log::append");
+        }
+    }
+
+    #[test]
+    fn callers_leave_out_the_runtime_the_kit_and_the_harness() {
+        let backtrace = "   0: whitewater::panics::report
+             at ./src/panics.rs:1:1
+   1: core::panicking::panic_bounds_check
+   2: <usize as core::slice::index::SliceIndex<[T]>>::index
+   3: <alloc::vec::Vec<T,A> as core::ops::index::Index<I>>::index
+   4: raft::Log::term
+   5: <mine::Adapter as whitewater::Server>::step
+   6: _ZN10whitewater4raft5guest5Guest4stepEv
+   7: <unknown>";
+        assert_eq!(callers_in(backtrace), ["raft::Log::term", "mine::Adapter::step"]);
+    }
+}
