@@ -54,6 +54,14 @@ impl Bytes {
         // SAFETY: That is the caller's promise.
         unsafe { slice(self.data.cast(), self.size / size_of::<T>()) }
     }
+
+    /// # Safety
+    ///
+    /// The bytes must be valid.
+    pub unsafe fn to_text(self) -> String {
+        // SAFETY: That is the caller's promise.
+        String::from_utf8_lossy(unsafe { self.view() }).into()
+    }
 }
 
 #[repr(C)]

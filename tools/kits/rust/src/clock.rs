@@ -53,12 +53,8 @@ impl Clock {
 
     /// Converts a span of the harness.
     pub fn duration(&self, us: u64) -> Duration {
-        match self.scale {
-            None => Duration::from_micros(us),
-            Some((inside, outside)) => {
-                Duration::from_nanos((u128::from(us) * inside).div_ceil(outside) as u64)
-            }
-        }
+        let Some((inside, outside)) = self.scale else { return Duration::from_micros(us) };
+        Duration::from_nanos((u128::from(us) * inside).div_ceil(outside) as u64)
     }
 
     /// Returns the harness's time at this instant. It rounds up, so that a tick never comes too

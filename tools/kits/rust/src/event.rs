@@ -92,10 +92,7 @@ impl Event {
                 },
                 11 => Self::ShutDown,
                 12 => Self::Request { id, request: Request::read(&*event.request) },
-                13 => Self::Operation {
-                    name: String::from_utf8_lossy(data.view()).into(),
-                    random: id,
-                },
+                13 => Self::Operation { name: data.to_text(), random: id },
                 kind => unreachable!("no flag of Supports asks for the event {kind}"),
             }
         }

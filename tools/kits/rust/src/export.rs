@@ -5,7 +5,6 @@ use std::ffi::{CString, c_char, c_void};
 use std::ptr;
 use std::sync::{LazyLock, Once, OnceLock};
 
-use crate::clock::Clock;
 use crate::description::Raft;
 use crate::disk::Entry;
 use crate::event::Event;
@@ -92,11 +91,10 @@ struct Instance<S> {
 
 impl<S: Server> Instance<S> {
     unsafe extern "C" fn start(harness: *mut abi::Harness, from: &abi::Start) -> Box<Self> {
-        let clock = Clock::new(from, raft().fixed_election_timeout);
         let mut this = Box::new(Self {
             process: Process::new(raft()),
             // SAFETY: These are the arguments of the harness.
-            node: unsafe { Node::new(harness, from, clock) },
+            node: unsafe { Node::new(harness, from, raft().fixed_election_timeout) },
             server: None,
             status: Status::default(),
             members: Vec::new(),

@@ -4,6 +4,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::ptr;
 use std::task::{Context, Poll, Waker};
+use std::time::Duration;
 
 use crate::abi;
 use crate::clock::Clock;
@@ -55,10 +56,16 @@ pub(crate) struct Calls {
 }
 
 impl Node {
+    /// `timeout` is `Raft::fixed_election_timeout`, which sets the speed of the clock.
+    ///
     /// # Safety
     ///
     /// `harness` and `from` must be the arguments of the harness's current call.
-    pub unsafe fn new(harness: *mut abi::Harness, from: &abi::Start, clock: Clock) -> Self {
+    pub unsafe fn new(
+        harness: *mut abi::Harness,
+        from: &abi::Start,
+        timeout: Option<Duration>,
+    ) -> Self {
         Self {
             harness,
             demand: Cell::default(),
@@ -69,7 +76,7 @@ impl Node {
             apply_delay_us: Cell::new(from.apply_delay_us),
             incarnation: from.incarnation,
             initial_members: from.member_count as usize,
-            clock,
+            clock: Clock::new(from, timeout),
             random: Random::new(from.seed),
             // SAFETY: That is the caller's promise.
             disk: RefCell::new(unsafe { Disk::read(from) }),

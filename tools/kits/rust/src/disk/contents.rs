@@ -30,14 +30,12 @@ impl Disk {
             let entries = abi::slice(from.entries, from.entry_count).iter();
             let entries = entries.map(|entry| Entry::read(entry)).collect();
             let snapshot = Snapshot::read(&from.snapshot);
-            let keys = abi::slice(from.keys, from.key_count).iter().map(|each| {
-                (String::from_utf8_lossy(each.key.view()).into(), each.value.view().to_vec())
-            });
+            let keys = abi::slice(from.keys, from.key_count).iter();
             Self {
                 term: from.term,
                 voted_for: (from.voted_for != 0).then_some(from.voted_for.into()),
                 log: Log { first_index: from.first_index, entries, snapshot },
-                keys: keys.collect(),
+                keys: keys.map(|each| (each.key.to_text(), each.value.view().to_vec())).collect(),
                 ..Self::default()
             }
         }
@@ -45,11 +43,7 @@ impl Disk {
 
     pub fn mark_durable(&mut self, save: u64) {
         self.last_durable = save;
-        self.waiters.retain(|(awaited, waker)| {
-            if *awaited <= save {
-                waker.wake_by_ref();
-            }
-            *awaited > save
-        });
+        self.waiters.iter().filter(|(id, _)| *id <= save).for_each(|it| it.1.wake_by_ref());
+        self.waiters.retain(|(id, _)| *id > save);
     }
 }

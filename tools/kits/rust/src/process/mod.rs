@@ -28,7 +28,6 @@ pub(crate) use thread_locals::drop_thread_locals;
 
 use crate::description::Raft;
 use crate::node::Node;
-use statics::behind_barrier;
 use thread_locals::ThreadLocals;
 
 /// The number of processes that exist.
@@ -56,7 +55,7 @@ impl Process {
             // SAFETY: No server exists, so nothing borrows a static that has changed.
             unsafe { statics::reset() };
         }
-        behind_barrier(|| COUNT.fetch_add(1, Relaxed));
+        statics::behind_barrier(|| COUNT.fetch_add(1, Relaxed));
         Self(ThreadLocals::new())
     }
 
@@ -66,7 +65,7 @@ impl Process {
         // `Node::run` doesn't unwind, so the second exchange always happens.
         unsafe {
             self.0.exchange();
-            behind_barrier(|| stack::as_outermost_frame(|| node.run(work)));
+            statics::behind_barrier(|| stack::as_outermost_frame(|| node.run(work)));
             self.0.exchange();
         }
     }

@@ -16,7 +16,6 @@ pub type Ref<'a, T> = RwLockReadGuard<'a, T>;
 struct State {
     version: u64,
     senders: usize,
-    receivers: usize,
     waiters: Waiters,
 }
 
@@ -53,7 +52,8 @@ pub struct Sender<T>(Arc<Channel<T>>);
 impl<T> Sender<T> {
     /// Replaces the value, unless there is no receiver.
     pub fn send(&self, mut value: T) -> Result<(), SendError<T>> {
-        if self.0.state.lock().receivers == 0 {
+        // Each owner of the channel that isn't a sender is a receiver.
+        if Arc::strong_count(&self.0) == self.0.state.lock().senders {
             return Err(SendError(value));
         }
         self.send_if_modified(|old| {
@@ -81,9 +81,7 @@ impl<T> Sender<T> {
 
     /// Returns a new receiver, which has seen the latest value.
     pub fn subscribe(&self) -> Receiver<T> {
-        let mut state = self.0.state.lock();
-        state.receivers += 1;
-        Receiver { channel: self.0.clone(), seen: state.version }
+        Receiver { channel: self.0.clone(), seen: self.0.state.lock().version }
     }
 }
 
@@ -143,13 +141,6 @@ impl<T> Receiver<T> {
 
 impl<T> Clone for Receiver<T> {
     fn clone(&self) -> Self {
-        self.channel.state.lock().receivers += 1;
         Self { channel: self.channel.clone(), seen: self.seen }
-    }
-}
-
-impl<T> Drop for Receiver<T> {
-    fn drop(&mut self) {
-        self.channel.state.lock().receivers -= 1;
     }
 }

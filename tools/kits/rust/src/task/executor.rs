@@ -38,7 +38,6 @@ impl Wake for Alarm {
 pub(crate) struct Task {
     work: Pin<Box<dyn Future<Output = ()>>>,
     alarm: Arc<Alarm>,
-    waker: Waker,
     resumption: Resumption,
     origin: Origin,
     /// The futures of this crate that were pending in its last turn.
@@ -49,7 +48,7 @@ pub(crate) struct Task {
 impl Task {
     /// Returns true if it waits, but nobody else holds its waker.
     fn is_forgotten(&self) -> bool {
-        !self.alarm.is_muted.load(Relaxed) && Arc::strong_count(&self.alarm) == 2
+        !self.alarm.is_muted.load(Relaxed) && Arc::strong_count(&self.alarm) == 1
     }
 
     /// Returns the line at which the task has last waited, if that is known, and the task's name.
@@ -111,7 +110,6 @@ impl Executor {
         let alarm = Arc::new(Alarm { slot, is_muted: true.into(), ready: self.ready.clone() });
         slots[slot] = Some(Box::new(Task {
             work: Box::pin(work),
-            waker: alarm.clone().into(),
             alarm,
             resumption: Resumption::MayStall,
             origin,
@@ -165,7 +163,8 @@ impl Executor {
         let mut task = self.slots.borrow_mut()[slot].take().expect("the slot has a task");
         task.alarm.is_muted.store(false, Relaxed);
         self.waits.borrow_mut().clear();
-        let result = task.work.as_mut().poll(&mut Context::from_waker(&task.waker));
+        let waker = Waker::from(task.alarm.clone());
+        let result = task.work.as_mut().poll(&mut Context::from_waker(&waker));
         task.resumption = self.interruptions.end_turn();
         if result.is_pending() {
             std::mem::swap(&mut task.waits, &mut self.waits.borrow_mut());
