@@ -10,7 +10,7 @@ use crate::node::{self, Node};
 use crate::server::Server;
 use crate::start::Start;
 use crate::status::{Role, Status, report};
-use crate::task::waits::Origin;
+use crate::task::waits::TaskName;
 use crate::{abi, calls, disk};
 
 /// One start of one server of a Raft that has [tasks](crate::task).
@@ -92,13 +92,13 @@ impl<S: AsyncServer> Server for Async<S> {
         node::with(|node| {
             node.is_async.set(true);
             // The server has no status yet, so the checks must not see it wait for its disk.
-            node.disk.borrow_mut().blocks = true;
-            node.executor.spawn(Origin::Kit("start"), async move {
+            node.disk.borrow_mut().is_blocking = true;
+            node.executor.spawn(TaskName::Kit("start"), async move {
                 let started = S::start(&start).await;
                 server.get_or_init(|| started);
                 node::with(|node| {
-                    node.disk.borrow_mut().blocks = false;
-                    node.executor.interruptions.allow();
+                    node.disk.borrow_mut().is_blocking = false;
+                    node.executor.interruptions.enable();
                 });
             });
             this.run_until_idle(node);
@@ -143,7 +143,7 @@ impl<S: AsyncServer> Async<S> {
         self.server.get()?;
         let (event, server) = (self.inbox.pop_front()?, self.server.clone());
         let handler = async move { server.get().expect("it has started").handle(event).await };
-        Some(node.executor.insert(Origin::Kit("handle"), handler))
+        Some(node.executor.insert(TaskName::Kit("handle"), handler))
     }
 
     /// Returns true if the status has changed in a way whose order matters.

@@ -53,17 +53,17 @@ impl Clock {
 
     /// Converts a span of the harness.
     pub fn duration(&self, us: u64) -> Duration {
-        let Some((inside, outside)) = self.scale else { return Duration::from_micros(us) };
-        Duration::from_nanos((u128::from(us) * inside).div_ceil(outside) as u64)
+        let Some((library, harness)) = self.scale else { return Duration::from_micros(us) };
+        Duration::from_nanos((u128::from(us) * library).div_ceil(harness) as u64)
     }
 
     /// Returns the harness's time at this instant. It rounds up, so that a tick never comes too
     /// early, and is never 0, which would mean no time.
-    pub fn reading_at(&self, instant: Instant) -> u64 {
+    pub fn harness_us_at(&self, instant: Instant) -> u64 {
         let span = instant.saturating_duration_since(self.origin());
         let us = match self.scale {
             None => span.saturating_add(Duration::from_nanos(999)).as_micros(),
-            Some((inside, outside)) => span.as_nanos().saturating_mul(outside).div_ceil(inside),
+            Some((library, harness)) => span.as_nanos().saturating_mul(harness).div_ceil(library),
         };
         us.clamp(1, NEVER.into()) as u64
     }

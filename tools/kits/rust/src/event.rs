@@ -59,7 +59,7 @@ pub enum Change {
 }
 
 impl Change {
-    fn read(change: &abi::Change) -> Self {
+    fn from_abi(change: &abi::Change) -> Self {
         let kinds = [Self::AddLearner, Self::AddVoter, Self::Promote, Self::Demote, Self::Remove];
         kinds[change.kind as usize - 1](change.id.into())
     }
@@ -69,7 +69,7 @@ impl Event {
     /// # Safety
     ///
     /// `event` must be the argument of the harness's current call.
-    pub(crate) unsafe fn read(event: &abi::Event) -> Self {
+    pub(crate) unsafe fn from_abi(event: &abi::Event) -> Self {
         let &abi::Event { id, peer, data, .. } = event;
         let is_joint = peer == 1;
         // SAFETY: The harness keeps the data until the call ends, and the kind tells its type.
@@ -81,17 +81,17 @@ impl Event {
                 4 => Self::Propose { id, command: data.view().to_vec() },
                 5 => Self::Read { id },
                 6 => Self::ChangeMembers {
-                    target: data.view().iter().map(Member::read).collect(),
+                    target: data.view().iter().map(Member::from_abi).collect(),
                     is_joint,
                 },
                 7 => Self::TransferLeadership { to: peer.into() },
                 8 => Self::SnapshotTaken { index: id, state: data.view().to_vec() },
                 9 => Self::ChangeStep {
-                    changes: data.view().iter().map(Change::read).collect(),
+                    changes: data.view().iter().map(Change::from_abi).collect(),
                     is_joint,
                 },
                 11 => Self::ShutDown,
-                12 => Self::Request { id, request: Request::read(&*event.request) },
+                12 => Self::Request { id, request: Request::from_abi(&*event.request) },
                 13 => Self::Operation { name: data.to_text(), random: id },
                 kind => unreachable!("no flag of Supports asks for the event {kind}"),
             }

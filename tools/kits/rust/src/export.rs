@@ -28,11 +28,11 @@ pub fn describe_to_harness<S: Server>() -> *const c_void {
         process::prepare();
         S::describe()
     });
-    Box::into_raw(Box::new(written::<S>(raft))).cast()
+    Box::into_raw(Box::new(to_abi::<S>(raft))).cast()
 }
 
 /// Leaks the strings, because the harness keeps them until its program ends.
-fn written<S: Server>(raft: &'static Raft) -> abi::Raft<Instance<S>> {
+fn to_abi<S: Server>(raft: &'static Raft) -> abi::Raft<Instance<S>> {
     let text = |text: &str| abi::text(text).into_raw().cast_const();
     let options = raft.options.iter().map(|option| abi::Switch {
         name: text(option.name),
@@ -72,9 +72,9 @@ unsafe extern "C" fn first_entry(members: *const abi::Member, count: u32) -> abi
     }
     // SAFETY: The harness passes an array of this length.
     let members = unsafe { abi::slice(members, count as usize) };
-    let members: Vec<_> = members.iter().map(Member::read).collect();
+    let members: Vec<_> = members.iter().map(Member::from_abi).collect();
     let entry = raft().first_entry.expect("the adapter has declared it")(&members);
-    KEPT.with_borrow_mut(|kept| kept.insert(entry).written())
+    KEPT.with_borrow_mut(|kept| kept.insert(entry).to_abi())
 }
 
 /// One start of a server, as the harness holds it.
@@ -101,7 +101,7 @@ impl<S: Server> Instance<S> {
             stacks: CString::default(),
         });
         // SAFETY: This is the argument of the harness.
-        let start = unsafe { Start::read(from, &raft().options, &this.node.clock) };
+        let start = unsafe { Start::from_abi(from, &raft().options, &this.node.clock) };
         this.run(from.now_us, |_, server| {
             static ONCE_FOR_THESE_STATICS: Once = Once::new();
             ONCE_FOR_THESE_STATICS.call_once(|| {
@@ -118,7 +118,7 @@ impl<S: Server> Instance<S> {
         self.node.apply_delay_us.set(event.apply_delay_us);
         self.run(event.now_us, |node, server| {
             // SAFETY: This is the argument of the harness.
-            let event = unsafe { Event::read(event) };
+            let event = unsafe { Event::from_abi(event) };
             if let Event::Saved(save) = event {
                 node.disk.borrow_mut().mark_durable(save.0);
             }
@@ -142,7 +142,7 @@ impl<S: Server> Instance<S> {
     }
 
     extern "C" fn status(&mut self, status: &mut abi::Status) {
-        *status = self.status.written(&self.node, &mut self.members);
+        *status = self.status.to_abi(&self.node, &mut self.members);
     }
 
     extern "C" fn stacks(&mut self) -> *const c_char {

@@ -24,11 +24,11 @@ thread_local! {
 pub(crate) struct Node {
     harness: *mut abi::Harness,
     /// The number of actions in the current call, and their bytes.
-    demand: Cell<(usize, usize)>,
+    usage: Cell<(usize, usize)>,
     /// It has failed, left, or crashed, so its actions have no effect.
     pub has_ended: Cell<bool>,
     /// Its first panic in the words of std, in case the process aborts before the call returns.
-    pub last_words: OnceCell<String>,
+    pub first_panic: OnceCell<String>,
     pub is_async: Cell<bool>,
     pub is_recorded: bool,
     pub apply_delay_us: Cell<u64>,
@@ -68,9 +68,9 @@ impl Node {
     ) -> Self {
         Self {
             harness,
-            demand: Cell::default(),
+            usage: Cell::default(),
             has_ended: Cell::new(false),
-            last_words: OnceCell::new(),
+            first_panic: OnceCell::new(),
             is_async: Cell::new(false),
             is_recorded: from.is_recorded != 0,
             apply_delay_us: Cell::new(from.apply_delay_us),
@@ -79,7 +79,7 @@ impl Node {
             clock: Clock::new(from, timeout),
             random: Random::new(from.seed),
             // SAFETY: That is the caller's promise.
-            disk: RefCell::new(unsafe { Disk::read(from) }),
+            disk: RefCell::new(unsafe { Disk::from_abi(from) }),
             calls: RefCell::default(),
             executor: Executor::new(from),
         }
@@ -87,7 +87,7 @@ impl Node {
 
     /// Makes this the running server during `work`. A panic ends that work and the server.
     pub fn run(&self, work: impl FnOnce()) {
-        self.demand.take();
+        self.usage.take();
         RUNNING.set(self);
         if std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).is_err() {
             // The hook has reported a panic already, but `resume_unwind` doesn't call it.
@@ -109,11 +109,11 @@ impl Node {
         bytes: usize,
         action: impl FnOnce(*mut abi::Harness) -> T,
     ) -> T {
-        let (actions_before, bytes_before) = self.demand.get();
-        self.demand.set((actions_before + 1 + items, bytes_before + bytes));
+        let (actions_before, bytes_before) = self.usage.get();
+        self.usage.set((actions_before + 1 + items, bytes_before + bytes));
         if (actions_before > MOST_ACTIONS || bytes_before > MOST_BYTES) && !std::thread::panicking()
         {
-            self.abandon();
+            self.unwind();
         }
         if self.has_ended.get() { T::default() } else { action(self.harness) }
     }
@@ -131,43 +131,39 @@ impl Node {
         self.end_with(|h| unsafe { ((*h).unobservable)(h, sentence.as_ptr()) });
     }
 
-    pub fn require_async(&self, deed: &str) {
+    pub fn require_async(&self, action: &str) {
         if !self.is_async.get() {
-            misused(&format!("only an AsyncServer can {deed}"));
+            misused(&format!("only an AsyncServer can {action}"));
         }
     }
 
-    fn abandon(&self) -> ! {
-        self.demand.take();
+    fn unwind(&self) -> ! {
+        self.usage.take();
         self.has_ended.set(true);
         std::panic::resume_unwind(Box::new(()))
     }
 }
 
 /// Returns `None` if no server is running.
-pub(crate) fn try_with<T>(work: impl FnOnce(&Node) -> T) -> Option<T> {
+pub fn try_with<T>(work: impl FnOnce(&Node) -> T) -> Option<T> {
     // SAFETY: The pointer is set only during `Node::run`, which borrows the node.
     unsafe { RUNNING.get().as_ref() }.map(work)
 }
 
-pub(crate) fn with<T>(work: impl FnOnce(&Node) -> T) -> T {
+pub fn with<T>(work: impl FnOnce(&Node) -> T) -> T {
     try_with(work).expect("this function of whitewater works only while it runs a server")
 }
 
-pub(crate) fn act<T: Default>(action: impl FnOnce(*mut abi::Harness) -> T) -> T {
+pub fn act<T: Default>(action: impl FnOnce(*mut abi::Harness) -> T) -> T {
     with(|node| node.act_on(0, 0, action))
 }
 
-pub(crate) fn act_on(bytes: &[u8], action: impl FnOnce(*mut abi::Harness)) {
+pub fn act_on(bytes: &[u8], action: impl FnOnce(*mut abi::Harness)) {
     with(|node| node.act_on(0, bytes.len(), action));
 }
 
 /// Polls a future of this crate with `attempt`, unless the running task has to yield first.
-pub(crate) fn poll<T>(
-    wait: Wait,
-    context: &Context,
-    attempt: impl FnOnce(&Waker) -> Poll<T>,
-) -> Poll<T> {
+pub fn poll<T>(wait: Wait, context: &Context, attempt: impl FnOnce(&Waker) -> Poll<T>) -> Poll<T> {
     with(|node| {
         let interruptions = &node.executor.interruptions;
         let result = if interruptions.is_turn_over() {
@@ -186,9 +182,9 @@ pub(crate) fn poll<T>(
 }
 
 /// Ends the run because of a mistake in the adapter.
-pub(crate) fn misused(sentence: &str) -> ! {
+pub fn misused(sentence: &str) -> ! {
     with(|node| {
         node.give_up(sentence);
-        node.abandon()
+        node.unwind()
     })
 }

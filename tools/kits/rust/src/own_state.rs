@@ -24,7 +24,7 @@ impl Request {
     /// # Safety
     ///
     /// `request` must belong to the harness's current call.
-    pub(crate) unsafe fn read(request: &abi::Request) -> Self {
+    pub(crate) unsafe fn from_abi(request: &abi::Request) -> Self {
         let fields = [request.key, request.value, request.expected];
         // SAFETY: The harness keeps the bytes until the call ends.
         let [key, value, expected] = fields.map(|bytes| unsafe { bytes.view().to_vec() });

@@ -17,7 +17,7 @@ pub(crate) fn install_hook() {
 }
 
 fn report(node: &Node, panic: &PanicHookInfo<'_>) {
-    node.last_words.get_or_init(|| format!("thread 'server' {panic}"));
+    node.first_panic.get_or_init(|| format!("thread 'server' {panic}"));
     if node.has_ended.get() {
         return;
     }
@@ -28,7 +28,7 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
         actions::log(format_args!("panicked at {}", short_place(location)));
     }
     let mut names: Vec<_> = process::callers().iter().map(|name| abi::text(name)).collect();
-    if panic.location().is_some_and(|location| is_kits(location.file())) {
+    if panic.location().is_some_and(|location| is_fault_of_kit(location.file())) {
         names.insert(0, c"whitewater.panic".into()); // so the library gets no blame
     }
     let frames: Vec<_> = names.iter().map(|name| name.as_ptr()).collect();
@@ -45,7 +45,7 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
 
 /// Returns false for the files that stand in for a runtime. A library that takes a lock twice, or
 /// polls a finished future, panics in those.
-fn is_kits(file: &str) -> bool {
+fn is_fault_of_kit(file: &str) -> bool {
     const STAND_INS: [&str; 4] = ["process/system.rs", "sync/", "task/mod.rs", "task/time.rs"];
     file.strip_prefix(file!().trim_end_matches("panics.rs"))
         .is_some_and(|rest| !STAND_INS.iter().any(|name| rest.starts_with(name)))

@@ -63,7 +63,7 @@ impl Start {
     /// # Safety
     ///
     /// `from` must be the argument of the harness's current call.
-    pub(crate) unsafe fn read(from: &abi::Start, switches: &[Switch], clock: &Clock) -> Self {
+    pub(crate) unsafe fn from_abi(from: &abi::Start, switches: &[Switch], clock: &Clock) -> Self {
         // SAFETY: The harness keeps its arrays and strings until the call ends.
         let (members, values) = unsafe {
             let values = abi::slice(from.options, from.option_count as usize).iter();
@@ -75,7 +75,7 @@ impl Start {
             id: from.id.into(),
             incarnation: from.incarnation,
             seed: from.seed,
-            members: members.iter().map(Member::read).collect(),
+            members: members.iter().map(Member::from_abi).collect(),
             election_timeout_min: duration(from.election_timeout_min_ms),
             election_timeout_max: duration(from.election_timeout_max_ms),
             heartbeat_interval: duration(from.heartbeat_interval_ms),

@@ -90,7 +90,7 @@ impl Member {
         self.suffrage != Suffrage::Learner
     }
 
-    pub(crate) fn read(member: &abi::Member) -> Self {
+    pub(crate) fn from_abi(member: &abi::Member) -> Self {
         Self::joint(member.id.into(), member.voter & 1 != 0, member.voter & 2 != 0)
     }
 }
@@ -101,7 +101,7 @@ pub fn report(status: &Status) {
     node::with(|node| {
         status.check_lengths(node);
         let mut members = Vec::new();
-        let status = status.written(node, &mut members);
+        let status = status.to_abi(node, &mut members);
         // SAFETY: The arrays have the right lengths, and outlive the call.
         node::act(|h| unsafe { ((*h).report_status)(h, &status) });
     });
@@ -124,13 +124,13 @@ impl Status {
     }
 
     /// Returns a status that points into this one and into `members`.
-    pub(crate) fn written(&self, node: &Node, members: &mut Vec<abi::Member>) -> abi::Status {
+    pub(crate) fn to_abi(&self, node: &Node, members: &mut Vec<abi::Member>) -> abi::Status {
         members.clear();
         members.extend(self.members.iter().map(|member| abi::Member {
             id: abi::server(member.id),
             voter: member.suffrage as u32,
         }));
-        let time = |time: Option<Instant>| time.map_or(0, |time| node.clock.reading_at(time));
+        let time = |time: Option<Instant>| time.map_or(0, |time| node.clock.harness_us_at(time));
         abi::Status {
             struct_size: abi::size::<abi::Status>(),
             role: self.role as u32,

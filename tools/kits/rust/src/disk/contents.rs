@@ -17,19 +17,19 @@ pub(crate) struct Disk {
     pub last_durable: u64,
     pub waiters: Vec<(u64, Waker)>,
     /// Every save blocks the whole server.
-    pub blocks: bool,
+    pub is_blocking: bool,
 }
 
 impl Disk {
     /// # Safety
     ///
     /// `from` must be the argument of the harness's current call.
-    pub unsafe fn read(from: &abi::Start) -> Self {
+    pub unsafe fn from_abi(from: &abi::Start) -> Self {
         // SAFETY: The harness keeps its arrays and bytes until the call ends.
         unsafe {
             let entries = abi::slice(from.entries, from.entry_count).iter();
-            let entries = entries.map(|entry| Entry::read(entry)).collect();
-            let snapshot = Snapshot::read(&from.snapshot);
+            let entries = entries.map(|entry| Entry::from_abi(entry)).collect();
+            let snapshot = Snapshot::from_abi(&from.snapshot);
             let keys = abi::slice(from.keys, from.key_count).iter();
             Self {
                 term: from.term,

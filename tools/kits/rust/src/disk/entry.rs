@@ -48,14 +48,14 @@ impl Entry {
     /// # Safety
     ///
     /// The entry's bytes must be valid.
-    pub(super) unsafe fn read(entry: &abi::Entry) -> Self {
+    pub(super) unsafe fn from_abi(entry: &abi::Entry) -> Self {
         use EntryKind::{Command, Configuration, Noop, WrappedCommand};
         let kind = [Command, Noop, Configuration, WrappedCommand][entry.kind as usize];
         // SAFETY: That is the caller's promise.
         Self { term: entry.term, kind, tag: entry.tag, data: unsafe { entry.data.view() }.to_vec() }
     }
 
-    pub(crate) fn written(&self) -> abi::Entry {
+    pub(crate) fn to_abi(&self) -> abi::Entry {
         let data = Bytes::of(&self.data);
         abi::Entry { term: self.term, kind: self.kind as u32, tag: self.tag, data }
     }
@@ -79,13 +79,13 @@ impl Snapshot {
     /// # Safety
     ///
     /// The snapshot's bytes must be valid.
-    pub(super) unsafe fn read(from: &abi::Snapshot) -> Self {
+    pub(super) unsafe fn from_abi(from: &abi::Snapshot) -> Self {
         // SAFETY: That is the caller's promise.
         let [state, metadata] = [from.state, from.metadata].map(|b| unsafe { b.view() }.to_vec());
         Self { index: from.index, term: from.term, state, metadata }
     }
 
-    pub(super) fn written(&self) -> abi::Snapshot {
+    pub(super) fn to_abi(&self) -> abi::Snapshot {
         let (state, metadata) = (Bytes::of(&self.state), Bytes::of(&self.metadata));
         abi::Snapshot { index: self.index, term: self.term, state, metadata }
     }

@@ -91,7 +91,7 @@ impl Save {
     /// when that is durable, and an `AsyncServer` awaits the result.
     pub fn begin(self) -> SaveId {
         self.write(|disk| {
-            if disk.blocks {
+            if disk.is_blocking {
                 return SaveId::default();
             }
             disk.last_begun += 1;
@@ -106,7 +106,7 @@ impl Save {
             };
             let id = choose_id(&mut disk);
             (disk.term, disk.voted_for) = self.vote.unwrap_or((disk.term, disk.voted_for));
-            let entries: Vec<_> = self.entries.iter().map(Entry::written).collect();
+            let entries: Vec<_> = self.entries.iter().map(Entry::to_abi).collect();
             let keys = self.keys.iter().map(|(name, value)| abi::Key {
                 key: Bytes::of(name.as_bytes()),
                 value: Bytes::of(value),
@@ -120,7 +120,7 @@ impl Save {
                 first_index: self.first_index,
                 entries: entries.as_ptr(),
                 entry_count: entries.len(),
-                snapshot: self.snapshot.written(),
+                snapshot: self.snapshot.to_abi(),
                 keys: keys.as_ptr(),
                 key_count: keys.len(),
                 keeps_log: self.keeps_log.into(),
@@ -130,7 +130,7 @@ impl Save {
             node.act_on(entries.len() + keys.len(), self.size(), |h| unsafe {
                 ((*h).save)(h, &save)
             });
-            self.show_to_reads(&mut disk);
+            self.apply_to(&mut disk);
             id
         })
     }
@@ -141,7 +141,7 @@ impl Save {
         entries.chain(keys).chain([self.snapshot.state.len(), self.snapshot.metadata.len()]).sum()
     }
 
-    fn show_to_reads(self, disk: &mut Disk) {
+    fn apply_to(self, disk: &mut Disk) {
         if self.snapshot.index != 0 {
             disk.log.snapshot = self.snapshot;
             if !self.keeps_log {

@@ -2,13 +2,13 @@
 
 use std::backtrace::Backtrace;
 
-use super::statics::with_lasting_statics;
+use super::statics::with_persistent_statics;
 
 /// Returns the functions of the library and its adapter that are running, the innermost first.
 pub(crate) fn callers() -> Vec<String> {
     let backtrace = Backtrace::force_capture();
     // The standard library caches megabytes of symbols in a static.
-    callers_in(&with_lasting_statics(|| backtrace.to_string()))
+    callers_in(&with_persistent_statics(|| backtrace.to_string()))
 }
 
 fn callers_in(backtrace: &str) -> Vec<String> {

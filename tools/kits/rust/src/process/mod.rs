@@ -41,10 +41,10 @@ pub(crate) fn prepare() {
     // The first call takes one of glibc's 1,024 keys for threads, so it must not recur in each run.
     // It also makes glibc allocate this thread's variables.
     drop(std::thread::current());
-    let object = object::Object::find_own();
+    let object = object::Object::find_adapter();
     system::intercept_calls(&object);
-    thread_locals::find(&object);
-    statics::remember(&object);
+    thread_locals::find_layout(&object);
+    statics::save(&object);
 }
 
 pub(crate) struct Process(ThreadLocals);

@@ -68,7 +68,7 @@ unsafe extern "C" {
 }
 
 impl Object {
-    pub fn find_own() -> Self {
+    pub fn find_adapter() -> Self {
         extern "C" fn visit(object: &Object, _: usize, result: &mut Option<Object>) -> c_int {
             let code = visit as Visitor as usize;
             let is_own = object.segments(PT_LOAD).any(|part| object.range(part).contains(&code));

@@ -15,7 +15,7 @@ struct Image {
 /// The copies are on the heap, so that they don't hold themselves.
 static IMAGES: OnceLock<Box<Mutex<Vec<Image>>>> = OnceLock::new();
 
-pub fn remember(object: &Object) {
+pub fn save(object: &Object) {
     let ranges = object.statics();
     #[cfg(whitewater_coverage)]
     let ranges = ranges.flat_map(super::coverage::without_counters);
@@ -28,7 +28,7 @@ pub fn remember(object: &Object) {
 
 /// # Safety
 ///
-/// Nothing may borrow a static that has changed since [`remember`].
+/// Nothing may borrow a static that has changed since [`save`].
 pub unsafe fn reset() {
     // SAFETY: The image holds a valid value for each static. What they own now is leaked.
     for_each_image(|statics, image, size| unsafe { ptr::copy(image, statics, size) });
@@ -36,7 +36,7 @@ pub unsafe fn reset() {
 
 /// Does work whose changes of statics last for all later runs, such as filling a cache. The work
 /// must not call the library or its adapter, and must not unwind.
-pub(crate) fn with_lasting_statics<T>(work: impl FnOnce() -> T) -> T {
+pub(crate) fn with_persistent_statics<T>(work: impl FnOnce() -> T) -> T {
     // SAFETY: Both sets of values are valid, and the callers get theirs back before they go on.
     let exchange = |statics, image, size| unsafe { ptr::swap_nonoverlapping(statics, image, size) };
     for_each_image(exchange);

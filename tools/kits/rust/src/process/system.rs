@@ -103,7 +103,7 @@ intercept! {
     // A destructor panics during a panic, or the profile has `panic = "abort"`. The hook's report
     // is lost with the process, so the harness looks at standard error.
     fn abort(node,) -> () {
-        eprintln!("{}", node.last_words.get()?);
+        eprintln!("{}", node.first_panic.get()?);
         None
     }
 
@@ -131,13 +131,13 @@ intercept! {
 }
 
 /// Ends the run, and sets `errno` for the call that must now fail.
-fn forbid(node: &Node, deed: &str, advice: &str) {
+fn forbid(node: &Node, action: &str, advice: &str) {
     unsafe extern "C" {
         fn __errno_location() -> *mut c_int;
     }
     if !node.has_ended.get() {
         let caller = caller();
-        node.give_up(&format!("{caller} {deed}, which the simulation doesn't control; {advice}"));
+        node.give_up(&format!("{caller} {action}, which the simulation doesn't control; {advice}"));
     }
     // SAFETY: This is the address of the thread's `errno`.
     unsafe { *__errno_location() = EPERM };

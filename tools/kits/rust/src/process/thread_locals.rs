@@ -22,7 +22,7 @@ thread_local! {
 struct Layout {
     initial: Box<[MaybeUninit<u8>]>,
     /// The offset of `DESTRUCTORS`, by which any thread finds its block.
-    known_offset: usize,
+    anchor_offset: usize,
 }
 
 static LAYOUT: OnceLock<Layout> = OnceLock::new();
@@ -31,16 +31,16 @@ fn layout() -> &'static Layout {
     LAYOUT.get().expect("the object is prepared")
 }
 
-fn known_address() -> usize {
+fn anchor_address() -> usize {
     DESTRUCTORS.with(|variable| ptr::from_ref(variable) as usize)
 }
 
-pub fn find(object: &Object) {
+pub fn find_layout(object: &Object) {
     let initial: Box<_> =
         object.initial_thread_locals().into_iter().map(MaybeUninit::new).collect();
-    let known_offset = known_address().wrapping_sub(object.thread_locals);
-    assert!(known_offset < initial.len(), "glibc doesn't tell where the thread's variables are");
-    LAYOUT.get_or_init(|| Layout { initial, known_offset });
+    let anchor_offset = anchor_address().wrapping_sub(object.thread_locals);
+    assert!(anchor_offset < initial.len(), "glibc doesn't tell where the thread's variables are");
+    LAYOUT.get_or_init(|| Layout { initial, anchor_offset });
 }
 
 /// The variables of a server that isn't running.
@@ -57,7 +57,7 @@ impl ThreadLocals {
     ///
     /// Nothing on the stack may borrow a thread-local variable.
     pub unsafe fn exchange(&mut self) {
-        let block = (known_address() - layout().known_offset) as *mut MaybeUninit<u8>;
+        let block = (anchor_address() - layout().anchor_offset) as *mut MaybeUninit<u8>;
         // SAFETY: Both have the size of the block, and hold a valid value for each variable.
         unsafe { ptr::swap_nonoverlapping(block, self.0.as_mut_ptr(), self.0.len()) };
     }

@@ -9,27 +9,27 @@ use std::task::{Context, Wake, Waker};
 use std::time::Instant;
 
 use super::interruptions::{Interruptions, Resumption};
-use super::waits::{Origin, Wait, short_place};
+use super::waits::{TaskName, Wait, short_place};
 use crate::abi;
 use crate::clock::Clock;
 use crate::random::Random;
 use crate::shared::Shared;
 
 /// The waker of a task.
-struct Alarm {
+struct TaskWaker {
     slot: usize,
     /// The task is ready, stalled, or finished, so waking it does nothing.
-    is_muted: AtomicBool,
+    ignores_wakes: AtomicBool,
     ready: Shared<Vec<usize>>,
 }
 
-impl Wake for Alarm {
+impl Wake for TaskWaker {
     fn wake(self: Arc<Self>) {
         self.wake_by_ref();
     }
 
     fn wake_by_ref(self: &Arc<Self>) {
-        if !self.is_muted.swap(true, Relaxed) {
+        if !self.ignores_wakes.swap(true, Relaxed) {
             self.ready.lock().push(self.slot);
         }
     }
@@ -37,9 +37,9 @@ impl Wake for Alarm {
 
 pub(crate) struct Task {
     work: Pin<Box<dyn Future<Output = ()>>>,
-    alarm: Arc<Alarm>,
+    waker: Arc<TaskWaker>,
     resumption: Resumption,
-    origin: Origin,
+    name: TaskName,
     /// The futures of this crate that were pending in its last turn.
     waits: Vec<Wait>,
     last_turn: Option<Instant>,
@@ -47,25 +47,25 @@ pub(crate) struct Task {
 
 impl Task {
     /// Returns true if it waits, but nobody else holds its waker.
-    fn is_forgotten(&self) -> bool {
-        !self.alarm.is_muted.load(Relaxed) && Arc::strong_count(&self.alarm) == 1
+    fn can_never_wake(&self) -> bool {
+        !self.waker.ignores_wakes.load(Relaxed) && Arc::strong_count(&self.waker) == 1
     }
 
     /// Returns the line at which the task has last waited, if that is known, and the task's name.
     pub fn place(&self) -> String {
         match self.waits.first() {
-            Some(wait) => format!("{}, in {}", short_place(wait.place), self.origin),
-            None => self.origin.to_string(),
+            Some(wait) => format!("{}, in {}", short_place(wait.place), self.name),
+            None => self.name.to_string(),
         }
     }
 
     fn describe(&self) -> String {
         let mut waits: Vec<_> = self.waits.iter().map(Wait::to_string).collect();
         waits.dedup();
-        match (self.is_forgotten(), waits.is_empty()) {
-            (true, _) => format!("{} can never wake, because nothing holds its waker", self.origin),
-            (false, true) => format!("{} waits for a future of another crate", self.origin),
-            (false, false) => format!("{} waits for {}", self.origin, waits.join("\n    or for ")),
+        match (self.can_never_wake(), waits.is_empty()) {
+            (true, _) => format!("{} can never wake, because nothing holds its waker", self.name),
+            (false, true) => format!("{} waits for a future of another crate", self.name),
+            (false, false) => format!("{} waits for {}", self.name, waits.join("\n    or for ")),
         }
     }
 }
@@ -95,24 +95,24 @@ impl Executor {
         Self { interruptions, order, election_timeout_max_us, ..Self::default() }
     }
 
-    pub fn spawn(&self, origin: Origin, work: impl Future<Output = ()> + 'static) {
-        let slot = self.insert(origin, work);
+    pub fn spawn(&self, name: TaskName, work: impl Future<Output = ()> + 'static) {
+        let slot = self.insert(name, work);
         self.ready.lock().push(slot);
     }
 
     /// Adds a task that the caller will poll first, and returns its slot.
-    pub fn insert(&self, origin: Origin, work: impl Future<Output = ()> + 'static) -> usize {
+    pub fn insert(&self, name: TaskName, work: impl Future<Output = ()> + 'static) -> usize {
         let mut slots = self.slots.borrow_mut();
         let slot = self.free.borrow_mut().pop().unwrap_or_else(|| {
             slots.push(None);
             slots.len() - 1
         });
-        let alarm = Arc::new(Alarm { slot, is_muted: true.into(), ready: self.ready.clone() });
+        let waker = TaskWaker { slot, ignores_wakes: true.into(), ready: self.ready.clone() };
         slots[slot] = Some(Box::new(Task {
             work: Box::pin(work),
-            alarm,
+            waker: Arc::new(waker),
             resumption: Resumption::MayStall,
-            origin,
+            name,
             waits: Vec::new(),
             last_turn: None,
         }));
@@ -161,9 +161,9 @@ impl Executor {
 
     pub fn poll(&self, slot: usize, now: Instant) {
         let mut task = self.slots.borrow_mut()[slot].take().expect("the slot has a task");
-        task.alarm.is_muted.store(false, Relaxed);
+        task.waker.ignores_wakes.store(false, Relaxed);
         self.waits.borrow_mut().clear();
-        let waker = Waker::from(task.alarm.clone());
+        let waker = Waker::from(task.waker.clone());
         let result = task.work.as_mut().poll(&mut Context::from_waker(&waker));
         task.resumption = self.interruptions.end_turn();
         if result.is_pending() {
@@ -172,7 +172,7 @@ impl Executor {
             self.slots.borrow_mut()[slot] = Some(task);
             return;
         }
-        if task.alarm.is_muted.swap(true, Relaxed) {
+        if task.waker.ignores_wakes.swap(true, Relaxed) {
             self.ready.lock().retain(|&other| other != slot);
         }
         self.free.borrow_mut().push(slot);
@@ -197,14 +197,14 @@ impl Executor {
         let mut groups = BTreeMap::new();
         for task in self.slots.borrow().iter().flatten() {
             let Some(since) = task.last_turn else { continue };
-            if !knows_time || now - since > long || task.is_forgotten() {
-                let key = (!task.is_forgotten(), task.describe());
+            if !knows_time || now - since > long || task.can_never_wake() {
+                let key = (!task.can_never_wake(), task.describe());
                 let (count, first) = groups.entry(key).or_insert((0, since));
                 (*count, *first) = (*count + 1, since.min(*first));
             }
         }
         let lines = groups.into_iter().map(|((_, text), (count, since))| {
-            let ms = clock.reading_at(since) / 1000;
+            let ms = clock.harness_us_at(since) / 1000;
             let times = if count > 1 { format!(", {count} times") } else { String::new() };
             format!("since {}.{:03}s on its clock{times}: {text}\n", ms / 1000, ms % 1000)
         });

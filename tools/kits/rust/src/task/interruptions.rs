@@ -11,8 +11,8 @@ use crate::random::Random;
 
 // Simulated work takes no time, so a loop that polls without a pause would never end. It pays for
 // each of these batches of turns and ready futures with a stall.
-const BUSY_STEPS: u32 = 2000;
-const BUSY_STALL_US: u64 = 2000;
+const BUSY_LOOP_STEPS: u32 = 2000;
+const BUSY_LOOP_STALL_US: u64 = 2000;
 
 /// What happens when a task is chosen next.
 #[derive(Clone, Copy)]
@@ -28,7 +28,7 @@ pub(crate) struct Interruptions {
     stall_ppm: u64,
     longest_stall_us: u64,
     random: Random,
-    are_allowed: Cell<bool>,
+    are_enabled: Cell<bool>,
     steps_in_event: Cell<u32>,
     /// It is set if the running task has to end its turn.
     pending: Cell<Option<Resumption>>,
@@ -46,8 +46,8 @@ impl Interruptions {
     }
 
     /// Lets the scenario's rates apply from now on.
-    pub fn allow(&self) {
-        self.are_allowed.set(true);
+    pub fn enable(&self) {
+        self.are_enabled.set(true);
     }
 
     pub fn begin_event(&self) {
@@ -60,7 +60,7 @@ impl Interruptions {
 
     pub fn after_ready_future(&self) {
         let stall = self.draw_stall().map(|us| Resumption::Stalls { us });
-        let yields = self.count_step() >= BUSY_STEPS || self.happens(self.yield_ppm);
+        let yields = self.count_step() >= BUSY_LOOP_STEPS || self.happens(self.yield_ppm);
         self.pending.set(stall.or(yields.then_some(Resumption::MayStall)));
     }
 
@@ -73,9 +73,9 @@ impl Interruptions {
         match resumption {
             // Only here is the stall certain. A task that spawns its successor and ends after a
             // ready future would never pay for it.
-            Resumption::MayStall if self.count_step() >= BUSY_STEPS => {
+            Resumption::MayStall if self.count_step() >= BUSY_LOOP_STEPS => {
                 self.steps_in_event.set(0);
-                Some(BUSY_STALL_US)
+                Some(BUSY_LOOP_STALL_US)
             }
             Resumption::MayStall => self.draw_stall(),
             Resumption::Stalls { us } => Some(us),
@@ -95,6 +95,6 @@ impl Interruptions {
     }
 
     fn happens(&self, ppm: u64) -> bool {
-        ppm > 0 && self.are_allowed.get() && self.random.below(1_000_000) < ppm
+        ppm > 0 && self.are_enabled.get() && self.random.below(1_000_000) < ppm
     }
 }

@@ -35,12 +35,12 @@ pub use time::{Elapsed, Sleep, Timeout, sleep, sleep_until, timeout, timeout_at}
 
 use crate::node;
 use crate::sync::oneshot;
-use waits::{Origin, Wait};
+use waits::{TaskName, Wait};
 
 /// Starts a task, which reports name by the place of this call. The future need not be `Send`.
 #[track_caller]
 pub fn spawn<F: Future + 'static>(future: F) -> JoinHandle<F::Output> {
-    spawn_as(Origin::Place(Location::caller()), future)
+    spawn_as(TaskName::Place(Location::caller()), future)
 }
 
 /// Starts a task that has a name in reports.
@@ -49,15 +49,15 @@ pub fn spawn_named<F: Future + 'static>(
     name: impl Into<String>,
     future: F,
 ) -> JoinHandle<F::Output> {
-    spawn_as(Origin::Name(name.into()), future)
+    spawn_as(TaskName::Name(name.into()), future)
 }
 
 #[track_caller]
-fn spawn_as<F: Future + 'static>(origin: Origin, future: F) -> JoinHandle<F::Output> {
+fn spawn_as<F: Future + 'static>(name: TaskName, future: F) -> JoinHandle<F::Output> {
     let (sender, receiver) = oneshot::channel_for(Wait::here("a task"));
     node::with(|node| {
         node.require_async("spawn a task");
-        node.executor.spawn(origin, async move { drop(sender.send(future.await)) });
+        node.executor.spawn(name, async move { drop(sender.send(future.await)) });
     });
     JoinHandle(receiver)
 }

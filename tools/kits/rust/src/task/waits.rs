@@ -4,7 +4,7 @@ use std::fmt;
 use std::panic::Location;
 
 /// The name of a task in reports.
-pub(crate) enum Origin {
+pub(crate) enum TaskName {
     /// The kit calls this method of the adapter.
     Kit(&'static str),
     Place(&'static Location<'static>),
@@ -31,7 +31,7 @@ impl fmt::Display for Wait {
     }
 }
 
-impl fmt::Display for Origin {
+impl fmt::Display for TaskName {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Kit(method) => write!(out, "the adapter's `{method}`"),
