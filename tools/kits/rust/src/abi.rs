@@ -4,7 +4,7 @@ use std::ffi::{CString, c_char, c_void};
 
 pub const HEADER_VERSION: u32 = 8;
 
-/// Names a client's proposal, read, or request.
+/// The ID of a client's proposal, read, or request.
 pub type RequestId = u64;
 
 /// Returns the value for the field `struct_size`.
@@ -12,12 +12,13 @@ pub const fn size<T>() -> u32 {
     size_of::<T>() as u32
 }
 
-/// Narrows the ID of a server. One that is too large stays invalid, so the harness rejects it.
+/// Converts a server's ID to the 32 bits of the header. An ID that is too large becomes `u32::MAX`,
+/// so the harness rejects it instead of taking it for another server.
 pub fn server(id: u64) -> u32 {
     id.try_into().unwrap_or(u32::MAX)
 }
 
-/// Escapes each NUL, which would end the text.
+/// Returns the text as a C string. Escapes each NUL, because C would end the string there.
 pub fn text(text: &str) -> CString {
     CString::new(text.replace('\0', "\\0")).expect("no NUL is left")
 }
@@ -126,7 +127,8 @@ pub struct Observation {
     pub is_progress: u32,
 }
 
-/// Ends before the fields for files, which the kit doesn't read.
+/// The first part of `ww_start`. It leaves out the last fields, which are for servers with their
+/// own files, because the kit doesn't read them.
 #[repr(C)]
 pub struct Start {
     pub struct_size: u32,
@@ -240,7 +242,8 @@ pub struct Status {
     pub members_index: u64,
 }
 
-/// Each function reads its arguments only during the call. It unwinds only to end an endless loop.
+/// The functions by which a server acts. Each reads its arguments only during the call, and throws
+/// a C++ exception only to end an endless loop of actions.
 #[repr(C)]
 pub struct Harness {
     pub struct_size: u32,
@@ -252,7 +255,8 @@ pub struct Harness {
     pub fail: unsafe extern "C-unwind" fn(*mut Self, *const c_char),
     pub take_snapshot: unsafe extern "C-unwind" fn(*mut Self, u64),
     pub restore: unsafe extern "C-unwind" fn(*mut Self, u64, Bytes),
-    /// It would call `status` while `step` holds `&mut self`, so the kit uses `report_status`.
+    /// Unused, because the harness would call back `status` while `step` holds `&mut self`. The kit
+    /// passes the status to `report_status` instead.
     report: *const c_void,
     pub state: unsafe extern "C-unwind" fn(*mut Self, u64) -> Bytes,
     pub log: unsafe extern "C-unwind" fn(*mut Self, *const c_char),

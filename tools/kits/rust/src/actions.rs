@@ -13,14 +13,15 @@ pub fn apply(index: u64, command: &[u8]) {
     act_on(command, |h| unsafe { ((*h).apply)(h, index, Bytes::of(command)) });
 }
 
-/// Returns how slow the state machine is now. With
-/// [`LATE_APPLYING`](crate::Supports::LATE_APPLYING), let each batch of committed entries wait that
-/// long before you apply it, and go on meanwhile.
+/// Returns how long the scenario wants committed entries to wait before they are applied. With
+/// [`LATE_APPLYING`](crate::Supports::LATE_APPLYING), delay each batch that long, and handle other
+/// events meanwhile.
 pub fn apply_delay() -> Duration {
     node::with(|node| node.clock.duration(node.apply_delay_us.get()))
 }
 
-/// Promises that a proposal, read, or request will never take effect, and says who might accept it.
+/// Promises that a proposal, read, or request will never take effect. `leader` is the server that
+/// the client should try next.
 pub fn refuse(id: RequestId, leader: Option<u64>) {
     // SAFETY: The harness checks the numbers.
     act(|h| unsafe { ((*h).refuse)(h, id, leader.map_or(0, abi::server)) });
@@ -57,8 +58,9 @@ pub fn fail(reason: impl Display) {
     node::with(|node| node.end_with(|h| unsafe { ((*h).fail)(h, reason.as_ptr()) }));
 }
 
-/// Says that this server has seen all first members join. With
-/// [`FORMS_CLUSTER`](crate::Supports::FORMS_CLUSTER), the steps begin once each has said so.
+/// Says that this server has seen all initial members join the cluster. With
+/// [`FORMS_CLUSTER`](crate::Supports::FORMS_CLUSTER), the scenario's steps begin once each server
+/// has said so.
 pub fn formed() {
     // SAFETY: There is no other argument.
     act(|h| unsafe { ((*h).formed)(h) });

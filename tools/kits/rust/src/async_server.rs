@@ -69,8 +69,9 @@ pub trait AsyncServer: Sized + 'static {
 
 /// Makes a [`Server`] of an [`AsyncServer`], for [`export!`](crate::export).
 pub struct Async<S> {
-    /// It is empty until the adapter's `start` has returned.
+    /// The adapter's server, which is missing until the adapter's `start` has returned.
     server: Rc<OnceCell<S>>,
+    /// The events that have not been passed to `handle` yet.
     inbox: VecDeque<Event>,
     status: Status,
     /// The highest term that the adapter's status has had.
@@ -123,8 +124,9 @@ impl<S: AsyncServer> Server for Async<S> {
 }
 
 impl<S: AsyncServer> Async<S> {
-    /// Reports each change between two turns, because one event can hold many steps of the
-    /// algorithm, and the checks need their order.
+    /// Polls tasks until none is ready. During one event, a leader may commit an entry in one task,
+    /// and step down in the next. The checks need that order, so this reports a changed status
+    /// before it polls the next task.
     fn run_until_idle(&mut self, node: &Node) {
         let now = node.clock.now();
         node.executor.begin_event(now);
@@ -139,6 +141,8 @@ impl<S: AsyncServer> Async<S> {
         }
     }
 
+    /// Adds a task for the oldest event in the inbox, and returns its slot. Returns `None` if there
+    /// is no event, or if the server hasn't started yet.
     fn spawn_handler(&mut self, node: &Node) -> Option<usize> {
         self.server.get()?;
         let (event, server) = (self.inbox.pop_front()?, self.server.clone());
@@ -146,7 +150,8 @@ impl<S: AsyncServer> Async<S> {
         Some(node.executor.insert(TaskName::Kit("handle"), handler))
     }
 
-    /// Returns true if the status has changed in a way whose order matters.
+    /// Asks the adapter for its status. Returns true if the role, the term, the commit index, or
+    /// the index of the members has changed.
     fn update_status(&mut self) -> bool {
         let order = |s: &Status| (s.role, s.term, s.commit_index, s.members_index);
         let before = order(&self.status);
@@ -155,8 +160,8 @@ impl<S: AsyncServer> Async<S> {
             self.highest_term = self.highest_term.max(self.status.term);
         }
         // n1 leads term 4, and hears of term 5. Its task saves that term, and publishes its new
-        // state only when the save is durable. But for the checks, n1 is in term 5 from the save
-        // on.
+        // state only when the save is durable. The checks take n1 to be in term 5 from the start of
+        // the save, so this reports n1 as a follower in term 5 meanwhile.
         if self.highest_term < disk::term() {
             let status = &mut self.status;
             (status.term, status.leader, status.lease_end) = (disk::term(), None, None);

@@ -5,16 +5,18 @@ use std::time::{Duration, Instant};
 
 use crate::abi;
 
-/// The harness takes no larger number.
+/// The latest time that the harness accepts, in microseconds.
 const NEVER: u64 = (1 << 61) - 1;
 
 pub(crate) struct Clock {
     /// The time that the library sees when the harness's is 0, counted from 1970.
     epoch: Duration,
-    /// The same as an `Instant`, which only a running server can make.
+    /// The `Instant` at the harness's time 0. It is set late, because `Instant::now` reads this
+    /// clock only while the server is running.
     origin: OnceCell<Instant>,
     elapsed: Cell<Duration>,
-    /// The library's nanoseconds and the harness's microseconds for one span, if time is scaled.
+    /// The speed of the clock: the shortest election timeout in the library's nanoseconds, and in
+    /// the harness's microseconds. It is `None` unless the library's timeout is fixed.
     scale: Option<(u128, u128)>,
 }
 
@@ -51,14 +53,14 @@ impl Clock {
         self.epoch + self.elapsed.get()
     }
 
-    /// Converts a span of the harness.
+    /// Converts microseconds of the harness to a duration on the library's clock.
     pub fn duration(&self, us: u64) -> Duration {
         let Some((library, harness)) = self.scale else { return Duration::from_micros(us) };
         Duration::from_nanos((u128::from(us) * library).div_ceil(harness) as u64)
     }
 
-    /// Returns the harness's time at this instant. It rounds up, so that a tick never comes too
-    /// early, and is never 0, which would mean no time.
+    /// Returns the harness's time at this instant. Rounds up, so that a tick never comes too early.
+    /// Never returns 0, because the harness reads that as "not set".
     pub fn harness_us_at(&self, instant: Instant) -> u64 {
         let span = instant.saturating_duration_since(self.origin());
         let us = match self.scale {

@@ -25,13 +25,14 @@ pub struct Raft {
     pub name: String,
     /// The version in reports.
     pub version: String,
-    /// Its features and traits. Each feature allows more scenarios.
+    /// The library's features and behaviors. Each feature allows more scenarios.
     pub supports: Supports,
-    /// Its assumptions, which Whitewater respects.
+    /// The library's assumptions about its environment, which Whitewater won't break.
     pub needs: Needs,
-    /// The limits of [`Start`](crate::Start) that it follows.
+    /// Those limits in [`Start`](crate::Start), such as `batch`, that the library respects.
     pub obeys: Obeys,
-    /// Its switches, which scenarios set, and the swarm draws.
+    /// The library's options. A scenario can set them, and a search with `--swarm` draws them at
+    /// random.
     pub options: Vec<Switch>,
     /// Those of its quorums that aren't simple majorities.
     pub quorums: Vec<Quorum>,
@@ -41,8 +42,8 @@ pub struct Raft {
     pub min_heartbeat_interval: Duration,
     /// The number of heartbeats that must fit into the shortest election timeout.
     pub min_heartbeats_per_election: u32,
-    /// Its shortest election timeout, if it can't be told another. Its clock then runs faster or
-    /// slower, so that this timeout is that of the scenario.
+    /// The library's shortest election timeout, if that can't be configured. The server's clock
+    /// then runs faster or slower, so that this timeout lasts as long as the scenario's.
     pub fixed_election_timeout: Option<Duration>,
     /// Returns entry 1 of term 1, if every disk must hold one before the first start.
     pub first_entry: Option<fn(&[Member]) -> Entry>,
@@ -135,7 +136,8 @@ flags! {
         ALWAYS_CHECK_QUORUM = 4096,
         /// It has no check-quorum.
         NEVER_CHECK_QUORUM = 8192,
-        /// Its tasks yield and stall. [`Async`](crate::Async) sets this.
+        /// A scenario can make the library's tasks yield and stall. [`Async`](crate::Async) sets
+        /// this.
         THREADS = 16384,
         /// Followers and learners serve reads, too.
         FOLLOWER_READS = 32768,
@@ -177,7 +179,8 @@ flags! {
         NO_DEMOTION = 8,
         /// No configuration has only one voter.
         TWO_VOTERS = 16,
-        /// The saves of a step take effect before its other actions. This hides bugs.
+        /// Whitewater does the saves of a step before its other actions, whatever the order of the
+        /// calls. This hides bugs such as a vote that is sent before it is saved.
         SAVES_FIRST = 32,
         /// A leader that has lost its vote must be told to transfer its leadership.
         RETIREMENT = 64,
@@ -203,9 +206,9 @@ flags! {
 flags! {
     /// A set of kinds of [`Request`](crate::Request). Combine them with `|`.
     Requests {
-        /// Each set needs this one.
+        /// [`Request::Get`](crate::Request::Get), which a set must have unless it is empty.
         GET = 1,
-        /// Each set needs this one, too.
+        /// [`Request::Put`](crate::Request::Put), which a set must have unless it is empty.
         PUT = 2,
         /// [`Request::Delete`](crate::Request::Delete)
         DELETE = 4,

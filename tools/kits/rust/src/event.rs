@@ -6,7 +6,8 @@ use crate::message::Reply;
 use crate::own_state::Request;
 use crate::status::Member;
 
-/// The input of one step. Those from `Read` on come only for features that the adapter declares.
+/// The input of one step. `Read` and the variants after it occur only if the adapter declares the
+/// feature that they belong to.
 #[derive(Debug)]
 #[non_exhaustive]
 #[expect(missing_docs, reason = "each variant explains its fields")]
@@ -43,7 +44,7 @@ pub enum Event {
     Operation { name: String, random: u64 },
 }
 
-/// What becomes of the server with this ID.
+/// A change of the membership of the server with this ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// It joins without a vote.

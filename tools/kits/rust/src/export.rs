@@ -15,7 +15,8 @@ use crate::start::Start;
 use crate::status::{Member, Status};
 use crate::{abi, bridge, panics};
 
-/// The description is on the heap, so that it stays when the statics begin afresh.
+/// The adapter's description of its library. It is on the heap, so that it survives the reset of
+/// the statics before each run.
 static RAFT: LazyLock<Box<OnceLock<Raft>>> = LazyLock::new(Box::default);
 
 fn raft() -> &'static Raft {
@@ -31,7 +32,8 @@ pub fn describe_to_harness<S: Server>() -> *const c_void {
     Box::into_raw(Box::new(to_abi::<S>(raft))).cast()
 }
 
-/// Leaks the strings, because the harness keeps them until its program ends.
+/// Converts the description to a `ww_raft`. Leaks its strings, because the harness keeps them until
+/// the program ends.
 fn to_abi<S: Server>(raft: &'static Raft) -> abi::Raft<Instance<S>> {
     let text = |text: &str| abi::text(text).into_raw().cast_const();
     let options = raft.options.iter().map(|option| abi::Switch {
@@ -81,7 +83,7 @@ unsafe extern "C" fn first_entry(members: *const abi::Member, count: u32) -> abi
 struct Instance<S> {
     process: Process,
     node: Node,
-    /// It is missing if the start has panicked.
+    /// The adapter's server, which is missing if its `start` has panicked.
     server: Option<S>,
     // The harness reads these after a call has returned.
     status: Status,
@@ -150,7 +152,8 @@ impl<S: Server> Instance<S> {
         self.stacks.as_ptr()
     }
 
-    /// Runs the destructors only to free the memory. Each may still use the clock and the kit.
+    /// Drops the server, its tasks, and its thread-local variables, to free their memory. Their
+    /// destructors may still use the clock and the kit, but their actions have no effect.
     extern "C" fn crash(mut self: Box<Self>) {
         let Self { process, node, server, .. } = &mut *self;
         node.has_ended.set(true);

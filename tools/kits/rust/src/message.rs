@@ -3,7 +3,7 @@
 use crate::disk::SaveId;
 use crate::{abi, node};
 
-/// Tells the checks what a message promises.
+/// The kind of a message, from which the checks know what its sender must have saved before.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(missing_docs, reason = "most are Raft's own words")]
 pub enum MessageKind {
@@ -38,7 +38,7 @@ pub enum MessageKind {
 /// ```
 #[derive(Clone, Debug, Default)]
 pub struct Message {
-    /// Its part in the algorithm.
+    /// The kind of message, in Raft's terms.
     pub kind: MessageKind,
     /// The bytes that the other server gets.
     pub data: Vec<u8>,
@@ -109,7 +109,8 @@ pub fn send(to: u64, message: Message) {
 }
 
 /// Repeats a message that this start of the server has passed to [`send`], as a transport does
-/// after a loss. Whitewater verifies that, and judges only the original.
+/// after a loss. Whitewater verifies that it is a repeat, and applies its checks only to the
+/// original.
 pub fn retransmit(to: u64, message: Message) {
     send_one_way(to, message, 1);
 }
@@ -121,7 +122,8 @@ fn send_one_way(to: u64, mut message: Message, is_retransmission: u32) {
     message.transmit(to, is_retransmission);
 }
 
-/// The way back to a caller. If you drop it, the caller hears nothing.
+/// A handle for answering a request from [`call`](crate::call). If you drop it, the caller gets no
+/// reply.
 #[derive(Debug)]
 pub struct Reply {
     pub(crate) to: u64,
@@ -141,9 +143,11 @@ pub(crate) const ONE_WAY: u8 = 0;
 pub(crate) const REQUEST: u8 = 1;
 const REPLY: u8 = 2;
 
+/// The ID that a request and its reply carry at the end of their data.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CallId {
-    /// The start of the caller, so that a later start doesn't take the reply for its own.
+    /// The caller's incarnation. n1 sends call 1, restarts, and sends another call 1. The late
+    /// reply to the first must not complete the second.
     pub incarnation: u64,
     pub number: u64,
 }

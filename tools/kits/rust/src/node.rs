@@ -1,4 +1,4 @@
-//! The kit's state for one start of a server, and the way to the one that is running.
+//! The kit's state for one start of a server, and the access to the server that is running.
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -13,7 +13,7 @@ use crate::random::Random;
 use crate::task::executor::Executor;
 use crate::task::waits::Wait;
 
-// The harness fails a call that does more than this.
+// The limits of the harness for one call of the adapter, such as one step.
 const MOST_ACTIONS: usize = 1_000_000;
 const MOST_BYTES: usize = 256 << 20;
 
@@ -21,15 +21,17 @@ thread_local! {
     static RUNNING: Cell<*const Node> = const { Cell::new(ptr::null()) };
 }
 
+/// The kit's state for one start of a server.
 pub(crate) struct Node {
     harness: *mut abi::Harness,
-    /// The number of actions in the current call, and their bytes.
+    /// The number of actions since the harness has last called the adapter, and their bytes.
     usage: Cell<(usize, usize)>,
-    /// It has failed, left, or crashed, so its actions have no effect.
+    /// True once the server has failed, left, or crashed. Its actions then have no effect.
     pub has_ended: Cell<bool>,
-    /// Its first panic in the words of std, in case the process aborts before the call returns.
+    /// The message of the server's first panic. The kit prints it if the process aborts.
     pub first_panic: OnceCell<String>,
     pub is_async: Cell<bool>,
+    /// True if the run writes a trace, so that log lines have to be formatted.
     pub is_recorded: bool,
     pub apply_delay_us: Cell<u64>,
     pub incarnation: u64,
@@ -47,9 +49,9 @@ type OnReply = Box<dyn FnOnce(Vec<u8>)>;
 /// The requests that a server has sent with `call`, and those that it has received.
 #[derive(Default)]
 pub(crate) struct Calls {
-    /// The number of requests that it has sent.
+    /// The number of requests that the server has sent.
     pub count: u64,
-    /// The callbacks of those that still wait for a reply, by their number.
+    /// A callback for each request that still waits for its reply, by the request's number.
     pub open: BTreeMap<u64, OnReply>,
     /// One bit for each request that has arrived, by caller, incarnation, and number / 64.
     pub arrived: BTreeMap<[u64; 3], u64>,
@@ -101,8 +103,9 @@ impl Node {
     /// Passes a valid harness to `action`, unless the server has ended. `items` is the number of
     /// entries and keys that the action carries, and `bytes` is the size of its data.
     ///
-    /// The harness fails a call that exceeds a limit. At twice the limit, it assumes an endless
-    /// loop, and throws an exception, which Rust can't catch. So this ends the loop in between.
+    /// The harness fails a step with more than `MOST_ACTIONS` or `MOST_BYTES`. At twice that, it
+    /// assumes an endless loop, and throws a C++ exception, which Rust can't catch. So this unwinds
+    /// the server's stack as soon as the limit is exceeded.
     pub fn act_on<T: Default>(
         &self,
         items: usize,
@@ -131,12 +134,14 @@ impl Node {
         self.end_with(|h| unsafe { ((*h).unobservable)(h, sentence.as_ptr()) });
     }
 
+    /// Ends the run unless this is an `AsyncServer`. `action` completes "only an AsyncServer can".
     pub fn require_async(&self, action: &str) {
         if !self.is_async.get() {
             misused(&format!("only an AsyncServer can {action}"));
         }
     }
 
+    /// Ends the server and unwinds its stack, without reporting a panic.
     fn unwind(&self) -> ! {
         self.usage.take();
         self.has_ended.set(true);
@@ -144,7 +149,7 @@ impl Node {
     }
 }
 
-/// Returns `None` if no server is running.
+/// Calls `work` with the running server. Returns `None` if no server is running.
 pub fn try_with<T>(work: impl FnOnce(&Node) -> T) -> Option<T> {
     // SAFETY: The pointer is set only during `Node::run`, which borrows the node.
     unsafe { RUNNING.get().as_ref() }.map(work)

@@ -6,7 +6,8 @@ use crate::node::{self, Node};
 use crate::task::waits::short_place;
 use crate::{abi, actions, process};
 
-/// Installs a hook, because that also sees a panic that the library catches, as executors do.
+/// Installs a panic hook that reports each panic of a server. `catch_unwind` alone would miss a
+/// panic that the library catches itself, as executors do.
 pub(crate) fn install_hook() {
     let usual = panic::take_hook();
     panic::set_hook(Box::new(move |panic| {
@@ -43,8 +44,9 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
     node.end_with(|h| unsafe { ((*h).crashed)(h, &crash) });
 }
 
-/// Returns false for the files that stand in for a runtime. A library that takes a lock twice, or
-/// polls a finished future, panics in those.
+/// Returns true if a panic in this source file is the kit's fault. The files that replace an async
+/// runtime or the C library don't count. A library that takes a lock twice, or polls a finished
+/// future, panics in those by its own fault.
 fn is_fault_of_kit(file: &str) -> bool {
     const STAND_INS: [&str; 4] = ["process/system.rs", "sync/", "task/mod.rs", "task/time.rs"];
     file.strip_prefix(file!().trim_end_matches("panics.rs"))

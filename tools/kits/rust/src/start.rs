@@ -37,7 +37,7 @@ pub struct Start {
     pub drift_bound_ppm: u32,
     /// The most entries in one message.
     pub batch: u64,
-    /// The most messages with entries that a follower hasn't answered.
+    /// The most messages with entries that a leader may have in flight to one follower.
     pub inflight: u64,
     /// The most bytes of a snapshot in one message.
     pub chunk: u64,

@@ -9,9 +9,9 @@ use crate::node::{self, Node};
 /// output says so.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// Its part in the algorithm.
+    /// The server's role.
     pub role: Role,
-    /// The server that it takes for the leader.
+    /// The server that this one believes to be the leader.
     pub leader: Option<u64>,
     /// Its current term.
     pub term: u64,
@@ -19,9 +19,9 @@ pub struct Status {
     pub commit_index: u64,
     /// The last entry that it has applied.
     pub applied_index: u64,
-    /// When it wants [`Event::Tick`](crate::Event::Tick). An `AsyncServer` sleeps instead.
+    /// The time for the next [`Event::Tick`](crate::Event::Tick). An `AsyncServer` sleeps instead.
     pub next_tick: Option<Instant>,
-    /// Its configuration. If this is empty, that is the initial one.
+    /// The server's current configuration. An empty list stands for the initial one.
     pub members: Vec<Member>,
     /// The index of the entry that `members` is from. If this is 0, Whitewater infers it.
     pub members_index: u64,
@@ -29,7 +29,7 @@ pub struct Status {
     pub match_index: Vec<u64>,
     /// Whether a candidate has counted the vote of each member, in their order.
     pub votes_received: Vec<bool>,
-    /// Until then, it serves reads without asking the others.
+    /// The end of a leader's lease. Until then, it serves reads without asking the others.
     pub lease_end: Option<Instant>,
 }
 
@@ -95,8 +95,8 @@ impl Member {
     }
 }
 
-/// Tells the status between two steps of the library that belong to one event, for example when a
-/// leader commits and then steps down. It works during the start, too.
+/// Reports a status in the middle of an event. If a leader commits and then steps down in one step,
+/// call this in between, or the checks see only a follower. It works during the start, too.
 pub fn report(status: &Status) {
     node::with(|node| {
         status.check_lengths(node);
@@ -123,7 +123,8 @@ impl Status {
         }
     }
 
-    /// Returns a status that points into this one and into `members`.
+    /// Converts the status for the harness. The result points into `self` and into `members`, which
+    /// this overwrites.
     pub(crate) fn to_abi(&self, node: &Node, members: &mut Vec<abi::Member>) -> abi::Status {
         members.clear();
         members.extend(self.members.iter().map(|member| abi::Member {

@@ -13,10 +13,13 @@ pub(crate) struct Disk {
     pub voted_for: Option<u64>,
     pub log: Log,
     pub keys: BTreeMap<String, Vec<u8>>,
+    /// The ID of the latest save that was begun without blocking.
     pub last_begun: u64,
     pub last_durable: u64,
+    /// The tasks that await a save, each with the ID of that save.
     pub waiters: Vec<(u64, Waker)>,
-    /// Every save blocks the whole server.
+    /// Makes `Save::begin` block the whole server, as `Save::sync` does. It is set while an async
+    /// server starts.
     pub is_blocking: bool,
 }
 
@@ -41,6 +44,7 @@ impl Disk {
         }
     }
 
+    /// Notes that all saves up to this ID are durable, and wakes the tasks that await them.
     pub fn mark_durable(&mut self, save: u64) {
         self.last_durable = save;
         self.waiters.iter().filter(|(id, _)| *id <= save).for_each(|it| it.1.wake_by_ref());

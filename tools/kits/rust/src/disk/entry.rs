@@ -2,7 +2,7 @@
 
 use crate::abi::{self, Bytes};
 
-/// Tells commands, which are applied, from the library's own entries.
+/// The kind of an entry: a command for the state machine, or one of the library's own entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum EntryKind {
     /// Its data is exactly what was proposed. With your own state machine, it may be anything.

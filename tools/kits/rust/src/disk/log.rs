@@ -9,7 +9,7 @@ use super::entry::{Entry, Snapshot};
 pub struct Log {
     pub first_index: u64,
     pub entries: Vec<Entry>,
-    /// Its index is 0 if there is none.
+    /// The latest snapshot, whose index is 0 if there is none.
     pub snapshot: Snapshot,
 }
 
@@ -43,7 +43,8 @@ impl Log {
         in_log.or((index == self.snapshot.index).then_some(self.snapshot.term))
     }
 
-    /// Removes what the snapshot covers. Later entries stay only if they continue it.
+    /// Removes the entries that the snapshot covers. If the log lacks the snapshot's last entry, or
+    /// has another term there, removes the later entries too.
     pub fn begin_after_snapshot(&mut self) {
         let Snapshot { index, term, .. } = self.snapshot;
         if self.first_index > index + 1 || self.term_at(index) != Some(term) {
@@ -58,8 +59,9 @@ impl Log {
         self.first_index = self.first_index.max(up_to + 1);
     }
 
-    /// Replaces the log from `index` on. After a gap, the log begins again. Entries that were
-    /// compacted come back only if the snapshot doesn't cover them.
+    /// Replaces the log from `index` on. If the log ends at 5 and `index` is 8, the old entries go,
+    /// and the log begins at 8. If `index` lies before the log, the log grows back to there, but
+    /// only with entries that the snapshot doesn't cover.
     pub fn replace(&mut self, index: u64, entries: Vec<Entry>) {
         if index > self.end() && !entries.is_empty() {
             self.compact(index - 1);

@@ -141,6 +141,7 @@ impl Save {
         entries.chain(keys).chain([self.snapshot.state.len(), self.snapshot.metadata.len()]).sum()
     }
 
+    /// Changes the kit's copy of the disk, so that reads see this save at once.
     fn apply_to(self, disk: &mut Disk) {
         if self.snapshot.index != 0 {
             disk.log.snapshot = self.snapshot;
@@ -164,8 +165,8 @@ impl Save {
     }
 }
 
-/// A save that has begun, which a task can await. Later ones are greater, and the default stands
-/// for one that is durable already.
+/// The ID of a save that has begun. A task can await it. Later saves have greater IDs, and the
+/// default ID counts as durable from the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SaveId(pub(crate) u64);
 

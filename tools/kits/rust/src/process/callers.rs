@@ -7,7 +7,7 @@ use super::statics::with_persistent_statics;
 /// Returns the functions of the library and its adapter that are running, the innermost first.
 pub(crate) fn callers() -> Vec<String> {
     let backtrace = Backtrace::force_capture();
-    // The standard library caches megabytes of symbols in a static.
+    // std caches megabytes of symbols in a static, which each run would else load again and leak.
     callers_in(&with_persistent_statics(|| backtrace.to_string()))
 }
 
@@ -21,7 +21,7 @@ fn callers_in(backtrace: &str) -> Vec<String> {
 }
 
 /// Returns `raft::Log::append` for `<raft::Log<T> as raft::Store>::append::{{closure}}`. The parts
-/// that it leaves out depend on the compiler's version, and an ID must not.
+/// that it leaves out depend on the compiler's version, and the ID of a failure must not.
 fn plain_name(name: &str) -> String {
     let name = name.replace("->", "");
     let (mut plain, mut depth) = (String::new(), 0_u32);

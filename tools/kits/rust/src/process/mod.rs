@@ -30,16 +30,18 @@ use crate::description::Raft;
 use crate::node::Node;
 use thread_locals::ThreadLocals;
 
-/// The number of processes that exist.
+/// The number of `Process` values that exist. If it is 0, the next one begins a new run.
 static COUNT: AtomicUsize = AtomicUsize::new(0);
 
-/// Takes over this shared object. Each run will begin with the statics of this moment.
+/// Redirects this shared object's calls of the C library, and saves its statics. Each run will
+/// begin with the statics of this moment.
 ///
 /// No static may own memory yet that a run can free. If the kit's panic hook were installed, a
 /// library that replaces it would free it in the first run, and again in the second.
 pub(crate) fn prepare() {
-    // The first call takes one of glibc's 1,024 keys for threads, so it must not recur in each run.
-    // It also makes glibc allocate this thread's variables.
+    // The first call of `thread::current` takes one of glibc's 1,024 keys for threads. Calling it
+    // before the statics are saved keeps each run from taking another. The call also makes glibc
+    // allocate this thread's variables.
     drop(std::thread::current());
     let object = object::Object::find_adapter();
     system::intercept_calls(&object);
@@ -47,6 +49,7 @@ pub(crate) fn prepare() {
     statics::save(&object);
 }
 
+/// The simulated process of one start of a server, which owns its thread-local variables.
 pub(crate) struct Process(ThreadLocals);
 
 impl Process {
@@ -59,7 +62,8 @@ impl Process {
         Self(ThreadLocals::new())
     }
 
-    /// Does the work as this process and this node. Only the harness's calls may use it.
+    /// Runs `work` with this process's thread-local variables, and with `node` as the running
+    /// server. Only functions that the harness calls directly may use it.
     pub fn run(&mut self, node: &Node, work: impl FnOnce()) {
         // SAFETY: Only the harness is below us on the stack, and it borrows none of our variables.
         // `Node::run` doesn't unwind, so the second exchange always happens.

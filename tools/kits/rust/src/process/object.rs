@@ -124,7 +124,8 @@ impl Object {
         pairs.iter().find(|pair| pair[0] == tag).map_or(0, |pair| pair[1])
     }
 
-    /// Lets this object call other functions than those that the dynamic linker has found for it.
+    /// Redirects each imported function for which `replacement` returns an address. Other shared
+    /// objects still call the original.
     ///
     /// # Safety
     ///

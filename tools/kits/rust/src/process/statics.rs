@@ -12,7 +12,8 @@ struct Image {
     bytes: Box<[MaybeUninit<u8>]>,
 }
 
-/// The copies are on the heap, so that they don't hold themselves.
+/// The saved statics. They are on the heap, because this variable is itself a static that is
+/// copied.
 static IMAGES: OnceLock<Box<Mutex<Vec<Image>>>> = OnceLock::new();
 
 pub fn save(object: &Object) {
@@ -34,8 +35,8 @@ pub unsafe fn reset() {
     for_each_image(|statics, image, size| unsafe { ptr::copy(image, statics, size) });
 }
 
-/// Does work whose changes of statics last for all later runs, such as filling a cache. The work
-/// must not call the library or its adapter, and must not unwind.
+/// Runs `work` on the saved statics, so that its changes last for all later runs, such as a filled
+/// cache. The work must not call the library or its adapter, and must not unwind.
 pub(crate) fn with_persistent_statics<T>(work: impl FnOnce() -> T) -> T {
     // SAFETY: Both sets of values are valid, and the callers get theirs back before they go on.
     let exchange = |statics, image, size| unsafe { ptr::swap_nonoverlapping(statics, image, size) };
@@ -47,7 +48,8 @@ pub(crate) fn with_persistent_statics<T>(work: impl FnOnce() -> T) -> T {
 
 fn for_each_image(copy: impl Fn(*mut MaybeUninit<u8>, *mut MaybeUninit<u8>, usize)) {
     let images = IMAGES.get().expect("the object is prepared");
-    // During a panic, an exchange hides and shows std's count of panics, which poisons the lock.
+    // std counts the panics in progress in a static. Swapping the statics during a panic changes
+    // that count while this lock is held, so the lock seems poisoned.
     for image in images.lock().unwrap_or_else(|error| error.into_inner()).iter_mut() {
         behind_barrier(|| copy(image.address as _, image.bytes.as_mut_ptr(), image.bytes.len()));
     }

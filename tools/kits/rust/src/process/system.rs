@@ -28,8 +28,8 @@ pub fn intercept_calls(object: &Object) {
     unsafe { object.replace_imports(replacement) };
 }
 
-/// Defines `replacement`, and a function for each entry. That calls the real one if no server is
-/// running, or if the body returns `None`.
+/// Defines a substitute for each listed C function, and `replacement`, which finds one by its name.
+/// A substitute calls the real function if no server is running, or if its body returns `None`.
 macro_rules! intercept {
     ($(fn $name:ident($node:pat, $($argument:ident: $type:ty),*) -> $result:ty $body:block)*) => {
         $(unsafe extern "C" fn $name($($argument: $type),*) -> $result {
@@ -83,7 +83,7 @@ intercept! {
         (number == SYS_GETRANDOM).then(|| unsafe { getrandom(a as _, b, 0) })
     }
 
-    // Its later versions look the function up.
+    // From version 0.3 on, the crate getrandom finds the function `getrandom` with `dlsym`.
     fn dlsym(_, handle: *mut c_void, name: *const c_char) -> *const c_void {
         // SAFETY: The caller passes a string.
         replacement(unsafe { CStr::from_ptr(name) })
@@ -100,8 +100,9 @@ intercept! {
         Some(0)
     }
 
-    // A destructor panics during a panic, or the profile has `panic = "abort"`. The hook's report
-    // is lost with the process, so the harness looks at standard error.
+    // Rust aborts if a destructor panics during a panic, or if the profile has `panic = "abort"`.
+    // The panic hook's report is lost with the process, so this prints the first panic to standard
+    // error, where the harness looks for it.
     fn abort(node,) -> () {
         eprintln!("{}", node.first_panic.get()?);
         None
@@ -118,7 +119,8 @@ intercept! {
         Some(-1)
     }
 
-    // The error makes std panic, which ends a loop that would poll and sleep forever.
+    // Returning an error makes std's `sleep` panic. That ends a loop that would poll and sleep
+    // forever.
     fn clock_nanosleep(node, clock: c_int, flags: c_int, duration: usize, rest: usize) -> c_int {
         forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
         Some(EPERM)

@@ -14,14 +14,16 @@ use super::object::Object;
 pub type Destructor = unsafe extern "C" fn(*mut c_void);
 
 thread_local! {
-    /// The running server's variables that need to be dropped. This one must not be among them.
+    /// The destructors of the running server's thread-local variables. `ManuallyDrop` keeps this
+    /// list from registering a destructor of its own.
     static DESTRUCTORS: ManuallyDrop<RefCell<Vec<(Destructor, *mut c_void)>>> =
         const { ManuallyDrop::new(RefCell::new(Vec::new())) };
 }
 
 struct Layout {
     initial: Box<[MaybeUninit<u8>]>,
-    /// The offset of `DESTRUCTORS`, by which any thread finds its block.
+    /// The offset of `DESTRUCTORS` in the block. A thread finds its block by subtracting this from
+    /// that variable's address.
     anchor_offset: usize,
 }
 

@@ -8,9 +8,10 @@ use crate::node;
 use crate::shared::Shared;
 use crate::task::waits::Wait;
 
-/// A resource, and the tasks that wait for it, by the numbers of their tickets.
+/// A resource, such as the value of a mutex, and the queue of tasks that wait for it.
 pub struct Line<R> {
     pub resource: R,
+    /// The waiting tasks, by the numbers of their tickets. The lowest is served first.
     waiting: BTreeMap<u64, Waker>,
 }
 

@@ -57,7 +57,7 @@ pub fn channel<T>(capacity: usize) -> (Sender<T>, Receiver<T>) {
     (Sender(line.clone()), Receiver(line))
 }
 
-/// An end that sends.
+/// The sending end of a queue. Clone it for more senders.
 pub struct Sender<T>(Shared<Line<Queue<T>>>);
 
 impl<T> Sender<T> {
@@ -102,7 +102,7 @@ impl<T> Drop for Sender<T> {
     }
 }
 
-/// An end that can become a [`Sender`] while another one exists.
+/// A sender that doesn't keep the queue open. It can become a [`Sender`] while another one exists.
 pub struct WeakSender<T>(Shared<Line<Queue<T>>>);
 
 impl<T> WeakSender<T> {
@@ -122,7 +122,7 @@ impl<T> Clone for WeakSender<T> {
     }
 }
 
-/// The end that receives.
+/// The receiving end of a queue.
 pub struct Receiver<T>(Shared<Line<Queue<T>>>);
 
 impl<T> Receiver<T> {

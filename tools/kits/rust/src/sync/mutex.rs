@@ -41,7 +41,7 @@ impl<T> Mutex<T> {
     }
 }
 
-/// The access to the value of a [`Mutex`]. Dropping it frees the lock.
+/// A guard that gives access to the value of a [`Mutex`]. Dropping it frees the lock.
 pub struct MutexGuard<'a, T> {
     mutex: &'a Mutex<T>,
     value: Option<Box<T>>,

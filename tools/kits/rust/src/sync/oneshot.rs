@@ -33,7 +33,7 @@ pub(crate) fn channel_for<T>(wait: Wait) -> (Sender<T>, Receiver<T>) {
     (Sender(state.clone()), Receiver { state, wait })
 }
 
-/// The end that sends.
+/// The sending end of a channel for one value.
 #[derive(Debug)]
 pub struct Sender<T>(Shared<State<T>>);
 
@@ -57,7 +57,7 @@ impl<T> Drop for Sender<T> {
     }
 }
 
-/// The end that you await.
+/// The receiving end of a channel for one value. Await it to get the value.
 #[derive(Debug)]
 pub struct Receiver<T> {
     state: Shared<State<T>>,

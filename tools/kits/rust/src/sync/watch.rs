@@ -9,7 +9,7 @@ use crate::node;
 use crate::shared::Shared;
 use crate::task::waits::Wait;
 
-/// The access to the latest value. Don't hold it while you await or send.
+/// A read lock on the latest value. Don't hold it while you await or send.
 pub type Ref<'a, T> = RwLockReadGuard<'a, T>;
 
 #[derive(Default)]
@@ -46,7 +46,7 @@ pub fn channel<T>(value: T) -> (Sender<T>, Receiver<T>) {
     (sender, receiver)
 }
 
-/// An end that sends.
+/// The sending end of a watch channel. Clone it for more senders.
 pub struct Sender<T>(Arc<Channel<T>>);
 
 impl<T> Sender<T> {
@@ -102,7 +102,7 @@ impl<T> Drop for Sender<T> {
     }
 }
 
-/// An end that receives.
+/// The receiving end of a watch channel. Clone it for more receivers.
 pub struct Receiver<T> {
     channel: Arc<Channel<T>>,
     seen: u64,

@@ -42,6 +42,7 @@ pub(crate) struct Task {
     name: TaskName,
     /// The futures of this crate that were pending in its last turn.
     waits: Vec<Wait>,
+    /// The time at which the task was last polled.
     last_turn: Option<Instant>,
 }
 
@@ -76,12 +77,14 @@ pub(crate) struct Executor {
     slots: RefCell<Vec<Option<Box<Task>>>>,
     free: RefCell<Vec<usize>>,
     ready: Shared<Vec<usize>>,
+    /// The slots of the stalled tasks, each after the time at which its stall ends.
     stalled: RefCell<BTreeSet<(Instant, usize)>>,
     /// The timers, by their deadline and their number.
     pub(super) timers: RefCell<BTreeMap<(Instant, u64), Waker>>,
     pub(super) timer_count: Cell<u64>,
-    /// The waits of the running task.
+    /// The futures of this crate that the running task has found pending in this turn.
     pub waits: RefCell<Vec<Wait>>,
+    /// The generator that chooses among the ready tasks.
     order: Random,
     election_timeout_max_us: u64,
     pub interruptions: Interruptions,
@@ -183,16 +186,18 @@ impl Executor {
         self.free.take();
         let pop = || self.slots.borrow_mut().pop();
         for task in std::iter::from_fn(pop) {
-            // A destructor may panic because its peer is gone. A real crash would run neither.
+            // A destructor may panic because a task that it relies on is dropped already. A real
+            // crash runs no destructors, so that is no finding.
             let _ = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| drop(task)));
         }
     }
 
-    /// Lists the tasks that have waited for longer than any election timeout, those first that can
-    /// never wake.
+    /// Returns a line for each task that has waited for longer than any election timeout. Tasks
+    /// that can never wake come first, and equal lines are merged.
     pub fn describe_waits(&self, clock: &Clock) -> String {
         let (now, long) = (clock.now(), clock.duration(self.election_timeout_max_us));
-        // Only events tell the time. So if no timer is due soon, any wait may have been long.
+        // The clock advances only when the server gets an event. If no timer is due soon, its last
+        // event may be long past, so each wait is listed.
         let knows_time = self.next_wake_up().is_some_and(|next| next <= now + 2 * long);
         let mut groups = BTreeMap::new();
         for task in self.slots.borrow().iter().flatten() {

@@ -9,12 +9,13 @@ use std::cell::Cell;
 use crate::abi;
 use crate::random::Random;
 
-// Simulated work takes no time, so a loop that polls without a pause would never end. It pays for
-// each of these batches of turns and ready futures with a stall.
+// Simulated work takes no time, so a loop that polls without a pause would stop the clock forever.
+// So after this many steps in one event, the next task stalls. A step is a task's turn, or an await
+// of a future that is ready.
 const BUSY_LOOP_STEPS: u32 = 2000;
 const BUSY_LOOP_STALL_US: u64 = 2000;
 
-/// What happens when a task is chosen next.
+/// Whether a task stalls when the executor next chooses it: by chance, for certain, or not again.
 #[derive(Clone, Copy)]
 pub enum Resumption {
     MayStall,
@@ -30,7 +31,7 @@ pub(crate) struct Interruptions {
     random: Random,
     are_enabled: Cell<bool>,
     steps_in_event: Cell<u32>,
-    /// It is set if the running task has to end its turn.
+    /// Set if the running task has to end its turn. The value says how that task will resume.
     pending: Cell<Option<Resumption>>,
 }
 
@@ -45,7 +46,8 @@ impl Interruptions {
         }
     }
 
-    /// Lets the scenario's rates apply from now on.
+    /// Lets tasks yield and stall at the scenario's rates from now on. They don't while a server
+    /// starts.
     pub fn enable(&self) {
         self.are_enabled.set(true);
     }
@@ -58,6 +60,7 @@ impl Interruptions {
         self.pending.get().is_some()
     }
 
+    /// Draws whether the running task has to yield or stall, after it has awaited a ready future.
     pub fn after_ready_future(&self) {
         let stall = self.draw_stall().map(|us| Resumption::Stalls { us });
         let yields = self.count_step() >= BUSY_LOOP_STEPS || self.happens(self.yield_ppm);
@@ -71,8 +74,9 @@ impl Interruptions {
     /// Returns the microseconds for which a chosen task stalls before its turn.
     pub fn stall_before(&self, resumption: Resumption) -> Option<u64> {
         match resumption {
-            // Only here is the stall certain. A task that spawns its successor and ends after a
-            // ready future would never pay for it.
+            // The count is reset here, and not in `after_ready_future`. A task may await a ready
+            // future, spawn its successor, and end. A stall planned for that task would be lost,
+            // and a chain of such tasks would stop the clock.
             Resumption::MayStall if self.count_step() >= BUSY_LOOP_STEPS => {
                 self.steps_in_event.set(0);
                 Some(BUSY_LOOP_STALL_US)
@@ -83,7 +87,7 @@ impl Interruptions {
         }
     }
 
-    /// Returns the number of steps before this one.
+    /// Counts a step, and returns the number of earlier steps in this event.
     fn count_step(&self) -> u32 {
         self.steps_in_event.replace(self.steps_in_event.get() + 1)
     }

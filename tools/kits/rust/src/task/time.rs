@@ -86,7 +86,8 @@ impl<F: Future> Future for Timeout<F> {
         let had_turn = !is_turn_over();
         match self.future.as_mut().poll(context) {
             Poll::Ready(result) => Poll::Ready(Ok(result)),
-            // A future that always has work uses up each turn, so the timer would never get one.
+            // A future that always has work uses up each turn, and after that, `sleep` is pending
+            // even past its deadline. So this compares the deadline itself.
             Poll::Pending
                 if had_turn && is_turn_over() && self.sleep.deadline <= Instant::now() =>
             {

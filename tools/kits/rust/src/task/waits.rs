@@ -11,7 +11,8 @@ pub(crate) enum TaskName {
     Name(String),
 }
 
-/// A future of this crate, and the place where the library or its adapter has made it.
+/// A description of a future of this crate for reports: its kind, such as "a timer", and the line
+/// of the library or its adapter that has created it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Wait {
     what: &'static str,
