@@ -12,12 +12,13 @@ use crate::encoding::decode;
 use crate::messages::Request;
 use crate::types::{Command, LogId, Types, index_of};
 
-/// A leader's first entry, and the last one that it has committed.
+/// A leader's answer to a follower's read: the first entry of its term, and its last committed
+/// entry.
 type Barrier = (LogId, Option<LogId>);
 
 impl Server {
-    /// Refuses only what the library hasn't appended. Another leader may still commit an entry
-    /// that this server has discarded.
+    /// Proposes a command. Refuses it only if the library hasn't appended it, because another
+    /// leader may still commit an entry that this server has discarded.
     pub async fn write(&self, id: RequestId, command: Vec<u8>) {
         let result = self.raft.client_write(Command(command)).await;
         if let Err(RaftError::APIError(ClientWriteError::ForwardToLeader(forward))) = result {
@@ -65,7 +66,7 @@ impl Server {
         Some((*linearizer.noop_log_id(), linearizer.committed().copied()))
     }
 
-    /// Returns the policy that asks a quorum unless the leader has a lease.
+    /// Returns the policy for reads: ask a quorum, unless the leader has a lease.
     fn read_policy(&self) -> LinearizerOption {
         LinearizerOption::new(Some(self.options.lease.unwrap_or_default()), true)
     }

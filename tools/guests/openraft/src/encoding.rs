@@ -32,8 +32,8 @@ pub fn decode<T: Wire>(mut bytes: &[u8]) -> T {
     T::take(&mut bytes)
 }
 
-/// Implements `Wire` from the forms that a type has. Each form serves as a pattern and as an
-/// expression, and is followed by its variables.
+/// Implements `Wire` from a list of a type's variants. Each is written once, and serves as the
+/// pattern for encoding and as the expression for decoding. Its variables follow it.
 macro_rules! forms {
     (<$($generic:ident),*> $type:ty { $($tag:literal [$($form:tt)+] $($field:ident)*,)+ }) => {
         impl<$($generic: Wire),*> Wire for $type {

@@ -44,7 +44,8 @@ struct Server {
 }
 
 impl AsyncServer for Server {
-    // `RESUMES_TERM` is missing on purpose: a restarted leader of this version stands again.
+    // `RESUMES_TERM` is missing on purpose: in this version, a restarted leader starts a new
+    // election.
     fn describe() -> whitewater::Raft {
         let version = option_env!("WHITEWATER_LIBRARY_VERSION").unwrap_or("unknown");
         whitewater::Raft {
@@ -92,7 +93,8 @@ impl AsyncServer for Server {
         let raft = raft.await.unwrap_or_else(|error| panic!("{error}"));
         observer.watch(&raft);
         if is_new && initializes {
-            // The library refuses on a learner, and if another server has reached this one first.
+            // `initialize` fails on a learner, and if another server has reached this one first.
+            // Both are harmless, so the result is dropped.
             let raft = raft.clone();
             task::spawn(async move { drop(raft.initialize(first_members).await) });
         }

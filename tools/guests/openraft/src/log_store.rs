@@ -21,7 +21,7 @@ use crate::types::{
 pub struct LogStore {
     options: Options,
     observer: Rc<Observer>,
-    /// The write that the next entries will join.
+    /// Changes that need no write of their own, and are saved together with the next entries.
     deferred: Save,
 }
 
@@ -30,7 +30,7 @@ impl LogStore {
         Self { options, observer, deferred: Save::new() }
     }
 
-    /// Ends a call whose write need not be durable yet.
+    /// Waits until the save is durable, unless the option `flush` is `late`.
     async fn finish(&self, save: disk::SaveId) -> io::Result<()> {
         if !self.options.flushes_late {
             save.await;

@@ -47,7 +47,8 @@ pub fn saved() -> Configuration {
     Configuration::of(&in_log.unwrap_or(snapshot.last_membership))
 }
 
-/// Proposes a step. The library decides whether that needs a joint configuration.
+/// Proposes one step of a membership change. The library decides whether that needs a joint
+/// configuration.
 pub async fn change(raft: &Raft, changes: &[Change]) {
     if let [Change::AddLearner(id)] = *changes {
         return drop(raft.add_learner(id, 0, true).await);

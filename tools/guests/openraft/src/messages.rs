@@ -44,7 +44,8 @@ impl Request {
             Self::Snapshot(vote, snapshot) => {
                 head(Kind::InstallSnapshot, vote, snapshot.meta.last_log_id, snapshot)
             }
-            // The other voters get it, too, but only release the leader's lease.
+            // Every voter gets a request for a transfer, but only its target starts an election.
+            // The others just release the leader's lease.
             Self::Transfer(rpc) if *rpc.to_node_id() != to => {
                 head(Kind::Plain, rpc.from_leader(), None, rpc)
             }

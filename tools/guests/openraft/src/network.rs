@@ -57,8 +57,8 @@ pub struct Client {
 impl Client {
     fn timeout(&self, request: &Request, rpc: &RPCOption) -> Duration {
         let options = &self.network.options;
-        // For an append, this is less than a heartbeat interval. On a slow network, none would
-        // succeed unless the next one got more time.
+        // For an append, the soft TTL is less than a heartbeat interval. On a slow network, no
+        // append would ever succeed, so the request after a timeout gets more time.
         if options.tries_soft_ttl && !self.has_timed_out.get() {
             return rpc.soft_ttl();
         }

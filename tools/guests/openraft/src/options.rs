@@ -5,8 +5,8 @@ use std::time::Duration;
 use openraft::{Config, SnapshotPolicy, StepDownPolicy};
 use whitewater::{Start, Switch};
 
-/// The first value of each is the library's default, or else a usual choice of applications.
-/// `allow_log_reversion` is missing, because the library warns of it.
+/// The adapter's options. The first value of each is the library's default, or else a usual choice
+/// of applications. `allow_log_reversion` is missing, because the library warns of it.
 pub const SWITCHES: &[Switch] = &[
     // See leader_id.rs.
     Switch { name: "leader-ids", values: &["advanced", "standard"] },
@@ -25,8 +25,9 @@ pub const SWITCHES: &[Switch] = &[
     // The transport gives up after the shortest election timeout, or ten of them, or when the
     // library suggests. `Client::timeout` has the exceptions.
     Switch { name: "timeout", values: &["election", "long", "soft-ttl"] },
-    // The error from the second timeout in a row on. With `Unreachable`, the library backs off at
-    // once. If each lost message caused that, a lossy link would carry too few entries.
+    // The error that the transport returns from the second timeout in a row on. With `Unreachable`,
+    // the library backs off at once. If each lost message caused that, a lossy link would carry too
+    // few entries.
     Switch { name: "error", values: &["network", "unreachable"] },
     // A follower serves a read after it has asked the leader, or refuses it.
     Switch { name: "follower-reads", values: &["on", "off"] },

@@ -32,7 +32,8 @@ pub struct Stream {
 }
 
 impl Server {
-    /// Returns `None` if the library has stopped, so that the caller hears nothing.
+    /// Passes a request to the library, and sends its reply. If the library has stopped, returns
+    /// `None`, and the caller gets no reply.
     pub async fn serve(&self, request: Request, reply: Reply) -> Option<()> {
         let raft = &self.raft;
         let message = match request {

@@ -29,11 +29,14 @@ pub struct Observer {
     data: OnceCell<Kit<watch::Receiver<RaftDataMetrics<Types>>>>,
     /// The vote that the library has saved last.
     vote: Cell<Vote>,
-    /// The vote is from this start, so the server stands or leads if it names the server itself.
+    /// True if `vote` was saved since the last restart. If it names this server, the server is then
+    /// a candidate or a leader.
     has_voted: Cell<bool>,
-    /// When it last asked for pre-votes with that vote. The metrics have no such role.
+    /// The time at which the server last asked for pre-votes since it saved `vote`. The metrics
+    /// have no role for a pre-candidate.
     pre_voted_at: Cell<Option<Instant>>,
-    /// The vote of the last leadership that it has begun to transfer, which ends the lease.
+    /// The vote under which the server last began to transfer its leadership. While `vote` equals
+    /// this, the server has no lease.
     transferred: Cell<Option<Vote>>,
     commit_index: Cell<u64>,
     applied_index: Cell<u64>,
@@ -67,7 +70,8 @@ impl Observer {
         self.metrics.get().is_some()
     }
 
-    /// Reports first, because one turn of a task may commit as a leader and then step down.
+    /// Notes a vote that the library saves. Reports the old status first, because one turn of a
+    /// task may commit as a leader and then step down.
     pub fn saves_vote(&self, vote: Vote) {
         whitewater::report(&self.status());
         self.vote.set(vote);
@@ -75,7 +79,8 @@ impl Observer {
         self.pre_voted_at.set(None);
     }
 
-    /// Begins a save that may change the members. Earlier commits have counted the old ones.
+    /// Begins a save that may change the members. Reports the status first, so that the checks
+    /// judge earlier commits by the old members.
     pub fn saves_members(&self, save: Save) -> SaveId {
         whitewater::report(&self.status());
         let save = save.begin();
@@ -145,7 +150,7 @@ impl Observer {
         status
     }
 
-    /// Returns `None` unless the server stands or leads.
+    /// Returns `Leader`, `Candidate`, or `PreCandidate`, or `None` if the server only follows.
     fn own_role(&self, metrics: &Metrics) -> Option<Role> {
         let vote = self.vote.get();
         // A removed leader steps down without a save.
@@ -169,7 +174,8 @@ impl Observer {
             && index_of(last) >= index_of(self.saved_members.borrow().entry)
     }
 
-    /// Returns `None` before the leader's first commit, because its reads wait for that.
+    /// Returns the end of the leader's lease. Returns `None` before its first commit in this term,
+    /// because its reads wait for that, and once it has begun a transfer.
     fn lease_end(&self, metrics: &Metrics) -> Option<Instant> {
         let (lease, vote) = (self.lease?, self.vote.get());
         let serves_reads = term_of(metrics.local_committed) == term_of_vote(&vote)

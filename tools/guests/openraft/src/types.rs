@@ -26,7 +26,8 @@ pub type StoredMembership = openraft::StoredMembership<Term, Membership>;
 pub type SnapshotMeta = openraft::SnapshotMeta<Term, Membership>;
 pub type Snapshot = openraft::Snapshot<Term, Membership, Vec<u8>>;
 
-/// Any address reaches its server, but a new one makes the leader connect again.
+/// A member's address. Its value doesn't affect delivery, but a change makes the leader connect
+/// again.
 pub type Address = u64;
 
 #[derive(Clone, Debug)]

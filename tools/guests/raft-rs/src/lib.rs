@@ -36,13 +36,13 @@ struct Adapter {
     deadlines: transport::Deadlines,
     /// The Ready that the synchronous loop is saving. The library must get no input meanwhile.
     unfinished: Option<Ready>,
-    /// The events that wait for the end of that Ready.
+    /// The events that have arrived while `unfinished` is being saved.
     mailbox: VecDeque<Event>,
     writes: VecDeque<ready::Write>,
     batches: VecDeque<apply::Batch>,
     applied: u64,
     members: Vec<Member>,
-    /// The latest read, unless it is answered.
+    /// The ID of the latest read, until the library has answered it.
     open_read: Option<RequestId>,
     group_commit_end: Option<Instant>,
 }
@@ -134,8 +134,9 @@ impl Adapter {
         }
     }
 
-    /// Waits for the first term, because `Storage::initial_state` says that a group shouldn't begin
-    /// in term 0, and ours does. The operation `set-priority` doesn't wait.
+    /// Sets the server's election priority once its term is above 0. `Storage::initial_state` says
+    /// that a group shouldn't begin in term 0, but ours does. The operation `set-priority` doesn't
+    /// wait for that.
     fn use_priority(&mut self) {
         if let Some(priority) = self.settings.priority.filter(|_| self.node.raft.term > 0) {
             self.node.set_priority(priority);

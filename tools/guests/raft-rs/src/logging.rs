@@ -14,7 +14,7 @@ impl Drain for Trace {
     type Ok = ();
     type Err = Never;
 
-    /// Leaves out the logger's own values, which only name the server.
+    /// Writes a line to the trace. Leaves out the logger's own values, which only name the server.
     fn log(&self, record: &Record, _: &OwnedKVList) -> Result<(), Never> {
         if record.level().is_at_least(Level::Info) && whitewater::is_recorded() {
             let mut line = Line(record.msg().to_string());

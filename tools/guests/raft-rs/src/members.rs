@@ -7,11 +7,12 @@ use whitewater::{Change, Member, Server};
 use crate::Adapter;
 
 impl Adapter {
-    /// Relies on the library to ignore a change while another one is in progress. Whitewater
-    /// repeats one that is dropped.
+    /// Proposes the planned changes as one entry. The library ignores them while another change is
+    /// in progress, and Whitewater then asks again.
     pub fn propose_changes(&mut self, planned: &[Change]) {
-        // It may have stepped down while the event was in the mailbox. It would then forward the
-        // change, which could arrive after other changes, and remove the last voter.
+        // The server may have stepped down while the event was in the mailbox. As a follower, it
+        // would forward the change, which could arrive after other changes, and remove the last
+        // voter.
         if !self.leads() {
             return;
         }
@@ -29,8 +30,8 @@ impl Adapter {
         };
     }
 
-    /// Proposes the empty change, unless the library has done so. If a transfer of the leadership
-    /// makes the library drop it, a later Ready brings the next attempt.
+    /// Proposes the empty change that ends a joint configuration, unless the library has done so.
+    /// The library drops it during a transfer of the leadership, so each later Ready tries again.
     pub fn leave_joint_configuration(&mut self) {
         let is_joint = !self.node.store().members.voters_outgoing.is_empty();
         if is_joint && self.leads() && !self.node.raft.has_pending_conf() {

@@ -3,7 +3,7 @@
 
 use crate::{Adapter, options};
 
-/// It gets a random number for its choices.
+/// An operation on a server. The second argument is a random number for its choices.
 type Operation = fn(&mut Adapter, u64);
 
 const OPERATIONS: &[(&str, Operation)] = &[
@@ -27,21 +27,22 @@ impl Adapter {
         operation(self, random);
     }
 
-    /// The library refuses if this server leads, has no leader, or waits for a snapshot already.
+    /// Asks the leader for a snapshot. The library refuses if this server leads, has no leader, or
+    /// waits for a snapshot already.
     fn request_snapshot(&mut self) {
         if self.settings.requests_snapshots {
             let _ = self.node.request_snapshot();
         }
     }
 
-    /// The library leaves it to its caller to make sure that the server is a voter.
+    /// Starts an election if this server is a voter. The library leaves that check to its caller.
     fn campaign(&mut self) {
         if self.node.raft.promotable() {
             self.node.campaign().expect("the library refuses no campaign");
         }
     }
 
-    /// Does nothing if the options say that all priorities are equal.
+    /// Gives the server a random election priority, unless the options say that all are equal.
     fn change_priority(&mut self, random: u64) {
         if let Some(priority) = &mut self.settings.priority {
             *priority = options::priority(random);

@@ -8,7 +8,8 @@ use whitewater::{Start, Switch};
 
 use crate::{ticks, version};
 
-/// `ReadOnlyOption::LeaseBased` is missing, because the library calls it unsafe if a clock pauses.
+/// The adapter's options. `ReadOnlyOption::LeaseBased` is missing, because the library calls it
+/// unsafe if a clock pauses.
 pub const OPTIONS: &[Switch] = &[
     // See `Loop`.
     Switch { name: "ready", values: &["sync", "sync-each", "async"] },
@@ -50,7 +51,7 @@ pub struct Settings {
     pub incarnation: u64,
     pub election_timeout: Duration,
     pub ready: Loop,
-    /// It is `None` if all priorities are equal.
+    /// This server's election priority, or `None` if all priorities are equal.
     pub priority: Option<i64>,
     pub forwards: bool,
     pub reports_losses: bool,

@@ -16,7 +16,8 @@ pub struct Write {
 }
 
 impl Adapter {
-    /// Goes on until the library, the disk, and the state machine all have to wait.
+    /// Handles Readies and applies committed entries, until nothing more can be done without
+    /// waiting.
     pub fn work(&mut self) {
         while self.unfinished.is_none() {
             if self.node.has_ready() {
@@ -48,7 +49,8 @@ impl Adapter {
         };
         let snapshot = (!ready.snapshot().is_empty()).then(|| ready.snapshot().clone());
         if snapshot.is_some() {
-            // The library has the snapshot's members already, so an older change must not follow.
+            // The library already uses the snapshot's members. A waiting batch may hold an older
+            // change of members, which must not be applied on top of them.
             self.batches.clear();
             self.members = members::listed(&self.node.store().members);
         }

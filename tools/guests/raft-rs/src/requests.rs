@@ -13,7 +13,8 @@ impl Adapter {
         }
     }
 
-    /// Refuses the reads that the library would drop without a word.
+    /// Asks the library for a read index. Refuses the read if there is no leader, or if this leader
+    /// hasn't committed in its term, because the library would then drop it silently.
     pub fn read(&mut self, id: RequestId) {
         if self.leader().is_none() || self.leads() && !self.node.raft.commit_to_current_term() {
             whitewater::refuse(id, self.leader());
@@ -23,14 +24,16 @@ impl Adapter {
         }
     }
 
-    /// Asks again with the same context. For a leader, that looks like a duplicated message.
+    /// Repeats the unanswered read with the same context. For a leader, that looks like a
+    /// duplicated message.
     pub fn retry_read(&mut self) {
         if let Some(id) = self.open_read {
             self.node.read_index(self.context(id));
         }
     }
 
-    /// Ignores the leader's answers to reads from before a crash.
+    /// Serves the reads that the library has confirmed. Ignores those that this server had asked
+    /// for before a crash.
     pub fn serve_reads(&mut self, reads: Vec<ReadState>) {
         for ReadState { index, request_ctx } in reads {
             let id = u64::from_le_bytes(*request_ctx.first_chunk().expect("it is a context"));

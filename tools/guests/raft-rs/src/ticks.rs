@@ -1,7 +1,8 @@
 //! The library's clock.
 //!
-//! Most ticks only count. As events of their own, they would be most of a run. So the server sets
-//! its alarm to the first tick that can do more, and makes up for the others at its next event.
+//! Most ticks only increase a counter in the library. If each were an event, they would be most of
+//! a run. So the server sets its alarm to the first tick at which a timeout can expire, and
+//! delivers the earlier ticks at its next event.
 
 use std::time::{Duration, Instant};
 
@@ -47,7 +48,7 @@ impl Adapter {
         }
     }
 
-    /// Finds the library's next timeout.
+    /// Sets the alarm to the tick at which the library's next timeout expires.
     pub fn set_alarm(&mut self) {
         let raft = &self.node.raft;
         let left = if self.leads() {
@@ -61,7 +62,8 @@ impl Adapter {
         self.ticks.alarm = self.ticks.next + self.ticks.length * left.saturating_sub(1) as u32;
     }
 
-    /// Returns `None` while the loop waits for the disk.
+    /// Returns the time of the next alarm, batch to apply, or end of a background read. Returns
+    /// `None` while the synchronous loop waits for the disk.
     pub fn next_wake_up(&self) -> Option<Instant> {
         let others = [self.batches.front().map(|it| it.due), self.node.store().end_of_fetch()];
         let earliest = || others.into_iter().flatten().fold(self.ticks.alarm, Instant::min);

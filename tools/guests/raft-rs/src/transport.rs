@@ -1,6 +1,6 @@
 //! Sends and receives the library's messages, and tells it which ones seem to be lost.
 //!
-//! The simulated network has no connections that could break, so that rests on timeouts.
+//! The simulated network has no connections that could break, so only a timeout can reveal a loss.
 
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -15,9 +15,9 @@ use crate::Adapter;
 /// The times until which the transport waits for other servers.
 #[derive(Default)]
 pub struct Deadlines {
-    /// For any message, after a heartbeat.
+    /// By server, the time by which it must send any message, after it was sent a heartbeat.
     answers: BTreeMap<u64, Instant>,
-    /// For the receipt of a snapshot, which is an empty message.
+    /// By server, the time by which it must confirm a snapshot. It does so with an empty message.
     receipts: BTreeMap<u64, Instant>,
 }
 
@@ -96,7 +96,7 @@ fn labelled(message: &Message) -> whitewater::Message {
     }
 }
 
-/// Takes a heartbeat for an append without entries, whose reply accepts none.
+/// Returns the kind of a message for the checks. A heartbeat counts as an append without entries.
 fn kind_of(message: &Message) -> MessageKind {
     match message.msg_type {
         MsgRequestVote => MessageKind::RequestVote,

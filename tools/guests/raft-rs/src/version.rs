@@ -14,8 +14,9 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "apply-unpersisted", values: &["0", "2", "1024"] },
 ];
 
-/// Stops the build without the feature if the library is newer, so that the builder tries it next.
-/// This function got a third parameter together with the first new switch.
+/// Fails to compile if the library is newer than 0.7.0 and the feature `unreleased` is off. The
+/// builder then tries again with that feature. The library's function that this names got a third
+/// parameter together with the first new switch.
 #[cfg(not(feature = "unreleased"))]
 const _: fn(Store, slog::Logger) -> raft::RaftLog<Store> = raft::RaftLog::new;
 

@@ -106,7 +106,8 @@ impl Core {
         commands.into_iter().for_each(|(index, command)| self.apply(index, &command));
     }
 
-    /// A command is the size of the key, the key, and for a put `=` and the value.
+    /// Proposes a request as a command. A command is the size of the key, the key, and for a put
+    /// `=` and the value.
     fn propose(&mut self, id: RequestId, request: Request) {
         let command = match request {
             Request::Get { key } => [&key.len().to_le_bytes(), &key[..]].concat(),

@@ -22,7 +22,8 @@ pub enum Rpc {
         commit: u64,
         entries: Vec<Entry>,
     },
-    /// If it fails, `index` is the entry after which the leader should go on.
+    /// The reply to an append. After a rejection, `index` is the entry after which the leader
+    /// should go on.
     AppendReply {
         success: bool,
         index: u64,
