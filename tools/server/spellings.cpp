@@ -37,7 +37,7 @@ Amount split(std::string_view text) {
     return {std::string(text.substr(0, end)), std::string(trimmed(text.substr(end)))};
 }
 
-// Returns 0 if there is no such unit.
+// Returns the bytes in a lowercase unit such as "kb" or "mi", or 0 if there is no such unit.
 std::uint64_t bytes_in(std::string_view unit) {
     if (unit.ends_with('b')) unit.remove_suffix(1);
     if (unit.empty()) return 1;

@@ -1,4 +1,4 @@
-// Reads the values of settings and options, in the spellings that other servers have taught people.
+// Reads the values of settings and options, and accepts the spellings that other servers use.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,8 @@ scenarios::Quantity<Duration> read_time(std::string_view text);
 // Reads "100000" or "100_000".
 scenarios::Quantity<std::uint64_t> read_number(std::string_view text);
 
-// These two know "on", "true", and "yes", and "off", "false", "no", "none", and "0", in any case.
+// Return true for "on", "true", or "yes", and for "off", "false", "no", "none", or "0",
+// respectively. Both ignore case.
 bool is_on(std::string_view text);
 bool is_off(std::string_view text);
 

@@ -50,7 +50,7 @@ Answer answer_of(const std::function<Parts()>& work) {
 
 }  // namespace whitewater::live
 
-// Takes the place of the reader for JSON Lines, which would make every page larger.
+// Rejects a trace in JSON Lines. This replaces the real reader, which would make every page larger.
 whitewater::Result<whitewater::sim::Trace> whitewater::sim::from_jsonl(std::string_view text,
                                                                        const std::string& file) {
     const char* const message =

@@ -30,18 +30,21 @@ struct OpenTrace {
 };
 std::unique_ptr<OpenTrace> current;
 
-// A double can't hold a hash or an operation's ID. So the page gets -1 - position in a list of
-// them, which is equal for equal numbers. It is rare, and stays out of the loops.
+// Returns -1 - the number's position in the list `wide`, and adds it there if it is new. The page
+// gets this code for a hash or an operation's ID, which a double can't hold. Equal numbers have
+// equal codes. Few numbers need one, so this isn't inlined into the loops.
 [[gnu::noinline]] std::int32_t wide_code(std::uint64_t number) {
     const auto [position, is_new] = current->positions.find_or_add(number);
     if (is_new) current->wide.push_back(number);
     return -1 - static_cast<std::int32_t>(position);
 }
 
+// Returns a number in the form that the page stores: itself, or its code if it is too large.
 std::int64_t coded(std::uint64_t number) {
     return number < sim::first_wide_number ? static_cast<std::int64_t>(number) : wide_code(number);
 }
 
+// Returns the number for a result of coded().
 std::uint64_t decoded(double code) {
     return code >= 0 ? static_cast<std::uint64_t>(code)
                      : current->wide.at(static_cast<std::size_t>(-1 - code));
@@ -138,8 +141,9 @@ extern "C" Answer whitewater_rest() {
     });
 }
 
-// Answers with the sentence for an event, followed by the lines that another Raft logged there.
-// Only the page has all events, so the request is the event's row, as doubles.
+// Answers with the sentence for an event, followed by the lines that another Raft logged there. The
+// module doesn't keep the events that it has read, so the request holds the event's fields, as
+// doubles.
 extern "C" Answer whitewater_describe(std::size_t seq) {
     return answer_of([&] {
         std::array<double, 11> row{};

@@ -1,5 +1,5 @@
-// Takes the place of sim/disk/own_files.cpp. Only a guest keeps its own files, and no guest runs in
-// a page. So each page is spared the model of a file system.
+// Replaces sim/disk/own_files.cpp by empty functions, to keep the model of a file system out of
+// each page. Only an external Raft writes its own files, and none runs in a page.
 #include "sim/world_state.hpp"
 
 namespace whitewater::sim {

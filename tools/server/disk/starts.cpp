@@ -33,7 +33,8 @@ const Start* find(std::span<const Start> starts, const Start& known) {
     return found == starts.end() ? nullptr : &*found;
 }
 
-// A start that is older than all that were kept can't be checked.
+// Returns true if `starts` has the known start, with at least its progress. Also returns true if no
+// start is known, or if it is older than all that were kept, so that it can't be checked.
 bool includes(std::span<const Start> starts, const Start& known) {
     if (const Start* const same = find(starts, known)) return same->progress >= known.progress;
     return known.number == 0 ||
@@ -113,8 +114,9 @@ void Starts::verify(const Start& known) {
     throw refusal(known);
 }
 
-// Progress changes with each write, so only a new start is synced. A slot that says too little
-// accuses nobody, and a server with a full disk must still forward requests. So errors don't count.
+// Writes a server's latest start to the file `peers`. Progress changes with each write to the log,
+// so only a new start is synced. Errors are ignored: an outdated slot never causes a wrong refusal,
+// and a server with a full disk must still forward requests.
 void Starts::remember(NodeId server, const Start& start) {
     const bool is_new = latest_of(server).token != start.token;
     latest_[server] = start;

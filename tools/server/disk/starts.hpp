@@ -1,4 +1,4 @@
-// The starts of a server and of its peers, by which they notice a folder that was put back.
+// Records the starts of a server and of its peers, to detect a data folder restored from a copy.
 #pragma once
 
 #include <compare>
@@ -15,8 +15,9 @@
 
 namespace whitewater::server {
 
-// A promise that a server's disk has a later term, or this term and a log up to this index. No
-// crash breaks it, because only the leader of a later term can remove acknowledged entries.
+// The term and the last index that a server has acknowledged. From then on, its disk must have a
+// later term, or this term and a log up to this index. No crash breaks that promise, because only
+// the leader of a later term can remove acknowledged entries.
 struct Progress {
     std::uint64_t term = 0;
     std::uint64_t index = 0;
@@ -29,7 +30,8 @@ struct Start {
 
     std::uint64_t number = 0;
     std::uint64_t token = 0;  // random, because a copy of the folder repeats the numbers
-    // The most that the server has promised so far. Once it has started again, what it recovered.
+    // The most that the server has acknowledged during this start. The next start replaces it by
+    // the term and the index that it has recovered from the disk.
     Progress progress{};
     friend bool operator==(const Start&, const Start&) = default;
 };
@@ -38,9 +40,11 @@ Bytes encode(std::span<const Start> starts);
 // Returns no starts if the bytes are malformed. Accepts any bytes.
 std::vector<Start> decode_starts(ByteView bytes);
 
-// Raft relies on each server to remember its votes and its log, which a copy of its folder doesn't.
-// So a server tells each peer its starts and its progress, before anything that relies on them. The
-// peer remembers the latest, and listens only while the server's own record still includes that.
+// Raft relies on each server to remember its votes and its log. Suppose that n1 acknowledges entry
+// 9, and its folder is then restored from a copy that ends at entry 5. n1 could now help to elect a
+// leader that lacks entry 9. So a server tells each peer its starts and its progress, before any
+// message that relies on them. The peer remembers the latest, and listens only while the server's
+// own record still includes that.
 //
 // The file `starts` has the server's own starts. The file `peers` has the latest start of each
 // peer. Folders of earlier versions have neither.
@@ -53,16 +57,18 @@ class Starts {
 
     // Adds the current start, and blocks until that is durable.
     void begin(Progress recovered);
-    // Returns false if the server has promised as much before. REQUIRES: begin() was called.
+    // Raises the progress of the current start. Returns false if it was that high already.
+    // REQUIRES: begin() was called.
     bool advance(Progress promised);
     std::span<const Start> own() const { return own_; }  // the oldest first
 
-    // Returns false if these starts of a peer lack what it has told before. Otherwise, remembers
-    // the last one. REQUIRES: there is one.
+    // Compares the starts that a peer reports with its latest known one. Returns false if that one
+    // is missing or has less progress. Otherwise, remembers the last. REQUIRES: `told` isn't empty.
     bool admit(NodeId peer, std::span<const Start> told);
     Start latest_of(NodeId peer) const;  // its number is 0 if there is none
-    // Throws Refusal if this server lacks a start of its own that a peer knows. Then it never
-    // starts again, because it might next meet only peers that know less.
+    // Throws Refusal if a peer knows a start of this server, or a progress, that this folder lacks.
+    // The folder is then refused at each later start, too, because the server might next meet only
+    // peers that know less.
     void verify(const Start& known);
 
   private:

@@ -18,7 +18,8 @@ export interface Theme {
   message: Record<Sort, string>;
   commit: string;
   accent: string;
-  shade: string; // lies over later events; it is light, because a failure comes after its cause
+  // Covers the events after the current one; light, so that a later failure stays visible.
+  shade: string;
   terms: string[]; // used in rotation, from term 1 on
 }
 
@@ -46,7 +47,8 @@ export const dark: Theme = {
   terms: ['#114e6e', '#5e4b00', '#4d3a96', '#7a2a52', '#4d4942'],
 };
 
-// Term 0 has no color, because it has no leader and no entries.
+// Returns the color of a term. Term 0 gets the panel's background, because it has no leader and no
+// entries.
 export function termColor({ panel, terms }: Theme, term: number): string {
   return terms[(term - 1) % terms.length] ?? panel;
 }

@@ -13,7 +13,7 @@ export class CrashedLogs {
   private readonly crashes: ByNode;
   private readonly recoveries: ByNode;
   private readonly persists: ByNode;
-  private readonly lasts = new Map<Seq, number>(); // by crash
+  private readonly lasts = new Map<Seq, number>(); // the last index on disk, by the crash's event
 
   constructor(
     private readonly events: Events, private readonly names: Names, private readonly kinds: Kinds) {
@@ -39,7 +39,8 @@ export class CrashedLogs {
     return { last, recovery: 0 };
   }
 
-  // Without a recovery, counts the unsynced writes that fit into the bytes that survived.
+  // Returns the last index on disk after a crash, without the help of a later recovery. An
+  // unsynced write counts if it fits into the bytes that survived.
   private lastAfter(crash: Seq, node: number): number {
     const { a, b, cause, label, node: nodes } = this.events;
     const log = this.names.label('file', 'log');

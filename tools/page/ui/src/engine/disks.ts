@@ -39,7 +39,7 @@ export class Disks {
         begun[node] = [];
         crashes[node] = seq;
       } else {
-        // The crash decided what the server reads back now.
+        // The server reads back its term and vote. They were on its disk from the crash on.
         this.note(node, { term: term[seq], vote: peer[seq], seq: crashes[node] ?? seq });
       }
     }

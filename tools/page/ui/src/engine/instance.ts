@@ -6,7 +6,8 @@ export interface Instance {
   // module's message if the call fails.
   ask(call: Call, request: string | Uint8Array, ...numbers: (number | bigint)[]): Uint8Array[];
   bytesAt(address: number, size: number): Uint8Array;
-  // False after a trap, or if it has grown large, because an instance can't give memory back.
+  // Returns false if the instance has trapped, or if its memory has grown large, because
+  // WebAssembly can't give memory back.
   isReusable(): boolean;
 }
 

@@ -40,7 +40,8 @@ export function latestLeader(run: Run, seq: Seq): number {
     .sort((x, y) => run.value(y, 'term', seq) - run.value(x, 'term', seq))[0] ?? 0;
 }
 
-// Follows one term of the leader. All its terms would delay the opening of a long trace.
+// Returns how each follower's progress changed in the term that begins with `election`. Computing
+// all terms at once would delay the opening of a long trace.
 function historiesOf(run: Run, leader: number, election: Seq): Histories {
   const { a, peer } = run.trace.events;
   const histories: Histories = new Map(run.servers.map((at) => [at, { seqs: [], changes: [] }]));

@@ -12,7 +12,7 @@ const longFile = 1 << 20; // bytes
 let shared: { instance: Instance; file?: Uint8Array } | undefined;
 let compiled: Promise<WebAssembly.Module>;
 
-// Call it once, before readTrace().
+// Sets the WebAssembly module that reads traces. Call it once, before readTrace().
 export function readTracesWith(module: Promise<WebAssembly.Module>): void {
   compiled = module;
 }
@@ -80,8 +80,9 @@ function contentsOf(instance: Instance, file: Uint8Array): Omit<Trace, 'words' |
   return { header, events, facts, details, texts, wide: new BigUint64Array(rest[3]) };
 }
 
-// A value that grows by appends is read many times, and all these texts begin at one address. They
-// share one copy here, too, or a small trace could need gigabytes.
+// Returns the text of each event. A value that grows by appends is read many times, and in the
+// module all those texts begin at one address. They share one copy here, too, or a small trace
+// could need gigabytes.
 function textsOf(instance: Instance, columns: Uint32Array[]): Map<Seq, Uint8Array> {
   const [seqs, addresses, sizes] = columns;
   const longest = new Map<number, number>();

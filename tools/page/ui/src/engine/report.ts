@@ -22,7 +22,7 @@ export interface Finding {
 
 // One step of the explanation. The page jumps to its first event.
 export interface TourStep {
-  title: string; // of the check that it reports as violated, or ''
+  title: string; // the title of the check whose violation this step tells, or ''
   text: string;
   events: Seq[];
   entries: EntryName[];
@@ -30,10 +30,10 @@ export interface TourStep {
   log?: string[]; // what another Raft logged at this step
 }
 
-// The words with which the report and the terminal begin, too.
+// The summary of a failure, with which the report and the terminal's output also begin.
 export interface Opening {
   loss: string;
-  heading: string; // of the gist, in lowercase
+  heading: string; // the heading above `gist`, in lowercase
   gist: string; // one sentence about the cause, or ''
   evidence: Seq[];
   complaint: string; // a warning that a stalled Raft keeps logging, or ''
@@ -46,7 +46,7 @@ export interface Report {
   findings: Finding[];
   explanation: TourStep[];
   cause: Seq; // the first wrong decision; 0: unknown
-  opening?: Opening; // only of a failure
+  opening?: Opening; // missing unless the run failed
   reproduction: string;
 }
 

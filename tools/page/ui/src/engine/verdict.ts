@@ -19,7 +19,7 @@ export function failureTitle({ exit, findings: [first] }: Report): string {
   return first.title || (titles[first.verdict] ?? '');
 }
 
-// The details have whatever the summary leaves out.
+// Returns a short summary of the failure, and details with whatever the summary leaves out.
 export function verdictText({ findings, opening }: Report): VerdictText {
   if (findings.length === 0) return { summary: '', details: [] };
   const [first, ...others] = findings;

@@ -101,7 +101,7 @@ function goToEffect(model: Model): Outcome {
   if (run.trace.events.cause[next] !== seq) return 'Next event in the same step';
 }
 
-// Wraps around at the ends of the run.
+// Goes to the next or previous match of the search. Wraps around at the ends of the run.
 function goToMatch(model: Model, direction: 1 | -1): Outcome {
   const { search, view: { seq } } = model;
   search.advance(Infinity);

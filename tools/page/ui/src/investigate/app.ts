@@ -126,9 +126,9 @@ export class App implements Page {
     this.table.render();
   }
 
-  // A drag across a long run replaces all text of the logs and the inspector in each frame. That
-  // costs more than all canvases together, and nobody can read it. So after a far jump, they wait
-  // for a frame without another one, but not for long.
+  // Updates the logs and the inspector for the current event. A drag across a long run would
+  // replace all their text in each frame, which costs more than all canvases together. So after a
+  // far jump, they wait for a frame without one, but at most for `longestLag`.
   private followWithLists(): void {
     const { seq } = this.model.view;
     const isDue = performance.now() > this.listed.at + longestLag;

@@ -2,13 +2,13 @@
 import type { Theme } from '../drawing/theme.js';
 import type { Model, View } from './model.js';
 
-// The frame around the view.
+// The page around Investigate, which owns the URL and shows messages.
 export interface Host {
   readonly theme: Theme;
   chooseTheme(choice: View['theme']): void;
   toggleTheme(): void;
   help(): void;
-  moved(): void; // the URL is out of date
+  moved(): void; // tells the page that its URL is out of date
   writeAddress(): Promise<void>;
   showMessage(words: string): void; // disappears after a few seconds
 }

@@ -15,7 +15,7 @@ export class Player {
   direction: 1 | 0 | -1 = 0; // 0: paused
   private speed: Speed = 'normal';
   private progress = 0; // the position on the axis, which may lie between two events
-  private request = 0; // of the next frame
+  private request = 0; // the ID from requestAnimationFrame()
   private bar = barOf(this.model);
   private readonly transport: Transport;
 

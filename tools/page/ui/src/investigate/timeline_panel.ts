@@ -14,7 +14,7 @@ import { StepList, type Steps } from '../panels/step_list.js';
 import type { StepRow } from '../stage/facts.js';
 import type { Model } from './model.js';
 
-// By the kind of event.
+// The icon for each kind of event.
 const icons: Record<string, Icon> = {
   step: 'wait', role: 'leader', fault_on: 'fault', fault_off: 'heal', clock_changed: 'fault',
   crash: 'fault', pause: 'fault', resume: 'heal', recovered: 'heal', truncate: 'fault',

@@ -7,8 +7,8 @@ import { startedSteps } from './script.js';
 
 export interface Drop {
   step: string; // "drop any #1 from n1 to n2"
-  // The position of the step that it must precede, because that one starts at the same moment and
-  // may cause the message. -1: there is none.
+  // The position of the scenario's step before which `step` must be inserted, because that one
+  // starts at the same moment and may cause the message. -1: there is none.
   before: number;
 }
 
@@ -21,7 +21,7 @@ export function dropOf(run: Run, send: Seq): Drop {
   return { step: `drop any #${nth} from ${nameOf(node[send])} to ${nameOf(peer[send])}`, before };
 }
 
-// Returns true if `after` has the message `send` of `run`, and loses it.
+// Returns true if the message `send` of `run` is dropped in `after`, a run of the edited scenario.
 export function isDroppedIn(after: Run, run: Run, send: Seq): boolean {
   const same = sendsLike(after, send, run)[sendsLike(run, send).indexOf(send)];
   return after.trace.events.kind[after.messages.end[same]] === after.messages.drop;

@@ -18,7 +18,7 @@ export interface LogsOptions {
   isRoomy?: boolean; // a box has room for the names of a configuration's members
 }
 
-// The contents of a box.
+// The contents of one entry's box in the table.
 interface Look {
   classes: (string | false | undefined)[];
   key?: string;
@@ -37,7 +37,7 @@ export class LogsPanel {
   readonly body = h('tbody');
   private readonly head = h('tr');
   private readonly marks = h('p', { class: 'w-marks', 'aria-hidden': 'true' });
-  // Explains the marks. The panel's owner finds a place for it.
+  // The legend for the marks in the table. The panel's owner puts it on the page.
   readonly key = h('div', { class: 'w-log-key' },
     h('ul', { class: 'w-legend', 'aria-hidden': 'true' }, ...Object.entries(legend).map(
       ([look, words]) => h('li', {}, h('span', { class: `w-box w-${look}` }), words))),
@@ -141,7 +141,8 @@ function snapshotLook({ durable, snapshot }: ServerState, index: number): Look {
   };
 }
 
-// If all entries of a log are further left, its first box says where it ends.
+// Returns the box for an index at which a server has no entry. If its whole log lies left of the
+// columns shown, the first box says where the log ends.
 function gapLook({ last }: ServerState, index: number, first: number): Look {
   const value = index > first || first === 1 ? '' : last === 0 ? 'empty' : `ends at ${last}`;
   return { classes: ['w-gap'], value, words: value || 'no entry' };

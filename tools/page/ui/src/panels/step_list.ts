@@ -22,10 +22,11 @@ export class StepList {
   private byContent = new Map<string, HTMLElement>();
   private steps: Steps | undefined;
   private shown = { first: 0, count: 0, current: -1 };
-  private reachable = 0; // the only item that Tab reaches
+  private reachable = 0; // the index of the only item that the Tab key can focus
   private isFollowing = true; // false after the user has scrolled away
 
-  // Elements exist only for the `most` rows around the current one. REQUIRES: 3 divides `most`.
+  // Creates a list that has elements only for the `most` rows around the current one. REQUIRES: 3
+  // divides `most`.
   constructor(private readonly most: number, private readonly when: (time: number) => string) {
     const { element } = this;
     element.append(this.earlier, this.later);

@@ -34,10 +34,10 @@ interface Reign {
   from: number;
   to: number;
   lane: number; // 0: the top one
-  ends: number[]; // of the lanes that the bar has here
+  ends: number[]; // where each lane ends, among the reigns that overlap here
 }
 
-export const inset = 8; // from the edges to the first and last moment: the radius of the handle
+export const inset = 8; // px between each edge and the first or last moment, for the handle
 const thickness = 12;
 const importance: Icon[] = ['violation', 'note', 'fault', 'heal', 'client'];
 

@@ -19,7 +19,7 @@ export interface TransportActions {
 export interface TransportState {
   bar: Bar; // the same object while its contents stay the same
   theme: Theme;
-  at: number; // a position on the bar, like the next two
+  at: number; // the current position on the bar; `end` and `window` have the same unit
   end: number;
   window?: [number, number]; // the part that the diagram shows
   words: string; // describe the moment to screen readers

@@ -4,7 +4,8 @@ import type { Theme } from '../drawing/theme.js';
 import type { Center } from './facts.js';
 import type { StageLayout } from './types.js';
 
-// A wide stage has two lines at the right. The others have one, without the note.
+// Draws the count toward a majority. A wide stage gets two lines at the right. The others get one
+// line, without the note.
 export function drawCenter(pen: Pen, theme: Theme, center: Center, layout: StageLayout): void {
   const { boxes, kind, note, split = Infinity, title } = center;
   const isWide = layout.style === 'wide';

@@ -15,7 +15,7 @@ const sizes: Record<StageStyle, Size> = {
   panel: { symbol: 9, tail: 20 }, thumbnail: { symbol: 6.5, tail: 0 },
 };
 const replyDash = [4, 4];
-const copyScale = 0.62; // of an entry in a log
+const copyScale = 0.62; // the size of a traveling entry, relative to one in a log
 
 export interface Motion {
   time: number;
@@ -53,8 +53,8 @@ function drawLoss(pen: Pen, theme: Theme, { x, y }: Place, { symbol }: Size): vo
   cross(pen, x, y, symbol * 0.45, theme.violation, symbol > 8 ? 2.4 : 1.8);
 }
 
-// Draws the last part of the way, which is dashed for replies. Without motion, it draws the whole
-// way. So it does for entries, which follow no link, but it spares the boxes at both ends.
+// Draws the tail behind a message, which is dashed for replies. With reduced motion, the tail is
+// the whole path. So it is for entries, which follow no link, except within the boxes at both ends.
 function drawTail(pen: Pen, theme: Theme, flight: Flight, { isStill, layout, time }: Motion): void {
   const { copies, isReply, path, sort, stop } = flight;
   const share = shareOf(flight, time);
@@ -83,7 +83,7 @@ function drawCopies(
   }
 }
 
-// Draws the symbol of a message. A client's points in the direction in which it moves.
+// Draws the symbol of a message. That of a client's message points where the message moves.
 function drawSymbol(
   pen: Pen, theme: Theme, flight: Flight, { x, y }: Place, ahead: Place, size: number): void {
   const { sort, isReply, isRefusal } = flight;

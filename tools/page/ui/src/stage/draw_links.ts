@@ -30,7 +30,8 @@ function styleOf(theme: Theme, state: LinkState): Style {
   return { stroke: theme.faint, width: 1 };
 }
 
-// It lies well before the end, because all links of a server meet there.
+// Draws the arrowhead of a one-way link. It lies well before the end of the path, because all links
+// of a server meet there.
 function drawArrowhead(pen: Pen, theme: Theme, path: Path): void {
   const [tip, { x, y }] = [placeOn(path, 0.65), placeOn(path, 0.65 - 9 / path.length)];
   const [dx, dy] = [(tip.x - x) / 2, (tip.y - y) / 2];

@@ -5,13 +5,13 @@ import type { Place, StageLayout, StageSize, StageStyle } from './types.js';
 
 // The room at the edges, and the limits of a row (px).
 interface Frame {
-  top: number; // the sentence is there
-  bottom: number; // the clients are there
+  top: number; // the room above the rows, for the caption
+  bottom: number; // the room below the rows, for the clients
   side: number;
-  head: number; // for the indices of the entries
-  pitch: number; // at most
-  radius: number; // at most
-  column: number; // at least
+  head: number; // the height of the line with the indices of the entries
+  pitch: number; // the largest distance between two rows
+  radius: number; // the largest radius of a server
+  column: number; // the smallest width of an entry's column
 }
 const frames: Record<StageStyle, Frame> = {
   wide: { top: 122, bottom: 100, side: 32, head: 20, pitch: 176, radius: 46, column: 72 },

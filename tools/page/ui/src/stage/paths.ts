@@ -7,7 +7,7 @@ export interface Path {
   length: number;
 }
 
-const parts = 24; // of a curve
+const parts = 24; // the number of straight lines that make up a curve
 
 // The layout doesn't change between two frames, so neither do its paths.
 const known = new WeakMap<StageLayout, Map<number, Path | undefined>>();

@@ -8,11 +8,11 @@ import { isIsolated } from './flights.js';
 import type { StageLayout } from './types.js';
 
 export interface ServerFacts extends ServerState {
-  timer: ElectionTimer | undefined; // of a follower
+  timer: ElectionTimer | undefined; // only a follower has one
   isIsolated: boolean;
   membership: string; // "learner"; empty for a usual voter
   leaseEnd: number; // 0: it has no lease
-  successor: number; // 0: it doesn't transfer its leadership
+  successor: number; // the server to which it transfers its leadership; 0: none
   faults: string[]; // "clock 5% fast"
 }
 

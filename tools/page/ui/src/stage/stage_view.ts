@@ -20,7 +20,7 @@ export class StageView {
     this.layout = layOutStage(moment.run, { ...size, width, height }, clients);
   }
 
-  // Returns the pen, for drawing more.
+  // Draws the stage, and returns the pen, so that the caller can draw on top of it.
   draw(theme: Theme, moment: Moment, options: StageOptions): CanvasPen {
     this.surface.fit();
     const pen = new CanvasPen(this.surface.begin());

@@ -5,7 +5,7 @@ import type { Center, Conflict } from './facts.js';
 
 export type { Place };
 
-// A panel is the small stage of Investigate.
+// The places where a stage is shown. 'panel' is the small stage of Investigate.
 export type StageStyle = 'wide' | 'phone' | 'embed' | 'panel' | 'thumbnail';
 
 export interface StageSize {
@@ -26,8 +26,8 @@ export interface StageLayout {
   style: StageStyle;
   width: number;
   height: number;
-  top: number; // of the rows and their headings
-  pitch: number; // from one row to the next
+  top: number; // where the rows and their headings begin
+  pitch: number; // the distance from one row to the next
   radius: number; // of a server
   box: number; // the height of an entry and of a store
   links: Span;
@@ -40,7 +40,7 @@ export interface StageLayout {
 
 export interface StageOptions {
   center?: Center;
-  conflict?: Conflict; // its parties are red and connected, and messages fade
+  conflict?: Conflict; // a violation to show: its servers are red and connected, and messages fade
   // A menu is open for these servers or this link: everything else fades. Nothing fades for a
   // client, because its card isn't on the canvas.
   focus?: { servers: number[]; link?: [number, number]; client?: number; message?: Seq };

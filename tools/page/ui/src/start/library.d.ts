@@ -14,7 +14,7 @@ declare module 'scenario-library' {
     consequence: string;
     relation: 'seen in' | 'similar' | 'origin'; // see scenarios/library/bugs/README.md
     sources: string;
-    chip: string; // follows “Bug:” on the stage
+    chip: string; // the short label that follows “Bug:” on the stage
     room: string; // the ID of a Room
     menu: number; // its place in the menu “Add a bug”; 0: none
     time: number; // when its run fails (µs)

@@ -59,7 +59,7 @@ export class Card {
     for (const [i, dot] of this.dots.entries()) dot.ariaCurrent = i === state.index ? 'step' : null;
     for (const [name, button] of this.buttons) {
       setText(button, state.labels[name]);
-      // `disabled` would take the focus away.
+      // The attribute `disabled` would take the keyboard's focus away from the button.
       button.ariaDisabled = String(name === 'back' && state.index === 0);
     }
   }

@@ -11,16 +11,16 @@ import {
 // A lesson that is known to work. It has up to three runs, each given as a scenario.
 export interface Rehearsed extends Lesson {
   seed: string;
-  stops: Stop[]; // for each note
-  story: string; // the whole file, which the notes tell
+  stops: Stop[]; // where the run pauses for each note
+  story: string; // the whole scenario, whose run the notes describe
   exercise?: Exercise;
 }
 
 export interface Exercise {
-  time: number; // at which the reader takes over (µs)
-  unsolved: string; // the steps until then
-  solved: string; // all steps
-  solvedAt: number; // when they reach the goal (µs)
+  time: number; // when the reader takes over (µs)
+  unsolved: string; // the scenario with the steps up to that time
+  solved: string; // the scenario with all steps, including the solution
+  solvedAt: number; // when the solution reaches the goal (µs)
   goals: Line[];
 }
 

@@ -46,7 +46,8 @@ export function howItHappened(run: Run, report: Report, conflict: Conflict): Ste
   return stepsUntil(run, report, conflict.time).map((step) => explanationRow(run, report, step));
 }
 
-// A failure of liveness counts if it is what the scenario wants to show.
+// Returns the findings to show as violations. A failure of liveness counts only if the scenario has
+// `must violate liveness`.
 function violationsOf(run: Run, { findings }: Report): Finding[] {
   const wantsStop = /^must +violate +liveness\b/m.test(run.trace.header.scenario);
   const isStop = ({ verdict }: Finding) => wantsStop && verdict === 'liveness';

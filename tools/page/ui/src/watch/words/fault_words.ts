@@ -80,7 +80,7 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   clock_mends: [clockMends],
 }));
 
-// Returns the words without a period.
+// Returns a sentence about what a fault does, without a period.
 export function faultWords(fault: Fault, servers: number): string {
   return phrases.get(fault.kind)?.[0](fault, servers) ?? fault.text;
 }
@@ -197,7 +197,7 @@ function momentWords({ after, before, nth }: Fault): string {
   return action === 'stall' ? `during ${deed}` : `right ${before ? 'before' : 'after'} ${deed}`;
 }
 
-// Counted from now, so the first is the next.
+// Returns "next" for 1, "second" for 2, and so on.
 function ordinal(nth: number): string {
   return ['', 'next', 'second', 'third', 'fourth', 'fifth', 'sixth'][nth] ?? `${nth}th`;
 }

@@ -45,8 +45,8 @@ function eventRow(run: Run, seq: Seq, icon: StepRow['icon'], words: string): Ste
   return { time, seq, line: 0, icon, words, source: '', hasNoEffect: false };
 }
 
-// Returns undefined for a step that only waits or checks. A step that the page doesn't know, or
-// that failed, is shown by its text.
+// Returns the row for a step, or undefined if the step only waits or checks. A step that the page
+// doesn't know, or that failed, is shown by its text.
 function stepRow(run: Run, seq: Seq): StepRow | undefined {
   if (noise.has(run.label(seq))) return undefined;
   const source = run.printableText(seq);
@@ -54,7 +54,8 @@ function stepRow(run: Run, seq: Seq): StepRow | undefined {
   return { ...eventRow(run, seq, icon, words), source };
 }
 
-// Takes the nodes from the step's effects, because the step itself may have selectors.
+// Returns the icon and the sentence for a step. Takes the nodes from the step's effects, because
+// its text may have selectors such as `leader`.
 function stepWords(run: Run, seq: Seq): [StepRow['icon'], string] | undefined {
   const lasting = run.details.number(seq, 'lasting_us');
   const span = lasting === undefined ? '' : ` for ${durationWords(lasting)}`;
