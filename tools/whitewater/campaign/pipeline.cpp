@@ -50,7 +50,7 @@ void Pipeline::admit(RunRecord record) {
     for (FailedRun& each : record.failures) {
         if (each.is_kept) continue;
         const auto [first, is_first] = first_folders_.try_emplace(
-            {each.finding.id, how_.has_causes ? each.signs.symptom : ""});
+            {each.finding.id, how_.has_causes ? each.pattern.symptom : ""});
         if (how_.has_fixed_names) each.folder = fixed_folder(each);
         if (!is_first) continue;
         if (!how_.has_fixed_names) first->second = each.folder = free_folder(each);
@@ -90,7 +90,7 @@ std::string Pipeline::free_folder(const FailedRun& failed, const std::string& st
 // unless it already has another shrunk run.
 std::string Pipeline::folder_of_example(const FailedRun& failed) {
     const FailureFolder first(
-        std::exchange(first_folders_.at({failed.finding.id, failed.signs.symptom}), ""));
+        std::exchange(first_folders_.at({failed.finding.id, failed.pattern.symptom}), ""));
     if (has_scenario_of(first, failed)) return first.path();
     if (first.path().empty() || first.has(failure_files::shrunk)) return free_folder(failed);
     examples_.erase(first.path());
@@ -178,7 +178,7 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
         result.findings = {failed.finding};
     }
     line_.clear();
-    const std::string symptom = scenarios::id_in(failed.signs.symptom);
+    const std::string symptom = scenarios::id_in(failed.pattern.symptom);
     if (WorkerFolderWriter(options, line_).save_briefly(folder, scenario, result, symptom))
         example.unreported = std::move(result);
 }
@@ -232,7 +232,7 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
     const auto folder_of = [&](FailedRun failed) {
         if (!how_.scenario_of) return FailureFolder(failed.folder);
         if (!how_.has_fixed_names && !has_time())
-            return FailureFolder(first_folders_.at({failed.finding.id, failed.signs.symptom}));
+            return FailureFolder(first_folders_.at({failed.finding.id, failed.pattern.symptom}));
         if (!how_.has_fixed_names) failed.folder = folder_of_example(failed);
         save(failed, nullptr);
         const bool is_due =

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/failure/project/retrial.hpp"
+#include "scenarios/failure/project/retry.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"

@@ -45,7 +45,7 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
     problem.ids.merge(ids_of(failed));
     if (failed.is_kept) return;
     RunId& first =
-        first_runs_.try_emplace({failed.finding.id, failed.signs.symptom}, run).first->second;
+        first_runs_.try_emplace({failed.finding.id, failed.pattern.symptom}, run).first->second;
     first = std::min(first, run);
     failed_runs_.add(failed);
 }

@@ -57,7 +57,7 @@ class Summary {
     scenarios::RunList failed_runs() { return failed_runs_.all(); }
     // Returns true if no earlier run has a failure with this ID and this symptom.
     bool is_first(const scenarios::FailedRun& failed) const {
-        return first_runs_.at({failed.finding.id, failed.signs.symptom}) == failed.run;
+        return first_runs_.at({failed.finding.id, failed.pattern.symptom}) == failed.run;
     }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }

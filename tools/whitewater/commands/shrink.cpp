@@ -1,5 +1,5 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
-#include "scenarios/failure/cause/signs.hpp"
+#include "scenarios/failure/cause/failure_pattern.hpp"
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summary.hpp"

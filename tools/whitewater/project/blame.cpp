@@ -27,17 +27,17 @@ bool needs_comparison(const FailedRun& failed) {
 }
 
 Suspect suspect_of(const FailedRun& failed) {
-    const std::string id = scenarios::id_in(failed.signs.symptom);
+    const std::string id = scenarios::id_in(failed.pattern.symptom);
     return {.run = failed.run,
             .id = id,
             .event = id == failed.finding.id ? failed.finding.event : 0,
             .known = failed.behind,
-            .events = failed.signs.events};
+            .events = failed.pattern.events};
 }
 
 // Returns the run and the symptom, which together identify a failure.
 std::pair<RunId, std::string> key_of(const FailedRun& failed) {
-    return {failed.run, failed.signs.symptom};
+    return {failed.run, failed.pattern.symptom};
 }
 
 }  // namespace
@@ -86,7 +86,7 @@ std::vector<std::pair<Suspect, Blame::SuspectedFailure*>> Blame::frequent_conseq
     std::map<std::string, std::multimap<std::uint64_t, SuspectedFailure*>>
         cases;  // the shortest runs first
     for (auto& [key, each] : failures_)
-        for (const std::string& id : each.failure.signs.later)
+        for (const std::string& id : each.failure.pattern.later)
             cases[id].emplace(each.suspect.events, &each);
     std::vector<std::pair<Suspect, SuspectedFailure*>> consequences;
     for (const auto& [id, all] : cases)

@@ -22,7 +22,7 @@ constexpr scenarios::Rise rise_of_known{.factor = 2.5, .chance = 1e-5};
 }  // namespace
 
 void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& example,
-                      const scenarios::Retrial& trial) {
+                      const scenarios::RetryResult& trial) {
     ListedFailure gone{.status = Status::gone, .finding = example.finding, .folder = kept.folder};
     if (kept.entry) {
         gone.reason = kept.entry->reason.text;
@@ -47,10 +47,10 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
     // a similar cause could excuse a regression.
     for (const StillFailing& each : still_failing_)
         if (each.kept->folder == plan_.name_of_scenario(failed.run.scenario) &&
-            has_cause(failed.signs, each.cause))
+            has_cause(failed.pattern, each.cause))
             return each.kept;
     for (StillFailing& each : still_failing_) {
-        if (!has_cause(failed.signs, each.cause)) continue;
+        if (!has_cause(failed.pattern, each.cause)) continue;
         if (!failed.is_drawn) return each.kept;
         if (has_risen(each.cause.rate, {each.drawn_runs + 1, drawn_}, rise_of_known)) continue;
         ++each.drawn_runs;
@@ -101,16 +101,16 @@ std::vector<ListedFailure> KnownCauses::listed() const {
     return entries;
 }
 
-std::string KnownCauses::difference_of(const scenarios::Signs& signs) const {
+std::string KnownCauses::difference_of(const scenarios::FailurePattern& pattern) const {
     const StillFailing* nearest = nullptr;
     for (const StillFailing& each : still_failing_)
-        if (each.cause.symptoms.contains(signs.symptom) &&
+        if (each.cause.symptoms.contains(pattern.symptom) &&
             (nearest == nullptr ||
-             lacking(signs, each.cause).size() < lacking(signs, nearest->cause).size()))
+             lacking(pattern, each.cause).size() < lacking(pattern, nearest->cause).size()))
             nearest = &each;
     if (nearest == nullptr) return {};
     const std::string name = std::filesystem::path(nearest->kept->folder).filename();
-    const scenarios::Ingredients missing = lacking(signs, nearest->cause);
+    const scenarios::Ingredients missing = lacking(pattern, nearest->cause);
     if (missing.empty())
         return fmt::format("It resembles {}, which had only {} of {} runs.", name,
                            nearest->cause.rate.runs, nearest->cause.rate.of);

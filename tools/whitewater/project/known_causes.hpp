@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/project/retrial.hpp"
+#include "scenarios/failure/project/retry.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
 #include "tools/whitewater/report/digest.hpp"
 
@@ -22,7 +22,7 @@ class KnownCauses {
     // Notes the result of running a kept example again. If it no longer fails, its cause excuses no
     // other run.
     void add(const scenarios::KeptFailure& kept, const scenarios::KeptExample& example,
-             const scenarios::Retrial& trial);
+             const scenarios::RetryResult& trial);
 
     // Removes the failures that a [[known]] entry covers. The others still fail the run.
     void apply_to(RunRecord& record);
@@ -31,7 +31,7 @@ class KnownCauses {
     std::vector<ListedFailure> listed() const;
     // Returns a sentence on how a new failure differs from a kept one with the same symptom.
     // Returns an empty string if none has that symptom.
-    std::string difference_of(const scenarios::Signs& signs) const;
+    std::string difference_of(const scenarios::FailurePattern& pattern) const;
 
   private:
     // A kept example that still fails as it did.

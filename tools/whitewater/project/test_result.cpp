@@ -37,9 +37,9 @@ std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
     const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
     std::vector<ListedFailure> entries = listed_causes(found, pipeline.summary());
     for (std::size_t i = 0; i < found.size(); ++i) {
-        const scenarios::Signs& signs = found[i].example->signs;
+        const scenarios::FailurePattern& pattern = found[i].example->pattern;
         for (const std::string& note :
-             {runs.blame().evidence_against(signs.symptom), runs.known().difference_of(signs)})
+             {runs.blame().evidence_against(pattern.symptom), runs.known().difference_of(pattern)})
             if (!note.empty()) entries[i].notes.push_back(note);
     }
     for (const ListedFailure& each : runs.known().listed()) entries.push_back(each);

@@ -108,7 +108,7 @@ void TestRuns::retry_kept() {
         const KeptFailure& kept = test_.kept[i];
         const Stopwatch watch;
         for (const KeptExample& example : kept.examples) {
-            const scenarios::Retrial trial = retry(i, example);
+            const scenarios::RetryResult trial = retry(i, example);
             if (is_interrupted()) break;
             known_.add(kept, example, trial);
             for (const auto& each : trial.runs) runs.emplace_back(first_kept_ + i, &example, each);
@@ -125,7 +125,7 @@ void TestRuns::retry_kept() {
     }
 }
 
-scenarios::Retrial TestRuns::retry(std::size_t index, const KeptExample& example) {
+scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& example) {
     const KeptFailure& kept = test_.kept[index];
     const SimulationOptions options = options_of_example(test_, example);
     const auto report = [&] { show_progress(fraction_of(index, test_.kept.size()), kept.folder); };
@@ -161,7 +161,7 @@ void TestRuns::run_scenarios() {
         show_progress(fraction_of(run.scenario - first_file_, all.size()), scenario.source.file);
         excuse_expected(scenario, answer.result);
         for (FailedRun& each : answer.failures)
-            each.signs = within(scenario, each.finding, each.signs);
+            each.pattern = within(scenario, each.finding, each.pattern);
         take(run, answer);
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return Next::scenario;

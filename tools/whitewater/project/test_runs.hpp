@@ -30,7 +30,7 @@ class TestRuns {
   private:
     PipelineOptions pipeline_options();
     void retry_kept();
-    scenarios::Retrial retry(std::size_t index, const scenarios::KeptExample& example);
+    scenarios::RetryResult retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
     void compare_with_base();
     void take(const RunId& run, const ScenarioAnswer& answer);

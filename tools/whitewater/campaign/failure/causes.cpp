@@ -45,7 +45,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // Each shard has saved its own first run with this ID. Prefer the first of all, so that
         // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
-        return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->signs.events,
+        return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->pattern.events,
                           run->run);
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
@@ -55,7 +55,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
     std::map<const FailedRun*, FailureFolder> folders;
     const auto shrink = [&](const FailedRun& run) {
         const FailureFolder& folder = folders.emplace(&run, folder_of(run)).first->second;
-        return shrunk_ingredients(folder, run.signs.symptom);
+        return shrunk_ingredients(folder, run.pattern.symptom);
     };
     std::vector<FoundCause> causes;
     for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {

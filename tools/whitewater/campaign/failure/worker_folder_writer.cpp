@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "scenarios/failure/cause/signs.hpp"
+#include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"

@@ -127,10 +127,10 @@ scenarios::Finding finding_in(const Json& json) {
 Json json_of_failure(const scenarios::FailedRun& failed) {
     Json json{{"verdict", name_of(failed.finding.verdict)}};
     write_finding(failed.finding, json);
-    json["signs"] = {{"symptom", failed.signs.symptom},
-                     {"later", failed.signs.later},
-                     {"ingredients", failed.signs.ingredients},
-                     {"events", failed.signs.events}};
+    json["signs"] = {{"symptom", failed.pattern.symptom},
+                     {"later", failed.pattern.later},
+                     {"ingredients", failed.pattern.ingredients},
+                     {"events", failed.pattern.events}};
     json["behind"] = failed.behind;
     return json;
 }
@@ -139,13 +139,13 @@ Json json_of_failure(const scenarios::FailedRun& failed) {
 // without the field "signs".
 scenarios::FailedRun failure_in_record(const Json& json) {
     scenarios::FailedRun failed{.finding = finding_in(json)};
-    failed.signs.symptom = failed.finding.id;
+    failed.pattern.symptom = failed.finding.id;
     failed.behind = json.value("behind", std::set<std::string>());
     if (!json.contains("signs")) return failed;
-    json["signs"].at("symptom").get_to(failed.signs.symptom);
-    json["signs"].at("later").get_to(failed.signs.later);
-    json["signs"].at("ingredients").get_to(failed.signs.ingredients);
-    failed.signs.events = count_in(json["signs"].at("events"));
+    json["signs"].at("symptom").get_to(failed.pattern.symptom);
+    json["signs"].at("later").get_to(failed.pattern.later);
+    json["signs"].at("ingredients").get_to(failed.pattern.ingredients);
+    failed.pattern.events = count_in(json["signs"].at("events"));
     return failed;
 }
 

@@ -38,8 +38,8 @@ inline auto fields_of(scenarios::RunResult& of) {
 }
 
 inline auto fields_of(scenarios::FailedRun& of) {
-    return std::tie(of.finding, of.signs.symptom, of.signs.later, of.signs.ingredients,
-                    of.signs.events, of.behind);
+    return std::tie(of.finding, of.pattern.symptom, of.pattern.later, of.pattern.ingredients,
+                    of.pattern.events, of.behind);
 }
 
 inline auto fields_of(scenarios::CallPart& of) {
