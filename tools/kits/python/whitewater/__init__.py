@@ -28,6 +28,16 @@ These are the rarer limits:
 - The servers of a run share their globals, and each run begins with the values from the import.
 - `python3 adapter.py` runs the imports twice, and `python3 -m whitewater adapter.py` only once.
 """
+# The kit has six layers. A module imports only from those that this list names before it.
+#
+# 1. Frames and mistakes: _pipe, _mistakes, _checked, _exceptions.
+# 2. The types that an adapter sees: _clock, _requests, _status, _disk, _message, _description,
+#    _start, _server.
+# 3. One start of a server: _loop, _invoker, _connection, _network, _node.
+# 4. The server that is running, the events that it gets, and its actions: _running, _events,
+#    _actions.
+# 5. Replacements for parts of Python: _patches, _guards, _output, _watchdog.
+# 6. The entry points: _program for serve(), and _search for search().
 from ._actions import (answer, apply, apply_delay, call, connect, fail, formed, leave, observe,
                        refuse, report, restore, send, serve_read, state, take_snapshot, warn)
 from ._description import Needs, Obeys, Quorum, Raft, Supports, paired_term

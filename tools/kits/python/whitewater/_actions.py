@@ -19,7 +19,7 @@ def act(letter: bytes, *fields: bytes) -> None:
 def send(to: int, message: Message) -> None:
     """Sends a message to another server's receive(). It can be lost, late, or doubled."""
     node = _running.required()
-    require(node.adapter, "receive", "send()")
+    require(node.invoker.adapter, "receive", "send()")
     node.network.send(to, message)
 
 
@@ -29,7 +29,7 @@ async def call(to: int, request: Message, timeout: float | None = None) -> bytes
     Raises TimeoutError after `timeout` seconds. Without one, a lost message lets it wait forever.
     """
     node = _running.required()
-    require(node.adapter, "respond", "call()")
+    require(node.invoker.adapter, "respond", "call()")
     async with asyncio.timeout(timeout):
         return await node.network.call(to, request)
 
@@ -37,7 +37,7 @@ async def call(to: int, request: Message, timeout: float | None = None) -> bytes
 def connect(peer: int) -> None:
     """Keeps a connection to a server that isn't among the initial members."""
     node = _running.required()
-    require(node.adapter, "connected", "connect()")
+    require(node.invoker.adapter, "connected", "connect()")
     node.network.check_peer(peer)
     node.network.connection(peer)
 
@@ -114,7 +114,8 @@ def observe(sequence: str, position: int, data: bytes | None, watch: Watch = Wat
 def report(status: Status | None = None) -> None:
     """Tells the status between two steps of one call, such as committing and stepping down."""
     node = _running.required()
-    node.report(node.status() if status is None else checked.instance("the status", status, Status))
+    node.report(node.invoker.status() if status is None
+                else checked.instance("the status", status, Status))
 
 
 def warn(sentence: str) -> None:

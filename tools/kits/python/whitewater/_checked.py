@@ -31,6 +31,12 @@ def instance(name: str, value: object, kind: type[T]) -> T:
     wrong(name, value, f"make it a {wanted}")
 
 
+def while_running(part_of_server: T | None) -> T:
+    if part_of_server is None:
+        raise RuntimeError("no server is running; move this call into a method of your Server")
+    return part_of_server
+
+
 def constant(name: str, value: object, kind: type[Enum]) -> bytes:
     return pack(instance(name, value, kind)._value_)
 

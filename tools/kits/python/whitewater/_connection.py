@@ -5,13 +5,10 @@ epochs, and counts the messages before it. So a message never arrives after a lo
 ends have been told of a new connection.
 """
 import struct
-from typing import TYPE_CHECKING
 
+from ._invoker import Invoker
 from ._message import Message, MessageKind, transmit
 from ._mistakes import mistake
-
-if TYPE_CHECKING:
-    from ._node import Node
 
 HEADER = struct.Struct("<QQQ")
 PROBE = Message(b"", MessageKind.PLAIN, text="probe of the connection")
@@ -19,32 +16,31 @@ LONGEST_SILENCE = 4  # election timeouts
 
 
 class Connection:
-    def __init__(self, node: "Node", peer: int) -> None:
-        self.node, self.peer = node, peer
-        self.epoch, self.peers_epoch = node.start.incarnation << 32, 0
-        self.is_open = False
+    def __init__(self, invoker: Invoker, peer: int) -> None:
+        self.start, self.loop, self.invoke = invoker.start, invoker.loop, invoker.invoke
+        self.epoch, self.peers_epoch = self.start.incarnation << 32, 0
+        self.peer, self.is_open = peer, False
         self.sent = self.received = 0
-        self.heard_at = node.clock.now
-        self.timer = node.loop.call_soon(self.keep_alive)
+        self.heard_at = self.loop.clock.now
+        self.timer = self.loop.call_soon(self.keep_alive)
 
     def header(self) -> bytes:
         return HEADER.pack(self.epoch, self.peers_epoch, self.sent)
 
     def keep_alive(self) -> None:
-        start = self.node.start
-        silence = self.node.clock.now - self.heard_at
-        if self.is_open and silence > LONGEST_SILENCE * start.election_timeout_max:
+        silence = self.loop.clock.now - self.heard_at
+        if self.is_open and silence > LONGEST_SILENCE * self.start.election_timeout_max:
             return self.reset()
         transmit(self.peer, PROBE, self.header())
-        pause = start.election_timeout_max if self.is_open else start.heartbeat_interval
+        pause = self.start.election_timeout_max if self.is_open else self.start.heartbeat_interval
         self.timer.cancel()
-        self.timer = self.node.loop.call_later(pause, self.keep_alive)
+        self.timer = self.loop.call_later(pause, self.keep_alive)
 
     def close(self) -> None:
         was_open, self.is_open = self.is_open, False
         self.sent = self.received = 0
         if was_open:
-            self.node.invoke("disconnected", self.peer)
+            self.invoke("disconnected", self.peer)
 
     def reset(self) -> None:
         self.epoch += 1
@@ -63,7 +59,7 @@ class Connection:
         peers_epoch, epoch, sent = HEADER.unpack_from(packet)
         if peers_epoch < self.peers_epoch:
             return b""
-        self.heard_at = self.node.clock.now
+        self.heard_at = self.loop.clock.now
         if peers_epoch > self.peers_epoch:
             self.peers_epoch = peers_epoch
             self.close()
@@ -76,6 +72,6 @@ class Connection:
         if not self.is_open:
             self.is_open = True
             self.keep_alive()
-            self.node.invoke("connected", self.peer)
+            self.invoke("connected", self.peer)
         self.received += len(packet) > HEADER.size
         return packet[HEADER.size:]

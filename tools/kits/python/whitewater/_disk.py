@@ -7,7 +7,7 @@ from enum import Enum
 from types import EllipsisType, MappingProxyType
 from typing import Any
 
-from . import _checked as checked, _running
+from . import _checked as checked
 from ._mistakes import mistake
 from ._pipe import Fields, counted, pack, pipe, text
 
@@ -147,7 +147,7 @@ class Disk:
         keys: anything else, such as the commit index. An empty value removes its key.
         wait: if True, the whole server waits, as in fsync. If False, it goes on.
         """
-        if _running.required().start.disk is not self:
+        if checked.while_running(writable) is not self:
             mistake("this disk belongs to another server or an earlier start; keep it out of "
                     "global variables and class attributes, or declare Needs.NEW_PROCESS")
         entries, keys = checked.several("entries", entries), keys or {}
@@ -208,3 +208,6 @@ class Disk:
         while self._pending and self._pending[0]._id <= last_id:
             self._pending[0]._done.set()
             yield self._pending.popleft()
+
+
+writable: Disk | None = None  # the disk of the server that is running

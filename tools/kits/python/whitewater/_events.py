@@ -1,63 +1,49 @@
-"""Passes each kind of event to its method of the adapter."""
-from typing import TYPE_CHECKING
-
+"""Passes each kind of event to its method of the adapter. whitewater.h explains the kinds."""
+from . import _running
+from ._node import Node
 from ._pipe import Fields
 from ._requests import Request, RequestKind
 from ._status import Change, members_from
 
-if TYPE_CHECKING:
-    from ._node import Node
 
+def step(node: Node, fields: Fields) -> None:
+    kind, peer, now_us = fields.number(), fields.number(), fields.number()
+    id, data, node.apply_delay_us = fields.number(), fields.data(), fields.number()
+    invoke = node.invoker.invoke
 
-class Event:
-    TICK = 1
-    MESSAGE = 2
-    SAVED = 3
-    PROPOSE = 4
-    READ = 5
-    CHANGE_MEMBERS = 6
-    TRANSFER_LEADERSHIP = 7
-    SNAPSHOT_TAKEN = 8
-    CHANGE_STEP = 9
-    SHUT_DOWN = 11
-    REQUEST = 12
-    OPERATION = 13
-    PEER_ENDED = 14
-
-    def __init__(self, fields: Fields) -> None:
-        self.kind, self.peer, self.now_us = fields.number(), fields.number(), fields.number()
-        self.id, self.data, self.apply_delay_us = fields.number(), fields.data(), fields.number()
-
-    def deliver(self, node: "Node") -> None:
-        id, peer, data = self.id, self.peer, self.data
-        match self.kind:
-            case Event.TICK:
-                node.tick()
-            case Event.MESSAGE:
+    def deliver() -> None:
+        match kind:
+            case 1:  # WW_TICK
+                node.ticker.tick()
+            case 2:  # WW_MESSAGE
                 node.network.receive(peer, data)
-            case Event.SAVED:
+            case 3:  # WW_SAVED
                 for save in node.start.disk._finish_saves(id):
-                    node.invoke("saved", save)
-            case Event.PROPOSE:
-                node.invoke("propose", id, data)
-            case Event.READ:
-                node.invoke("read", id)
-            case Event.CHANGE_MEMBERS:
-                node.invoke("change_members", members_from(Fields(data).pairs()), bool(peer))
-            case Event.TRANSFER_LEADERSHIP:
-                node.invoke("transfer_leadership", peer)
-            case Event.SNAPSHOT_TAKEN:
-                node.invoke("snapshot_taken", id, data)
-            case Event.CHANGE_STEP:
-                changes = {id: Change(kind) for id, kind in Fields(data).pairs().items()}
-                node.invoke("change_step", changes, bool(peer))
-            case Event.SHUT_DOWN:
-                node.invoke("shut_down")
-            case Event.REQUEST:
+                    invoke("saved", save)
+            case 4:  # WW_PROPOSE
+                invoke("propose", id, data)
+            case 5:  # WW_READ
+                invoke("read", id)
+            case 6:  # WW_CHANGE_MEMBERS
+                invoke("change_members", members_from(Fields(data).pairs()), bool(peer))
+            case 7:  # WW_TRANSFER_LEADERSHIP
+                invoke("transfer_leadership", peer)
+            case 8:  # WW_SNAPSHOT_TAKEN
+                invoke("snapshot_taken", id, data)
+            case 9:  # WW_CHANGE_STEP
+                changes = {id: Change(each) for id, each in Fields(data).pairs().items()}
+                invoke("change_step", changes, bool(peer))
+            case 11:  # WW_SHUT_DOWN
+                invoke("shut_down")
+            case 12:  # WW_REQUEST
                 parts = Fields(data)
-                kind = RequestKind(parts.number())
-                node.invoke("request", id, Request(kind, parts.data(), parts.data(), parts.data()))
-            case Event.OPERATION:
-                node.invoke("operate", data.decode(), id)
-            case Event.PEER_ENDED:
+                asked = RequestKind(parts.number())
+                invoke("request", id, Request(asked, parts.data(), parts.data(), parts.data()))
+            case 13:  # WW_OPERATION
+                invoke("operate", data.decode(), id)
+            case 14:  # WW_PEER_ENDED
                 node.network.peer_ended(peer, id)
+
+    _running.switch_to(node)
+    node.clock.advance_to(now_us)
+    node.run(deliver)

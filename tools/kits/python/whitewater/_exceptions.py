@@ -12,6 +12,7 @@ from ._mistakes import KIT, closest, is_users, mistake, place
 from ._pipe import counted, pipe, text
 
 STAND_INS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # for parts of Python
+CALLERS = {KIT + "_invoker.py", KIT + "_node.py"}  # the files that call an adapter
 
 
 def users_frames(error: BaseException) -> list[tuple[FrameType, int]]:
@@ -37,7 +38,7 @@ def is_slip(error: BaseException, frames: list[FrameType]) -> bool:
     # So they are slips only in a method that the kit has called, with no library in between.
     if isinstance(error, (KeyError, ValueError, pickle.PickleError)):
         files = (frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__))
-        return KIT + "_node.py" in files and all(map(is_adapters, frames))
+        return not CALLERS.isdisjoint(files) and all(map(is_adapters, frames))
     return isinstance(error, (ImportError, SyntaxError)) or mixes_loops(error)
 
 

@@ -3,16 +3,18 @@ import inspect
 import os
 import sys
 import traceback
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import cache
 from types import FrameType
 from typing import Any, NoReturn
 
-from . import _running
 from ._pipe import pipe, text
 
 KIT = os.path.dirname(__file__) + os.sep
 STANDARD_LIBRARY = os.path.dirname(traceback.__file__) + os.sep
+
+# While a server runs, this returns the method of its adapter that the kit has called last.
+last_method: Callable[[], object] | None = None
 
 
 def is_users(frame: FrameType) -> bool:
@@ -34,8 +36,8 @@ def place_of(function: Any) -> str:
 def caller() -> str:
     """Returns the user's line that is running, or else the method whose result we are reading."""
     for frame, line in traceback.walk_stack(sys._getframe()):
-        if _running.node and frame.f_code.co_filename == KIT + "_program.py":
-            return place_of(_running.node.method)
+        if last_method and frame.f_code.co_filename == KIT + "_program.py":
+            return place_of(last_method())
         if is_users(frame):
             return place(frame.f_code.co_filename, line)
     return sys.argv[0]

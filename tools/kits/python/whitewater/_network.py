@@ -1,38 +1,35 @@
 """A server's messages, and its calls on top of them, which can be lost, late, or doubled."""
 import asyncio
 import struct
-from typing import TYPE_CHECKING
 
 from . import _checked as checked
 from ._connection import Connection
+from ._invoker import Invoker
 from ._message import Message, transmit
 from ._mistakes import mistake
 from ._server import defines
-
-if TYPE_CHECKING:
-    from ._node import Node
 
 ONE_WAY, REQUEST, REPLY = b"m", b"?", b"!"  # the first byte of a message
 CALL_ID = struct.Struct("<IQ")  # has the incarnation, so a later start ignores an old reply
 
 
 class Network:
-    def __init__(self, node: "Node") -> None:
-        self.node, self.call_count = node, 0
+    def __init__(self, invoker: Invoker) -> None:
+        self.invoker, self.call_count = invoker, 0
         self.open_calls: dict[bytes, asyncio.Future[bytes]] = {}
         self.seen_calls: set[tuple[int, bytes]] = set()
         self.connections: dict[int, Connection] = {}
-        self.has_connections = defines(node.adapter, "connected")
+        self.has_connections = defines(invoker.adapter, "connected")
 
     def check_peer(self, peer: int) -> None:
         checked.server("the receiver", peer)
-        if peer == self.node.start.id:
+        if peer == self.invoker.start.id:
             mistake("a server can't send to itself; skip it, or hand this message straight back, "
                     "or declare Needs.NEW_PROCESS if your servers share global variables")
 
     def connection(self, peer: int) -> Connection:
         if peer not in self.connections:
-            self.connections[peer] = Connection(self.node, peer)
+            self.connections[peer] = Connection(self.invoker, peer)
         return self.connections[peer]
 
     def send(self, to: int, message: Message, header: bytes = ONE_WAY) -> None:
@@ -45,9 +42,9 @@ class Network:
 
     async def call(self, to: int, request: Message) -> bytes:
         self.call_count += 1
-        id = CALL_ID.pack(self.node.start.incarnation, self.call_count)
+        id = CALL_ID.pack(self.invoker.start.incarnation, self.call_count)
         self.send(to, request, REQUEST + id)
-        self.open_calls[id] = self.node.loop.create_future()
+        self.open_calls[id] = self.invoker.loop.create_future()
         try:
             return await self.open_calls[id]
         finally:
@@ -58,12 +55,12 @@ class Network:
             packet = self.connection(sender).receive(packet)
         mark, data = packet[:1], packet[1:]
         if mark == ONE_WAY:
-            return self.node.invoke("receive", sender, data)
+            return self.invoker.invoke("receive", sender, data)
         id, data = data[:CALL_ID.size], data[CALL_ID.size:]
         if mark == REQUEST and (sender, id) not in self.seen_calls:
             self.seen_calls.add((sender, id))
-            self.node.invoke("respond", sender, data,
-                             on_result=lambda reply: self.send(sender, reply, REPLY + id))
+            self.invoker.invoke("respond", sender, data,
+                                on_result=lambda reply: self.send(sender, reply, REPLY + id))
         elif mark == REPLY and id in self.open_calls and not self.open_calls[id].done():
             self.open_calls[id].set_result(data)
 
@@ -71,4 +68,4 @@ class Network:
         connection = self.connections.get(peer)
         if connection and connection.peers_epoch >> 32 == incarnation:
             connection.reset()
-        self.node.invoke("peer_ended", peer, incarnation)
+        self.invoker.invoke("peer_ended", peer, incarnation)

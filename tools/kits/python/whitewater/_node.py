@@ -1,19 +1,14 @@
 """One start of a server: it runs the adapter until that is idle, and reports its status."""
 import asyncio
-import inspect
 import math
 import random
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from contextvars import copy_context
-from typing import Any
 
-from . import _checked as checked, _running
-from ._description import Raft, Supports
+from ._description import Raft
 from ._disk import EntryKind
-from ._events import Event
-from ._exceptions import blame_adapter, crash
+from ._invoker import Invoker
 from ._loop import Loop
-from ._message import Message
 from ._mistakes import mistake, place_of
 from ._network import Network
 from ._pipe import Fields, pack, pipe, text
@@ -29,95 +24,15 @@ UNITS = ("times count seconds, so divide milliseconds by 1000, or pass your libr
          "fixed_election_timeout to whitewater.Raft")
 
 
-class Node:
-    def __init__(self, adapter: type[Server], raft: Raft, fields: Fields) -> None:
-        self.adapter, self.start = adapter, Start(fields, raft)
-        self.apply_delay_us = fields.number()
-        self.clock, self.loop = self.start._clock, Loop(self.start, raft)
-        self.network, self.context = Network(self), copy_context()
-        # random.seed(1) in a library must not make its UUIDs repeat, so there are two generators.
-        self.random = random.Random(self.start.seed)
-        self.entropy = random.Random(self.random.getrandbits(64))
-        self.stall_chance = self.start._stall_chance if Supports.THREADS in raft.supports else 0
-        self.stalled_until = 0.0
+class Ticker:
+    """Calls Server.tick() when it is due, and notices an adapter that confuses units of time."""
+
+    def __init__(self, invoker: Invoker) -> None:
+        self.invoker, self.adapter = invoker, invoker.adapter
+        self.start, self.clock = invoker.start, invoker.loop.clock
         self.next_tick, self.tick_lag, self.futile_ticks = math.inf, 0.0, 0
         self.first_timeout = self.clock.now + self.start.election_timeout_min
         self.early_terms: set[int] = set()
-        self.owes_first_apply = self.start.incarnation == 1 and not defines(adapter, "request")
-        self.method: object = adapter.__init__  # the place for a mistake in a result
-        self.server: Server | None = None
-        self.reported, self.unfinished_line, self.has_ended = b"", "", False
-
-    def boot(self) -> None:
-        self.run(self.create_server)
-        if self.start.incarnation == 1 and self.start.id in self.start.members.voters:
-            self.check_first_timeout()
-
-    def create_server(self) -> None:
-        try:
-            self.server = self.adapter(self.start)
-        except Exception as error:
-            if self.start.incarnation == 1:  # nothing has happened yet, so the setup is wrong
-                blame_adapter(error)
-            raise
-        self.invoke("run")
-        if self.network.has_connections:
-            for peer in self.start.peers:
-                self.network.connection(peer)
-
-    def step(self, event: Event) -> None:
-        self.clock.advance_to(event.now_us)
-        self.apply_delay_us = event.apply_delay_us
-        self.run(event.deliver, self)
-
-    def run(self, callback: Callable[..., None], *arguments: object) -> None:
-        """Runs the callback, the timers that are due, and all that follows from them."""
-        _running.node = self
-        asyncio._set_running_loop(self.loop)
-        self.loop.call_soon(callback, *arguments, context=self.context)
-        self.loop.release_timers()
-        ready, count = self.loop.ready, 0
-        while ready and not self.has_ended and self.clock.now >= self.stalled_until:
-            self.clock.readings = 0
-            if not (handle := ready.popleft()).cancelled():
-                handle._run()
-            if (count := count + 1) > MOST_CALLBACKS:
-                mistake("the tasks never wait, so simulated time can't pass; in a polling loop, "
-                        "sleep for more than 0 seconds", self.place_of_task())
-            # One task may commit, and the next one step down. The checks must see both. But during
-            # the start, run() may not have created what status() reads.
-            if ready and self.reported and not self.has_ended:
-                self.report(self.status())
-                self.stall_by_chance()
-        if not ready:
-            self.loop.check_ended_tasks()
-        self.finish_answer()
-
-    def invoke(self, name: str, *arguments: object,
-               on_result: Callable[[Any], None] | None = None) -> None:
-        """Calls a method of the adapter, and passes on its result unless that is None."""
-        method = self.method = getattr(self.adapter, name)
-
-        def finish(result: object) -> None:
-            self.method = method
-            if on_result and result is not None:
-                on_result(result)
-            elif isinstance(result, Message):
-                mistake(f"{name} returns a Message, which goes nowhere; pass it to send()")
-
-        async def wait_for(result: Awaitable[object]) -> None:
-            try:
-                finish(await result)
-            except self.loop.expected_errors:
-                pass
-            except Exception as error:
-                crash(error)
-
-        result = method(self.server, *arguments)
-        if result is not None and inspect.isawaitable(result):
-            self.loop.create_task(wait_for(result))
-        else:
-            finish(result)
 
     def tick(self) -> None:
         if (lag := self.clock.now - self.next_tick) >= 0:  # otherwise, a timer has woken us
@@ -125,42 +40,7 @@ class Node:
             # After a pause, regular ticks are overdue for a while, but they catch up.
             self.futile_ticks += lag > self.tick_lag - 1e-6
             self.tick_lag = lag
-            self.invoke("tick")
-
-    def stall_by_chance(self) -> None:
-        if self.stall_chance and self.entropy.random() < self.stall_chance:
-            duration_us = self.entropy.randint(0, self.start._longest_stall_us)
-            self.stalled_until = self.clock.now + self.clock.duration(duration_us)
-            pipe.write(b"Z", pack(duration_us), text("the event loop"))
-
-    def status(self) -> Status:
-        if self.server is None:
-            mistake("there is no server to ask before __init__ has returned; pass a Status")
-        self.method = self.adapter.status
-        try:
-            status = self.adapter.status(self.server)
-        except Exception as error:
-            blame_adapter(error)
-        return checked.instance("the result of status()", status, Status)
-
-    def report(self, status: Status) -> None:
-        self.reported = encode_status(status, self.start._ids, self.clock, 0)
-        pipe.write(b"P", self.reported)
-
-    def finish_answer(self) -> None:
-        if self.unfinished_line:
-            print()
-        if not (self.has_ended and self.reported):  # a closed library may have no status
-            status = self.status()
-            self.plan_tick(status.next_tick)
-            wake = min(self.next_tick, self.loop.next_timer())
-            if self.loop.ready:
-                wake = self.stalled_until
-            wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
-            self.reported = encode_status(status, self.start._ids, self.clock, wake_us)
-            self.check_pace(status)
-            self.check_applying(status)
-        pipe.write(b"D", self.reported)
+            self.invoker.invoke("tick")
 
     def plan_tick(self, time: float | None) -> None:
         self.next_tick = math.inf if time is None else checked_time("Status.next_tick", time)
@@ -186,6 +66,79 @@ class Node:
                         "first timeout; if your library counts milliseconds, multiply the seconds "
                         "of Start by 1000", place_of(self.adapter.__init__))
 
+
+class Node:
+    def __init__(self, adapter: type[Server], raft: Raft, fields: Fields) -> None:
+        self.start = Start(fields, raft)
+        self.apply_delay_us = fields.number()
+        self.clock, self.loop = self.start._clock, Loop(self.start, raft)
+        self.invoker, self.context = Invoker(adapter, self.start, self.loop), copy_context()
+        self.network, self.ticker = Network(self.invoker), Ticker(self.invoker)
+        # random.seed(1) in a library must not make its UUIDs repeat, so there are two generators.
+        self.random = random.Random(self.start.seed)
+        self.entropy = random.Random(self.random.getrandbits(64))
+        self.stalled_until = 0.0
+        self.owes_first_apply = self.start.incarnation == 1 and not defines(adapter, "request")
+        self.reported, self.unfinished_line, self.has_ended = b"", "", False
+
+    def boot(self) -> None:
+        self.run(self.create_server)
+        if self.start.incarnation == 1 and self.start.id in self.start.members.voters:
+            self.check_first_timeout()
+
+    def create_server(self) -> None:
+        self.invoker.create_server()
+        if self.network.has_connections:
+            for peer in self.start.peers:
+                self.network.connection(peer)
+
+    def run(self, callback: Callable[[], None]) -> None:
+        """Runs the callback, the timers that are due, and all that follows from them."""
+        asyncio._set_running_loop(self.loop)
+        self.loop.call_soon(callback, context=self.context)
+        self.loop.release_timers()
+        ready, count = self.loop.ready, 0
+        while ready and not self.has_ended and self.clock.now >= self.stalled_until:
+            self.clock.readings = 0
+            if not (handle := ready.popleft()).cancelled():
+                handle._run()
+            if (count := count + 1) > MOST_CALLBACKS:
+                mistake("the tasks never wait, so simulated time can't pass; in a polling loop, "
+                        "sleep for more than 0 seconds", self.place_of_task())
+            # One task may commit, and the next one step down. The checks must see both. But during
+            # the start, run() may not have created what status() reads.
+            if ready and self.reported and not self.has_ended:
+                self.report(self.invoker.status())
+                self.stall_by_chance()
+        if not ready:
+            self.loop.check_ended_tasks()
+        self.finish_answer()
+
+    def stall_by_chance(self) -> None:
+        if self.start._stall_chance and self.entropy.random() < self.start._stall_chance:
+            duration_us = self.entropy.randint(0, self.start._longest_stall_us)
+            self.stalled_until = self.clock.now + self.clock.duration(duration_us)
+            pipe.write(b"Z", pack(duration_us), text("the event loop"))
+
+    def report(self, status: Status) -> None:
+        self.reported = encode_status(status, self.start._ids, self.clock, 0)
+        pipe.write(b"P", self.reported)
+
+    def finish_answer(self) -> None:
+        if self.unfinished_line:
+            print()
+        if not (self.has_ended and self.reported):  # a closed library may have no status
+            status = self.invoker.status()
+            self.ticker.plan_tick(status.next_tick)
+            wake = min(self.ticker.next_tick, self.loop.next_timer())
+            if self.loop.ready:
+                wake = self.stalled_until
+            wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
+            self.reported = encode_status(status, self.start._ids, self.clock, wake_us)
+            self.ticker.check_pace(status)
+            self.check_applying(status)
+        pipe.write(b"D", self.reported)
+
     def check_applying(self, status: Status) -> None:
         if self.owes_first_apply and not self.start.disk.snapshot:
             applied = self.start.disk.entries(stop=status.applied_index + 1)
@@ -195,12 +148,13 @@ class Node:
 
     def check_first_timeout(self) -> None:
         """Explains why a new voter would never start an election."""
-        if self.next_tick < math.inf or self.has_ended or self.status().role is not Role.FOLLOWER:
+        if (self.ticker.next_tick < math.inf or self.has_ended
+                or self.invoker.status().role is not Role.FOLLOWER):
             return
-        if self.is_too_far(self.loop.next_timer()):
+        if self.ticker.is_too_far(self.loop.next_timer()):
             mistake(f"the first timer is more than {LONGEST_WAIT} election timeouts away; {UNITS}",
                     self.place_of_task())
-        if defines(self.adapter, "tick") and not self.loop.tasks:
+        if defines(self.invoker.adapter, "tick") and not self.loop.tasks:
             mistake("this status has no next_tick, so tick() is never called; set it to your "
                     "library's next deadline")
 
@@ -208,4 +162,4 @@ class Node:
         """Returns the line of a task that is about to run, or else that of the first task."""
         tasks = sorted(self.loop.tasks, key=lambda task: getattr(task, "_fut_waiter") is not None)
         return next((place for task in tasks for place in task.places()),
-                    place_of(self.adapter.__init__))
+                    place_of(self.invoker.adapter.__init__))

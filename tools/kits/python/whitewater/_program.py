@@ -11,7 +11,7 @@ from typing import NoReturn
 from . import _checked as checked, _guards, _output, _patches, _running
 from ._description import Raft, encode_hello
 from ._disk import encode_entry
-from ._events import Event
+from ._events import step
 from ._exceptions import blame_adapter, crash
 from ._mistakes import KIT, mistake
 from ._node import Node
@@ -63,16 +63,17 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     for count in itertools.count(1):
         watchdog.event = count
         if letter == b"E":
-            nodes[fields.number()].step(Event(fields))
+            step(nodes[fields.number()], fields)
         elif letter == b"B":
             handle = fields.number()
-            nodes[handle] = Node(adapter, raft, fields)
-            nodes[handle].boot()
+            node = nodes[handle] = Node(adapter, raft, fields)
+            _running.switch_to(node)
+            node.boot()
         elif letter == b"W":
             pipe.write(b"W", text(nodes[fields.number()].loop.stacks()))
         else:
             answer_question(raft, letter, fields)
-        _running.node = None
+        _running.switch_to(None)
         if count % EVENTS_PER_COLLECTION == 0:
             gc.collect()
         letter, fields = pipe.read()

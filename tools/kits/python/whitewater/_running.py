@@ -1,13 +1,16 @@
 """The server that is running, for which the kit's functions and the clock act."""
-from typing import TYPE_CHECKING
+from . import _checked as checked, _disk, _mistakes
+from ._node import Node
 
-if TYPE_CHECKING:
-    from ._node import Node
-
-node: "Node | None" = None
+node: Node | None = None
 
 
-def required() -> "Node":
-    if node is None:
-        raise RuntimeError("no server is running; move this call into a method of your Server")
-    return node
+def switch_to(new: Node | None) -> None:
+    global node
+    node = new
+    _disk.writable = new.start.disk if new else None
+    _mistakes.last_method = (lambda: required().invoker.last_method) if new else None
+
+
+def required() -> Node:
+    return checked.while_running(node)

@@ -1,6 +1,6 @@
 """What a server learns when it starts."""
 from ._clock import Clock
-from ._description import Raft
+from ._description import Raft, Supports
 from ._disk import Disk
 from ._pipe import Fields
 from ._status import members_from
@@ -43,4 +43,5 @@ class Start:
         self.options = dict(zip(raft.options, fields.many(lambda: fields.data().decode())))
         self.is_recorded = bool(number())
         number()  # the chance to yield doesn't apply: asyncio promises the order of its callbacks
-        self._stall_chance, self._longest_stall_us = number() / 1e6, number()
+        stall_chance, self._longest_stall_us = number() / 1e6, number()
+        self._stall_chance = stall_chance if Supports.THREADS in raft.supports else 0
