@@ -8,8 +8,8 @@ import whitewater.internal.Frame;
 import whitewater.internal.SimulatedClock;
 
 /** The contents of the frame that starts a server. */
-record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyDelayMicros) {
-  static Boot read(Frame frame, Raft raft, Fate fate) {
+record Boot(Start start, long seed, SimulatedClock clock, DiskState disk, long applyDelayMicros) {
+  static Boot read(Frame frame, Settings settings) {
     final int id = (int) frame.number();
     final long incarnation = frame.number();
     final long seed = frame.number();
@@ -18,11 +18,11 @@ record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyD
     final boolean preVote = frame.number() != 0;
     final boolean checkQuorum = frame.number() != 0;
     final long timeoutMillis = frame.number();
-    final var clock = new SimulatedClock(id, raft.nanosPerMicrosecond(timeoutMillis), now);
+    final var clock = new SimulatedClock(id, settings.nanosPerMicrosecond(timeoutMillis), now);
     final Duration timeoutMin = clock.duration(timeoutMillis * 1000);
     final Duration timeoutMax = clock.duration(frame.number() * 1000);
     final Duration heartbeat = clock.duration(frame.number() * 1000);
-    final var disk = new Disk(fate, frame);
+    final var disk = new DiskState(frame);
     final long keep = frame.number();
     final boolean leaseReads = frame.number() != 0;
     final long driftBound = frame.number();
@@ -33,7 +33,7 @@ record Boot(Start start, long seed, SimulatedClock clock, Disk disk, long applyD
       disk.keys.put(frame.text(), frame.bytes());
     }
     var values = frame.list(Frame::text).iterator();
-    var options = new LinkedHashMap<>(raft.options);
+    var options = new LinkedHashMap<>(settings.options);
     options.replaceAll((name, choices) -> values.next());
     boolean isRecorded = frame.number() != 0;
     frame.skipNumbers(3); // the rates of interruptions, which are for threads

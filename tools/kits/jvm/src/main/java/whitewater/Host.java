@@ -34,7 +34,7 @@ public final class Host {
   Host(Boot boot, Fate fate) {
     this.fate = fate;
     start = boot.start();
-    disk = boot.disk();
+    disk = new Disk(boot.disk(), fate);
     time = boot.clock();
     applyDelayMicros = boot.applyDelayMicros();
     random = new Random(boot.seed());

@@ -29,25 +29,32 @@ final class Incarnation {
     OPERATION
   }
 
+  /** The adapter's constructor. */
+  interface ServerFactory {
+    Server create(Host host) throws Exception;
+  }
+
   private interface Work {
     void run() throws Exception;
   }
 
   private final Fate fate;
+  private final DiskState disk;
   private final Host host;
   private final Sandbox sandbox;
   private Server server;
   private Status reported;
 
-  Incarnation(Frame boot, Raft raft, Pipe pipe) {
-    fate = new Fate(pipe, raft.handles);
-    host = new Host(Boot.read(boot, raft, fate), fate);
-    sandbox = new Sandbox(host, fate, raft);
+  Incarnation(Boot boot, Settings settings, Pipe pipe) {
+    fate = new Fate(pipe, settings.handles);
+    disk = boot.disk();
+    host = new Host(boot, fate);
+    sandbox = new Sandbox(host, fate, settings);
   }
 
   /** Returns the status that ends the answer. */
-  Frame start(Raft.Starter starter) {
-    return run(() -> server = starter.start(host));
+  Frame start(ServerFactory factory) {
+    return run(() -> server = factory.create(host));
   }
 
   /** Returns the status that ends the answer. */
@@ -64,7 +71,7 @@ final class Incarnation {
     host.applyDelayMicros = frame.number();
     switch (event) {
       case MESSAGE -> host.network.deliver(peer, data, server);
-      case SAVED -> host.disk().saved(id, task -> host.timers.add(0, task));
+      case SAVED -> disk.saved(id, task -> host.timers.add(0, task));
       case PROPOSE -> server.propose(id, data.rest());
       case READ -> server.read(id);
       case CHANGE_MEMBERS -> server.changeMembers(data.list(Member::read), peer == 1);

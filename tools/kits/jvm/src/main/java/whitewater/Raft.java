@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,11 +27,7 @@ public final class Raft {
   private static final int PROTOCOL_VERSION = 1;
   private static final int HEADER_VERSION = 8;
 
-  final Map<String, String> options = new LinkedHashMap<>();
-  Function<List<Member>, Entry> initialEntry;
-  Predicate<Throwable> handles = thrown -> false;
-  boolean readsSystemClock;
-
+  private final Settings settings = new Settings();
   private final String name;
   private final String version;
   private final List<int[]> quorums = new ArrayList<>();
@@ -45,8 +39,6 @@ public final class Raft {
   private Duration minElectionTimeout = Duration.ZERO;
   private Duration minHeartbeatInterval = Duration.ZERO;
   private int minHeartbeatsPerElection;
-  private Duration fixedElectionTimeout;
-  private int timeScale = 1;
 
   /** Starts a server, for the first time or after a crash. It is usually a constructor. */
   @FunctionalInterface
@@ -87,7 +79,7 @@ public final class Raft {
 
   /** Adds a switch, which the swarm draws and {@link Start#option} brings. */
   public Raft option(String name, String byDefault, String... others) {
-    options.put(name, (byDefault + " " + String.join(" ", others)).strip());
+    settings.options.put(name, (byDefault + " " + String.join(" ", others)).strip());
     return this;
   }
 
@@ -113,7 +105,7 @@ public final class Raft {
     if (factor < 1 || factor > 10_000) {
       throw new IllegalArgumentException("a time scale is from 1 to 10000, not " + factor);
     }
-    timeScale = factor;
+    settings.timeScale = factor;
     return this;
   }
 
@@ -122,7 +114,7 @@ public final class Raft {
     if (timeout.toMillis() < 1) {
       throw new IllegalArgumentException("an election timeout is at least 1 ms, not " + timeout);
     }
-    fixedElectionTimeout = timeout;
+    settings.fixedElectionTimeout = timeout;
     return this;
   }
 
@@ -131,7 +123,7 @@ public final class Raft {
    * always return the simulated time, but without this they also cause a warning.
    */
   public Raft readsSystemClock() {
-    readsSystemClock = true;
+    settings.readsSystemClock = true;
     return this;
   }
 
@@ -140,13 +132,13 @@ public final class Raft {
    * nothing catches them. {@link Server} tells which exceptions are findings otherwise.
    */
   public Raft handles(Predicate<Throwable> isIntended) {
-    handles = handles.or(isIntended);
+    settings.handles = settings.handles.or(isIntended);
     return this;
   }
 
   /** Puts an entry at index 1 and term 1 on each new disk, such as the first configuration. */
   public Raft initialEntry(Function<List<Member>, Entry> forMembers) {
-    initialEntry = forMembers;
+    settings.initialEntry = forMembers;
     return this;
   }
 
@@ -171,26 +163,19 @@ public final class Raft {
   public void serve(Starter starter) {
     try {
       Launcher.requirePreparedJvm();
-      new Conversation(this, starter).run();
+      Conversation.run(hello(), settings, starter::start);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
     System.exit(0);
   }
 
-  /** Returns how long a microsecond of a scenario lasts for the library. */
-  long nanosPerMicrosecond(long electionTimeoutMillis) {
-    return fixedElectionTimeout == null
-        ? timeScale * 1000L
-        : (fixedElectionTimeout.toNanos() - 1) / (electionTimeoutMillis * 1000) + 1;
-  }
-
-  Frame hello() {
+  private Frame hello() {
     Frame frame = new Frame('H').put(PROTOCOL_VERSION).put(name).put(version);
-    frame.put(supports).put(needs).put(minElectionTimeout.toMillis()).put(initialEntry != null);
-    frame.put(HEADER_VERSION).put(obeys).put(minHeartbeatInterval.toMillis());
-    frame.put(options.size());
-    options.forEach((option, values) -> frame.put(option).put(values));
+    frame.put(supports).put(needs).put(minElectionTimeout.toMillis());
+    frame.put(settings.initialEntry != null).put(HEADER_VERSION).put(obeys);
+    frame.put(minHeartbeatInterval.toMillis()).put(settings.options.size());
+    settings.options.forEach((option, values) -> frame.put(option).put(values));
     frame.put(quorums.size());
     quorums.forEach(sizes -> Arrays.stream(sizes).forEach(frame::put));
     String filesOption = "";

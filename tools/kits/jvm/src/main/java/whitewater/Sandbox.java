@@ -19,11 +19,11 @@ final class Sandbox implements Hooks.Simulation {
   private final SplittableRandom random;
   private boolean warnsOfClock;
 
-  Sandbox(Host host, Fate fate, Raft raft) {
+  Sandbox(Host host, Fate fate, Settings settings) {
     this.host = host;
     this.fate = fate;
     random = new SplittableRandom(host.random().nextLong());
-    warnsOfClock = !raft.readsSystemClock;
+    warnsOfClock = !settings.readsSystemClock;
   }
 
   @Override

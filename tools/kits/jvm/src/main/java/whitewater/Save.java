@@ -10,7 +10,7 @@ import whitewater.internal.Frame;
  * order. Within one, the snapshot comes first, then the compaction, and then the entries.
  */
 public final class Save {
-  private final Disk disk;
+  private final DiskState disk;
   private final Fate fate;
   private final Map<String, byte[]> keys = new TreeMap<>();
   private boolean hasVote;
@@ -22,7 +22,7 @@ public final class Save {
   private boolean keepsLog;
   private long compactIndex;
 
-  Save(Disk disk, Fate fate) {
+  Save(DiskState disk, Fate fate) {
     this.disk = disk;
     this.fate = fate;
   }
@@ -111,14 +111,14 @@ public final class Save {
       disk.votedFor = votedFor;
     }
     if (snapshot.index() != 0) {
-      disk.log.snapshot = snapshot;
+      disk.snapshot = snapshot;
       if (!keepsLog) {
-        disk.log.beginAfterSnapshot();
+        disk.beginAfterSnapshot();
       }
     }
-    disk.log.compact(compactIndex);
+    disk.compact(compactIndex);
     if (firstIndex != 0) {
-      disk.log.replace(firstIndex, entries);
+      disk.replace(firstIndex, entries);
     }
     keys.forEach(
         (name, value) -> disk.keys.compute(name, (k, old) -> value.length == 0 ? null : value));

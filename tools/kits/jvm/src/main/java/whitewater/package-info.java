@@ -39,5 +39,17 @@
  *   <li>The trace gets log lines from the level {@code info} on. A flag such as {@code
  *       -Dwhitewater.log=debug} changes that, also in {@code JDK_JAVA_OPTIONS}.
  * </ul>
+ *
+ * <p>The kit has five layers. A class uses only those that this list names before it.
+ *
+ * <ol>
+ *   <li>The package {@code internal}: frames, timers, and the agent that redirects the JDK's calls.
+ *   <li>{@code Fate}, through which each action of a server passes, and {@code Serial}.
+ *   <li>Values, such as {@code Entry}, {@code Message}, {@code Status}, and {@code Start}.
+ *   <li>One server: {@code Server}, {@code DiskState}, {@code Save}, {@code Disk}, {@code Network},
+ *       {@code Settings}, {@code Boot}, {@code Host}, {@code Sandbox}, {@code Incarnation}.
+ *   <li>The entry points: {@code Conversation} and {@code Raft} serve, and {@code JavaCommand} and
+ *       {@code Search} start a search.
+ * </ol>
  */
 package whitewater;

@@ -1,20 +1,34 @@
 package whitewater;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import whitewater.internal.Frame;
 
 /**
- * The entries and the snapshot on a disk. They change as in Whitewater's disk_contents.cpp, so a
- * server reads the same before and after a restart.
+ * The contents of a disk, and its saves in flight. A {@link Save} changes them, and a {@link Disk}
+ * reads them. They change as in Whitewater's disk_contents.cpp, so a server reads the same before
+ * and after a restart.
  */
-final class Log {
+final class DiskState {
+  final Map<String, byte[]> keys = new TreeMap<>();
+  long term;
+  int votedFor;
   long firstIndex;
   Snapshot snapshot;
-  private final List<Entry> entries;
 
-  Log(Frame boot) {
+  private final List<Entry> entries;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private long lastDurable;
+
+  DiskState(Frame boot) {
+    term = boot.number();
+    votedFor = (int) boot.number();
     firstIndex = boot.number();
     entries = new ArrayList<>(boot.list(Entry::read));
     snapshot = Snapshot.read(boot);
@@ -62,6 +76,19 @@ final class Log {
     }
     int covered = (int) Math.min(added.size(), Math.max(0, firstIndex - index));
     entries.addAll(added.subList(covered, added.size()));
+  }
+
+  /** Returns the ID of the next save in the background. */
+  long await(Runnable whenDurable) {
+    waiting.add(whenDurable);
+    return lastDurable + waiting.size();
+  }
+
+  /** Passes on what has waited for this save or an earlier one. */
+  void saved(long id, Consumer<Runnable> executor) {
+    for (; lastDurable < id; lastDurable++) {
+      executor.accept(waiting.remove());
+    }
   }
 
   private int position(long index) {
