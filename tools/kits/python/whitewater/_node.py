@@ -130,9 +130,8 @@ class Node:
         if not (self.has_ended and self.reported):  # a closed library may have no status
             status = self.invoker.status()
             self.ticker.plan_tick(status.next_tick)
-            wake = min(self.ticker.next_tick, self.loop.next_timer())
-            if self.loop.ready:
-                wake = self.stalled_until
+            deadline = min(self.ticker.next_tick, self.loop.next_timer())
+            wake = self.stalled_until if self.loop.ready else deadline
             wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
             self.reported = encode_status(status, self.start._ids, self.clock, wake_us)
             self.ticker.check_pace(status)

@@ -44,12 +44,9 @@ def log(logger: logging.Logger, record: logging.LogRecord) -> None:
 
 def never_awaited(coroutine: Any) -> None:
     if _running.node:
+        origin = place(*coroutine.cr_origin[0][:2]) if coroutine.cr_origin else ""
         mistake(f"{coroutine.__qualname__}() was called but never ran; put `await` before the "
-                "call, or pass it to asyncio.create_task()", origin_of(coroutine))
-
-
-def origin_of(coroutine: Any) -> str:
-    return place(*coroutine.cr_origin[0][:2]) if coroutine.cr_origin else ""
+                "call, or pass it to asyncio.create_task()", origin)
 
 
 def install() -> None:

@@ -22,10 +22,6 @@ def now(clock_id: int = 0) -> float:
     return _running.node.clock.read() if _running.node else YEAR_2000
 
 
-def datetime_now(cls: type[datetime.datetime], tz: datetime.tzinfo | None = None) -> object:
-    return cls.fromtimestamp(now(), tz)
-
-
 def urandom(size: int, flags: int = 0) -> bytes:
     return (_running.node.entropy if _running.node else at_import).randbytes(size)
 
@@ -96,7 +92,8 @@ def install() -> None:
 
     # The class refuses setattr(), and a subclass in its place would break isinstance() and pickle.
     methods: dict[str, Any] = gc.get_referents(vars(datetime.datetime))[0]
-    methods["now"] = methods["utcnow"] = classmethod(datetime_now)
+    methods["now"] = methods["utcnow"] = classmethod(
+        lambda cls, tz=None: cls.fromtimestamp(now(), tz))
     # From Python 3.15 on, this one no longer calls time.time().
     methods = gc.get_referents(vars(datetime.date))[0]
     methods["today"] = classmethod(lambda cls: cls.fromtimestamp(now()))

@@ -1,6 +1,5 @@
 """The adapter as a program: it prepares Python, loads the user's file, and answers Whitewater."""
 import gc
-import itertools
 import os
 import runpy
 import shlex
@@ -60,8 +59,8 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     nodes: dict[int, Node] = {}
     letter = b"B"
     watchdog = Watchdog()
-    for count in itertools.count(1):
-        watchdog.event = count
+    while True:
+        watchdog.event += 1
         if letter == b"E":
             step(nodes[fields.number()], fields)
         elif letter == b"B":
@@ -74,7 +73,7 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
         else:
             answer_question(raft, letter, fields)
         _running.switch_to(None)
-        if count % EVENTS_PER_COLLECTION == 0:
+        if watchdog.event % EVENTS_PER_COLLECTION == 0:
             gc.collect()
         letter, fields = pipe.read()
 

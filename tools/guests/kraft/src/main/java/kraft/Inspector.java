@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.LeaderState;
 import org.apache.kafka.raft.LogOffsetMetadata;
@@ -88,14 +87,11 @@ final class Inspector {
   private static Map<Integer, Long> matches(LeaderState<?> leader, VoterSet voters) {
     Map<Integer, Long> matches = new HashMap<>();
     for (int id : voters.voterIds()) {
-      var state = leader.getReplicaState(Addresses.key(id));
-      matches.put(id, offset(state.flatMap(LeaderState.ReplicaState::endOffset)));
+      var end =
+          leader.getReplicaState(Addresses.key(id)).flatMap(LeaderState.ReplicaState::endOffset);
+      matches.put(id, end.map(LogOffsetMetadata::offset).orElse(0L));
     }
     return matches;
-  }
-
-  private static long offset(Optional<LogOffsetMetadata> position) {
-    return position.isPresent() ? position.get().offset() : 0;
   }
 
   private static Object field(KafkaRaftClient<?> client, String name)

@@ -10,16 +10,8 @@ import whitewater.Raft;
  * Calls that no client of Whitewater makes. These queries may be stale, so we check only that they
  * see the index that they ask for.
  */
-final class Operations {
+record Operations(Host host, RaftNodeImpl node) {
   private static final int MOST_ENTRIES_AHEAD = 3;
-
-  private final Host host;
-  private final RaftNodeImpl node;
-
-  Operations(Host host, RaftNodeImpl node) {
-    this.host = host;
-    this.node = node;
-  }
 
   static void declare(Raft raft) {
     raft.operations("lease-query", "local-query", "wait-for", "report");

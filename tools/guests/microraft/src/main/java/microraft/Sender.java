@@ -20,13 +20,7 @@ import whitewater.Host;
 import whitewater.Message;
 
 /** The transport, which encodes each message and tells Whitewater what it promises. */
-final class Sender implements Transport {
-  private final Host host;
-
-  Sender(Host host) {
-    this.host = host;
-  }
-
+record Sender(Host host) implements Transport {
   @Override
   public void send(RaftEndpoint target, RaftMessage message) {
     if (target == null) {

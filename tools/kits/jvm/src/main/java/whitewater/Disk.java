@@ -56,8 +56,7 @@ public final class Disk {
 
   /** Returns the entry at this index, if the log has it. */
   public Optional<Entry> entry(long index) {
-    List<Entry> found = state.range(index, index + 1);
-    return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
+    return state.range(index, index + 1).stream().findFirst();
   }
 
   /** Returns a copy of the whole log. */

@@ -15,13 +15,7 @@ import java.util.Set;
 /**
  * The shell command that starts a class of a test in another JVM, also after the test has ended.
  */
-final class JavaCommand {
-  private final Class<?> main;
-
-  JavaCommand(Class<?> main) {
-    this.main = main;
-  }
-
+record JavaCommand(Class<?> main) {
   /** Returns the command. Reports show it, so the long class path goes to a file in the folder. */
   String saveIn(Path folder, List<String> flags) throws IOException {
     List<String> words = new ArrayList<>(flags);

@@ -178,8 +178,8 @@ public final class Raft {
     settings.options.forEach((option, values) -> frame.put(option).put(values));
     frame.put(quorums.size());
     quorums.forEach(sizes -> Arrays.stream(sizes).forEach(frame::put));
-    String filesOption = "";
-    return frame.put(filesOption).put(requests).put(operations).put(minHeartbeatsPerElection);
+    // The empty string says that no option chooses files.
+    return frame.put("").put(requests).put(operations).put(minHeartbeatsPerElection);
   }
 
   private static long flags(Enum<?>[] inOrderOfBits) {

@@ -37,8 +37,6 @@ public final class Search {
   private final List<String> flags = new ArrayList<>();
   private List<String> seeds = List.of();
 
-  private record Outcome(int exitCode, String printed) {}
-
   private Search(JavaCommand adapter) {
     this.adapter = adapter;
   }
@@ -88,12 +86,14 @@ public final class Search {
       words.add("--raft-command=" + adapter.saveIn(folder, flags));
       words.add("--out=" + folder.resolve("results"));
       Stream.of(seeds, args, List.of("--"), scenarios).forEach(words::addAll);
-      Outcome outcome = execute(words, folder);
-      if (outcome.exitCode != 0) {
-        throw new AssertionError(
-            "whitewater exited with %d%n%s".formatted(outcome.exitCode, outcome.printed));
+      Path output = folder.resolve("output.txt");
+      int exitCode = execute(words, output);
+      // Files.readString would throw if a library has printed anything but UTF-8.
+      String printed = new String(Files.readAllBytes(output), UTF_8);
+      if (exitCode != 0) {
+        throw new AssertionError("whitewater exited with %d%n%s".formatted(exitCode, printed));
       }
-      System.out.print(outcome.printed); // it names each check that was skipped
+      System.out.print(printed); // it names each check that was skipped
       delete(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -107,11 +107,10 @@ public final class Search {
   }
 
   // The output goes to a file, because JUnit's @Timeout couldn't interrupt a read from a pipe.
-  private static Outcome execute(List<String> words, Path folder) throws IOException {
+  private static int execute(List<String> words, Path output) {
     String chosen = System.getenv().getOrDefault("WHITEWATER", "");
     ProcessBuilder builder = new ProcessBuilder(chosen.isEmpty() ? "whitewater" : chosen);
     builder.command().addAll(words);
-    Path output = folder.resolve("output.txt");
     Process process;
     try {
       process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
@@ -119,8 +118,7 @@ public final class Search {
       throw new AssertionError(e.getMessage() + "\n" + INSTALL, e);
     }
     try {
-      // Files.readString would throw if a library has printed anything but UTF-8.
-      return new Outcome(process.waitFor(), new String(Files.readAllBytes(output), UTF_8));
+      return process.waitFor();
     } catch (InterruptedException e) {
       process.destroy();
       Thread.currentThread().interrupt();
