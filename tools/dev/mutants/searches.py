@@ -39,7 +39,7 @@ def search(program: Path, bug: str | None, *options: str) -> Outcome:
     return len(runs), problem if done.returncode else None
 
 
-def search_behind_header(program: Path, bug: str, first: int, last: int) -> Outcome:
+def search_in_dialect(program: Path, bug: str, first: int, last: int) -> Outcome:
     """Searches with tests/run_dialects. It makes no runs if the bug can't occur there."""
     done = subprocess.run([program, str(first), str(last), EVERY_FEATURE, "swarm", bug],
                           capture_output=True, text=True)

@@ -47,8 +47,8 @@ def apply(index: int, command: bytes) -> None:
     if command is None or command == b"":
         checked.wrong("the command", command, "skip the entries that no client has proposed")
     act(b"A", checked.index("the index", index), checked.data("the command", command))
-    if (node := _running.required()).owes_first_apply:
-        node.owes_first_apply = False
+    if (node := _running.required()).awaits_first_apply:
+        node.awaits_first_apply = False
         check_first_apply(node.start.disk, index, command)
 
 

@@ -9,7 +9,7 @@ from ._pipe import pack, sized
 
 T = TypeVar("T")
 NUMBER_LIMIT = 1 << 61
-FROM_ONE = "if your log begins at index 0, add 1 to each index"
+ADD_ONE_HINT = "if your log begins at index 0, add 1 to each index"
 
 
 def wrong(name: str, value: object, remedy: str) -> NoReturn:
@@ -45,14 +45,14 @@ def number(name: str, value: object) -> bytes:
     if isinstance(value, int) and 0 <= value < NUMBER_LIMIT:
         return pack(value)
     if value is None or value == -1:
-        wrong(name, value, "use 0 for none" + (f", and {FROM_ONE}" if "index" in name else ""))
+        wrong(name, value, "use 0 for none" + (f", and {ADD_ONE_HINT}" if "index" in name else ""))
     wrong(name, value, "make it an int from 0 to 2**61 - 1")
 
 
 def index(name: str, value: object) -> bytes:
     """Encodes the index of an entry that exists."""
     if value is None or value == 0 or value == -1:
-        wrong(name, value, f"entries count from 1, so {FROM_ONE}")
+        wrong(name, value, f"entries count from 1, so {ADD_ONE_HINT}")
     return number(name, value)
 
 
@@ -86,7 +86,7 @@ def seconds(name: str, value: object) -> float:
     wrong(name, value, "make it a number of seconds that isn't negative")
 
 
-def several(name: str, value: Any) -> list[Any]:
+def as_list(name: str, value: Any) -> list[Any]:
     if isinstance(value, (str, bytes)) or not hasattr(value, "__iter__"):
         wrong(name, value, "make it a list")
     return list(value)

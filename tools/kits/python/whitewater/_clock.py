@@ -3,7 +3,7 @@ from ._checked import NUMBER_LIMIT
 from ._mistakes import mistake
 
 YEAR_2000 = 946_684_800.0
-FREE_READINGS, MOST_READINGS = 100, 200_000  # in one call
+FROZEN_READINGS, MOST_READINGS = 100, 200_000  # in one call
 
 
 class Clock:
@@ -21,7 +21,7 @@ class Clock:
     def read(self) -> float:
         """Returns the time to the library."""
         self.readings += 1
-        if self.readings > FREE_READINGS:
+        if self.readings > FROZEN_READINGS:
             self.now += self.step
             if self.readings > MOST_READINGS and not self.step:
                 mistake("this loop waits for the clock, which stands still during a call; use "

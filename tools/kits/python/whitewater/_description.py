@@ -124,13 +124,13 @@ def milliseconds(name: str, seconds: float) -> bytes:
 
 def words(name: str, values: Sequence[str]) -> bytes:
     return text(" ".join(checked.instance(f"a value of {name}", value, str)
-                         for value in checked.several(name, values)))
+                         for value in checked.as_list(name, values)))
 
 
 def encode_hello(raft: Raft) -> bytes:
     milliseconds("Raft.fixed_election_timeout", raft.fixed_election_timeout)
     checked.seconds("Raft.clock_step", raft.clock_step)
-    checked.several("Raft.expected_errors", raft.expected_errors)
+    checked.as_list("Raft.expected_errors", raft.expected_errors)
     return b"".join([
         pack(PROTOCOL_VERSION), text(raft.name), text(raft.version),
         checked.constant("Raft.supports", raft.supports, Supports),

@@ -150,7 +150,7 @@ class Disk:
         if checked.while_running(writable) is not self:
             mistake("this disk belongs to another server or an earlier start; keep it out of "
                     "global variables and class attributes, or declare Needs.NEW_PROCESS")
-        entries, keys = checked.several("entries", entries), keys or {}
+        entries, keys = checked.as_list("entries", entries), keys or {}
         if entries and first_index is None:
             mistake("these entries have no index; to append, pass first_index=disk.last_index + 1")
         end = max(self.last_index, compact_index, (snapshot or self._snapshot).index)

@@ -8,19 +8,19 @@ import traceback
 from types import FrameType
 from typing import NoReturn
 
-from ._mistakes import KIT, closest, is_users, mistake, place
+from ._mistakes import KIT, closest, is_user_code, mistake, place
 from ._pipe import counted, pipe, text
 
-STAND_INS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # for parts of Python
-CALLERS = {KIT + "_invoker.py", KIT + "_node.py"}  # the files that call an adapter
+REPLACEMENTS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # for parts of Python
+CALLERS_OF_ADAPTER = {KIT + "_invoker.py", KIT + "_node.py"}  # the files that call an adapter
 
 
-def users_frames(error: BaseException) -> list[tuple[FrameType, int]]:
+def user_frames(error: BaseException) -> list[tuple[FrameType, int]]:
     """Returns the frames and their lines, the innermost first."""
-    return [each for each in traceback.walk_tb(error.__traceback__) if is_users(each[0])][::-1]
+    return [each for each in traceback.walk_tb(error.__traceback__) if is_user_code(each[0])][::-1]
 
 
-def is_adapters(frame: FrameType) -> bool:
+def is_adapter_code(frame: FrameType) -> bool:
     """Returns True if the frame's module has imported the kit, which a library doesn't do."""
     kit = sys.modules[__package__]
     ours = {id(kit), *(id(getattr(kit, name)) for name in kit.__all__)}
@@ -31,30 +31,30 @@ def mixes_loops(error: BaseException) -> bool:
     return isinstance(error, RuntimeError) and bool(re.search("a different .*loop", str(error)))
 
 
-def is_slip(error: BaseException, frames: list[FrameType]) -> bool:
+def is_adapter_mistake(error: BaseException, frames: list[FrameType]) -> bool:
     if isinstance(error, (AttributeError, NameError, TypeError, UnicodeError)):
-        return not frames or is_adapters(frames[0])
+        return not frames or is_adapter_code(frames[0])
     # An adapter's store may raise these because the library asks for an entry that doesn't exist.
     # So they are slips only in a method that the kit has called, with no library in between.
     if isinstance(error, (KeyError, ValueError, pickle.PickleError)):
         files = (frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__))
-        return not CALLERS.isdisjoint(files) and all(map(is_adapters, frames))
+        return not CALLERS_OF_ADAPTER.isdisjoint(files) and all(map(is_adapter_code, frames))
     return isinstance(error, (ImportError, SyntaxError)) or mixes_loops(error)
 
 
-def is_kits(error: BaseException, frames: list[FrameType]) -> bool:
+def arose_in_kit(error: BaseException, frames: list[FrameType]) -> bool:
     """Returns True if the exception arose in the kit, and no library has caused it.
 
     A library may fail in a stand-in, as with random.choice([]), or recurse until any function
     overflows. The kit's coroutines pass on what they await, and save() refuses a library's gap.
     """
     codes = [frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__)
-             if is_users(frame) or frame.f_code.co_filename.startswith(KIT)]
-    if not codes or isinstance(error, RecursionError) or frames and not is_adapters(frames[0]):
+             if is_user_code(frame) or frame.f_code.co_filename.startswith(KIT)]
+    if not codes or isinstance(error, RecursionError) or frames and not is_adapter_code(frames[0]):
         return False
     file, is_gap = codes[-1].co_filename, codes[-1].co_name == "save" and type(error) is IndexError
     return file.startswith(KIT) and not (
-        file.endswith(STAND_INS) or codes[-1].co_flags & inspect.CO_COROUTINE or is_gap)
+        file.endswith(REPLACEMENTS) or codes[-1].co_flags & inspect.CO_COROUTINE or is_gap)
 
 
 def remedy_for(error: BaseException) -> str:
@@ -83,7 +83,7 @@ def remedy_for(error: BaseException) -> str:
 
 
 def blame_adapter(error: BaseException) -> NoReturn:
-    frames = users_frames(error)
+    frames = user_frames(error)
     where = place(frames[0][0].f_code.co_filename, frames[0][1]) if frames else ""
     if mixes_loops(error):
         mistake("two servers share this object of asyncio; create it in __init__, or declare "
@@ -98,13 +98,13 @@ def crash(error: BaseException) -> NoReturn:
     """Ends the run because of an exception that nothing has handled."""
     while isinstance(error, BaseExceptionGroup):  # a TaskGroup's own message names no cause
         error = error.exceptions[0]
-    frames = [frame for frame, _ in users_frames(error)]
-    if is_slip(error, frames):
+    frames = [frame for frame, _ in user_frames(error)]
+    if is_adapter_mistake(error, frames):
         blame_adapter(error)
-    names = ["whitewater.panic"] * is_kits(error, frames) + [each.f_code.co_name for each in frames]
+    names = ["whitewater.panic"] * arose_in_kit(error, frames) + [f.f_code.co_name for f in frames]
     pipe.write(b"F", text(error), text(type(error).__qualname__), counted(map(text, names)))
     trace = error.__traceback__
-    while frames and trace and not is_users(trace.tb_frame):
+    while frames and trace and not is_user_code(trace.tb_frame):
         trace = trace.tb_next
     lines = traceback.format_exception(type(error), error, trace)
     os.write(2, "".join(lines).encode(errors="backslashreplace"))

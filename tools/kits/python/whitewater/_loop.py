@@ -12,30 +12,30 @@ from typing import Any
 
 from ._description import Raft
 from ._exceptions import crash
-from ._mistakes import is_users, place
+from ._mistakes import is_user_code, place
 from ._start import Start
 
-PATIENCE = 10  # election timeouts, for which a failed task may wait to be awaited
-numbers = itertools.count()
-spared: list[object] = []  # coroutines that stay alive, so that Python never warns about them
+GRACE_TIMEOUTS = 10  # election timeouts, for which a failed task may wait to be awaited
+serial_numbers = itertools.count()
+kept_alive: list[object] = []  # coroutines that stay alive, so that Python never warns about them
 
 
-class Numbered:
+class StableHash:
     """A hash that is no address, so the sets from asyncio.wait() have an order that repeats."""
 
     def __init__(self, *arguments: Any, **keywords: Any) -> None:
-        self.number = next(numbers)
+        self.number = next(serial_numbers)
         super().__init__(*arguments, **keywords)
 
     def __hash__(self) -> int:
         return self.number
 
 
-class Future(Numbered, asyncio.Future[Any]):
+class Future(StableHash, asyncio.Future[Any]):
     pass
 
 
-class Task(Numbered, asyncio.Task[Any]):
+class Task(StableHash, asyncio.Task[Any]):
     def frames(self) -> Iterator[FrameType]:
         coroutine: Any = self.get_coro()
         while frame := getattr(coroutine, "cr_frame", None):
@@ -45,13 +45,13 @@ class Task(Numbered, asyncio.Task[Any]):
     def places(self) -> list[str]:
         """Returns the user's lines at which the task waits, the innermost first."""
         return [place(frame.f_code.co_filename, frame.f_lineno)
-                for frame in self.frames() if is_users(frame)][::-1]
+                for frame in self.frames() if is_user_code(frame)][::-1]
 
     def cancel(self, msg: Any = None) -> bool:
         # A leader starts a task for wait_for(heartbeat()), steps down, and cancels it before it has
         # begun. Then heartbeat() never runs, but nobody has forgotten an `await`.
-        spared.extend(value for frame in self.frames() for value in frame.f_locals.values()
-                      if inspect.iscoroutine(value) and not value.cr_suspended)
+        kept_alive.extend(value for frame in self.frames() for value in frame.f_locals.values()
+                          if inspect.iscoroutine(value) and not value.cr_suspended)
         return super().cancel(msg)
 
 
@@ -61,7 +61,7 @@ class Loop(asyncio.BaseEventLoop):
     def __init__(self, start: Start, raft: Raft) -> None:
         super().__init__()
         self.clock, self.expected_errors = start._clock, tuple(raft.expected_errors)
-        self.patience = PATIENCE * start.election_timeout_max
+        self.grace_period = GRACE_TIMEOUTS * start.election_timeout_max
         self.ready: deque[asyncio.Handle] = deque()
         self.timers: list[tuple[float, int, asyncio.TimerHandle]] = []
         self.tasks: dict[Task, None] = {}  # in order; the garbage collector must not end them
@@ -83,7 +83,7 @@ class Loop(asyncio.BaseEventLoop):
     def call_at(self, when: float, callback: Callable[..., object], *args: Any,
                 context: Context | None = None) -> asyncio.TimerHandle:
         timer = asyncio.TimerHandle(when, callback, args, self, context)
-        heapq.heappush(self.timers, (when, next(numbers), timer))
+        heapq.heappush(self.timers, (when, next(serial_numbers), timer))
         return timer
 
     def create_future(self) -> Future:
@@ -121,17 +121,17 @@ class Loop(asyncio.BaseEventLoop):
         """
         for task in self.ended:
             del self.tasks[task]
-            if (error := self.unseen_error(task)) is not None:
+            if (error := self.unretrieved_error(task)) is not None:
                 if type(error).__module__ == "builtins" and not isinstance(error, OSError):
                     crash(error)
-                self.call_later(self.patience, self.check_again, task)
+                self.call_later(self.grace_period, self.check_again, task)
         self.ended.clear()
 
     def check_again(self, task: Task) -> None:
-        if (error := self.unseen_error(task)) is not None:
+        if (error := self.unretrieved_error(task)) is not None:
             crash(error)
 
-    def unseen_error(self, task: Any) -> BaseException | None:
+    def unretrieved_error(self, task: Any) -> BaseException | None:
         # The public exception() would mark it as seen.
         error = task._exception if task._log_traceback else None
         return None if isinstance(error, self.expected_errors) else error

@@ -26,7 +26,7 @@ class MessageKind(Enum):
     OTHER = 0  # you don't know, so it might be a vote or an acknowledgement
 
 
-PROMISES = (MessageKind.REQUEST_VOTE_REPLY, MessageKind.APPEND_ENTRIES_REPLY)
+VOTES_AND_ACKS = (MessageKind.REQUEST_VOTE_REPLY, MessageKind.APPEND_ENTRIES_REPLY)
 
 
 @dataclass(slots=True)
@@ -64,7 +64,7 @@ def transmit(to: int, m: Message, header: bytes) -> None:
     """Sends the kit's `header`, followed by the message's data."""
     if m.accepted not in (None, True, False):
         checked.wrong("Message.accepted", m.accepted, "make it True or False")
-    if m.kind in PROMISES and (m.accepted is None or (m.accepted and not m.term)):
+    if m.kind in VOTES_AND_ACKS and (m.accepted is None or (m.accepted and not m.term)):
         warn_once(f"the checks can't tell what this {m.kind.name} promises; give it `term` and "
                   "`accepted`")
     pipe.write(

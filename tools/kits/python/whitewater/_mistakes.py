@@ -17,7 +17,7 @@ STANDARD_LIBRARY = os.path.dirname(traceback.__file__) + os.sep
 last_method: Callable[[], object] | None = None
 
 
-def is_users(frame: FrameType) -> bool:
+def is_user_code(frame: FrameType) -> bool:
     """Returns True for the code of an adapter or a library, and False for ours and Python's."""
     file = frame.f_code.co_filename
     is_pythons = file.startswith((STANDARD_LIBRARY, "<")) and "site-packages" not in file
@@ -38,7 +38,7 @@ def caller() -> str:
     for frame, line in traceback.walk_stack(sys._getframe()):
         if last_method and frame.f_code.co_filename == KIT + "_program.py":
             return place_of(last_method())
-        if is_users(frame):
+        if is_user_code(frame):
             return place(frame.f_code.co_filename, line)
     return sys.argv[0]
 

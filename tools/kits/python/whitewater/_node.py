@@ -17,11 +17,11 @@ from ._start import Start
 from ._status import Role, Status, checked_time, encode_status
 
 MOST_CALLBACKS = 50_000  # in one event
-MOST_FUTILE_TICKS = 1000  # in a row
+MOST_OVERDUE_TICKS = 1000  # in a row
 MOST_EARLY_ELECTIONS = 9
 LONGEST_WAIT = 100  # election timeouts
-UNITS = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
-         "fixed_election_timeout to whitewater.Raft")
+REMEDY = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
+          "fixed_election_timeout to whitewater.Raft")
 
 
 class Ticker:
@@ -30,7 +30,7 @@ class Ticker:
     def __init__(self, invoker: Invoker) -> None:
         self.invoker, self.adapter = invoker, invoker.adapter
         self.start, self.clock = invoker.start, invoker.loop.clock
-        self.next_tick, self.tick_lag, self.futile_ticks = math.inf, 0.0, 0
+        self.next_tick, self.tick_lag, self.overdue_ticks = math.inf, 0.0, 0
         self.first_timeout = self.clock.now + self.start.election_timeout_min
         self.early_terms: set[int] = set()
 
@@ -38,7 +38,7 @@ class Ticker:
         if (lag := self.clock.now - self.next_tick) >= 0:  # otherwise, a timer has woken us
             self.next_tick = math.inf
             # After a pause, regular ticks are overdue for a while, but they catch up.
-            self.futile_ticks += lag > self.tick_lag - 1e-6
+            self.overdue_ticks += lag > self.tick_lag - 1e-6
             self.tick_lag = lag
             self.invoker.invoke("tick")
 
@@ -47,17 +47,17 @@ class Ticker:
         if time is not None:
             require(self.adapter, "tick", "Status.next_tick")
         if self.is_too_far(self.next_tick):
-            mistake(f"Status.next_tick is more than {LONGEST_WAIT} election timeouts away; {UNITS}")
+            mistake(f"Status.next_tick is more than {LONGEST_WAIT} election timeouts away; {REMEDY}")
         if self.next_tick > self.clock.now:
-            self.futile_ticks = 0
-        elif self.futile_ticks > MOST_FUTILE_TICKS:
+            self.overdue_ticks = 0
+        elif self.overdue_ticks > MOST_OVERDUE_TICKS:
             mistake("Status.next_tick stays in the past; let tick() move it to a later time",
                     place_of(self.adapter.tick))
 
     def is_too_far(self, time: float) -> bool:
         return LONGEST_WAIT * self.start.election_timeout_max < time - self.clock.now < math.inf
 
-    def check_pace(self, status: Status) -> None:
+    def check_election_rate(self, status: Status) -> None:
         """Notices a library that has taken 0.15 seconds for 0.15 milliseconds."""
         if status.role is Role.CANDIDATE and self.clock.now < self.first_timeout:
             self.early_terms.add(status.term)
@@ -78,7 +78,7 @@ class Node:
         self.random = random.Random(self.start.seed)
         self.entropy = random.Random(self.random.getrandbits(64))
         self.stalled_until = 0.0
-        self.owes_first_apply = self.start.incarnation == 1 and not defines(adapter, "request")
+        self.awaits_first_apply = self.start.incarnation == 1 and not defines(adapter, "request")
         self.reported, self.unfinished_line, self.has_ended = b"", "", False
 
     def boot(self) -> None:
@@ -134,12 +134,12 @@ class Node:
             wake = self.stalled_until if self.loop.ready else deadline
             wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
             self.reported = encode_status(status, self.start._ids, self.clock, wake_us)
-            self.ticker.check_pace(status)
+            self.ticker.check_election_rate(status)
             self.check_applying(status)
         pipe.write(b"D", self.reported)
 
     def check_applying(self, status: Status) -> None:
-        if self.owes_first_apply and not self.start.disk.snapshot:
+        if self.awaits_first_apply and not self.start.disk.snapshot:
             applied = self.start.disk.entries(stop=status.applied_index + 1)
             if any(entry.kind is EntryKind.COMMAND for entry in applied):
                 mistake("Status.applied_index covers a command that apply() hasn't got; call "
@@ -151,7 +151,7 @@ class Node:
                 or self.invoker.status().role is not Role.FOLLOWER):
             return
         if self.ticker.is_too_far(self.loop.next_timer()):
-            mistake(f"the first timer is more than {LONGEST_WAIT} election timeouts away; {UNITS}",
+            mistake(f"the first timer is more than {LONGEST_WAIT} election timeouts away; {REMEDY}",
                     self.place_of_task())
         if defines(self.invoker.adapter, "tick") and not self.loop.tasks:
             mistake("this status has no next_tick, so tick() is never called; set it to your "

@@ -15,7 +15,7 @@ from . import _running
 from ._clock import YEAR_2000
 
 # For what a module draws while it is imported. With Needs.NEW_PROCESS, that differs for each start.
-at_import = random.Random(os.environ.get("WHITEWATER_START_SEED", ""))
+import_random = random.Random(os.environ.get("WHITEWATER_START_SEED", ""))
 
 
 def now(clock_id: int = 0) -> float:
@@ -23,11 +23,11 @@ def now(clock_id: int = 0) -> float:
 
 
 def urandom(size: int, flags: int = 0) -> bytes:
-    return (_running.node.entropy if _running.node else at_import).randbytes(size)
+    return (_running.node.entropy if _running.node else import_random).randbytes(size)
 
 
 def draw(name: str, *arguments: Any, **keywords: Any) -> Any:
-    generator = _running.node.random if _running.node else at_import
+    generator = _running.node.random if _running.node else import_random
     return getattr(generator, name)(*arguments, **keywords)
 
 

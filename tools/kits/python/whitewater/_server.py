@@ -87,7 +87,7 @@ def defines(adapter: type[Server], name: str) -> bool:
     return getattr(adapter, name) is not getattr(Server, name)
 
 
-def heading(name: str) -> str:
+def def_line(name: str) -> str:
     return f"`def {name}({', '.join(METHODS[name])})`"
 
 
@@ -96,9 +96,9 @@ def require(adapter: type[Server], name: str, reason: str) -> None:
         return
     problem = f"{adapter.__name__} has no method {name}, which {reason} needs"
     if similar := closest(name, vars(adapter).keys() - METHODS.keys()):
-        mistake(f"{problem}; rename {similar}, or add {heading(name)}",
+        mistake(f"{problem}; rename {similar}, or add {def_line(name)}",
                 place_of(getattr(adapter, similar)))
-    mistake(f"{problem}; add {heading(name)}")
+    mistake(f"{problem}; add {def_line(name)}")
 
 
 def check_methods(adapter: type[Server], raft: Raft) -> None:
@@ -110,7 +110,7 @@ def check_methods(adapter: type[Server], raft: Raft) -> None:
         try:
             inspect.signature(method).bind(*parameters)
         except TypeError:
-            mistake(f"Whitewater can't call {name} as it is; write {heading(name)}, or give yours "
+            mistake(f"Whitewater can't call {name} as it is; write {def_line(name)}, or give yours "
                     "another name", place_of(method))
         if name in ("__init__", "status") and inspect.iscoroutinefunction(method):
             mistake(f"{name} can't be async; await things in `async def run(self)` instead",

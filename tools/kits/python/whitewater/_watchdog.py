@@ -5,9 +5,9 @@ import traceback
 from types import FrameType
 
 from . import _running
-from ._mistakes import is_users, place
+from ._mistakes import is_user_code, place
 
-SECONDS = 1.0  # between two looks
+INTERVAL_SECONDS = 1.0  # between two looks
 MOST_LINES = 3
 
 
@@ -16,15 +16,15 @@ class Watchdog:
 
     def __init__(self) -> None:
         self.event = 0  # counts the frames from Whitewater
-        self.seen = self.told = -1
-        signal.signal(signal.SIGALRM, self.look)
-        signal.setitimer(signal.ITIMER_REAL, SECONDS, SECONDS)
+        self.previous_event = self.reported_event = -1
+        signal.signal(signal.SIGALRM, self.check)
+        signal.setitimer(signal.ITIMER_REAL, INTERVAL_SECONDS, INTERVAL_SECONDS)
 
-    def look(self, number: int, frame: FrameType | None) -> None:
-        if _running.node and self.event == self.seen != self.told:
-            self.told = self.event
+    def check(self, number: int, frame: FrameType | None) -> None:
+        if _running.node and self.event == self.previous_event != self.reported_event:
+            self.reported_event = self.event
             lines = [place(each.f_code.co_filename, line)
-                     for each, line in traceback.walk_stack(frame) if is_users(each)]
+                     for each, line in traceback.walk_stack(frame) if is_user_code(each)]
             os.write(2, f"the server is stuck at {', called by '.join(lines[:MOST_LINES])}; look "
                      "for an endless loop, or for a lock that it already holds\n".encode())
-        self.seen = self.event
+        self.previous_event = self.event

@@ -32,7 +32,7 @@ final class Channel implements NetworkChannel {
 
   private final Host host;
   private int lastCorrelationId;
-  private RaftRequest.Outbound latest;
+  private RaftRequest.Outbound latestRequest;
 
   Channel(Host host) {
     this.host = host;
@@ -50,7 +50,7 @@ final class Channel implements NetworkChannel {
 
   @Override
   public void send(RaftRequest.Outbound request) {
-    latest = request;
+    latestRequest = request;
     int to = Addresses.serverAt(request.destination());
     if (to == host.start().id()) { // it is its only bootstrap server, and has no news for itself
       host.after(TIMEOUT, () -> complete(request, Optional.empty()));
@@ -65,7 +65,7 @@ final class Channel implements NetworkChannel {
   public void close() {}
 
   boolean awaitsLatestResponse() {
-    return latest != null && !latest.completion.isDone();
+    return latestRequest != null && !latestRequest.completion.isDone();
   }
 
   /** Handles another server's request. */

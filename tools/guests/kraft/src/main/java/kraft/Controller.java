@@ -17,7 +17,7 @@ final class Controller implements RaftClient.Listener<byte[]> {
   private final Host host;
   private final RaftClient<byte[]> client;
   private final boolean appliesAtOnce;
-  private final Queue<Runnable> notices = new ArrayDeque<>();
+  private final Queue<Runnable> callbacks = new ArrayDeque<>();
   private OffsetAndEpoch applied;
 
   Controller(Host host, RaftClient<byte[]> client) {
@@ -84,12 +84,12 @@ final class Controller implements RaftClient.Listener<byte[]> {
     reader.close();
   }
 
-  private void enqueue(Runnable notice) {
-    if (appliesAtOnce && notices.isEmpty() && host.applyDelay().isZero()) {
-      notice.run();
+  private void enqueue(Runnable callback) {
+    if (appliesAtOnce && callbacks.isEmpty() && host.applyDelay().isZero()) {
+      callback.run();
     } else {
-      notices.add(notice);
-      host.after(host.applyDelay(), () -> notices.remove().run());
+      callbacks.add(callback);
+      host.after(host.applyDelay(), () -> callbacks.remove().run());
     }
   }
 

@@ -22,11 +22,11 @@ final class Inspector {
   private final Controller controller;
   private final QuorumState quorum;
   private final KRaftControlRecordStateMachine partition;
-  private News reported;
+  private Summary reported;
   private long highWatermark;
 
   /** The parts of a status that the checks must see before the client's next step. */
-  private record News(Role role, int epoch, long highWatermark, VoterSet voters) {}
+  private record Summary(Role role, int epoch, long highWatermark, VoterSet voters) {}
 
   Inspector(Host host, KafkaRaftClient<?> client, Controller controller)
       throws ReflectiveOperationException {
@@ -37,9 +37,9 @@ final class Inspector {
   }
 
   void reportNews() {
-    var news = new News(role(), quorum.epoch(), highWatermark(), partition.lastVoterSet());
-    if (!news.equals(reported)) {
-      reported = news;
+    var summary = new Summary(role(), quorum.epoch(), highWatermark(), partition.lastVoterSet());
+    if (!summary.equals(reported)) {
+      reported = summary;
       host.report(status());
     }
   }

@@ -20,7 +20,7 @@ final class Statuses {
   private static final VarHandle VOTERS = votersOfCandidate();
 
   private final RaftState state;
-  private RaftGroupMembers listed;
+  private RaftGroupMembers cachedGroup;
   private List<Member> members;
 
   Statuses(RaftState state) {
@@ -54,10 +54,10 @@ final class Statuses {
   }
 
   private List<Member> members() {
-    if (listed != state.effectiveGroupMembers()) {
-      listed = state.effectiveGroupMembers();
+    if (cachedGroup != state.effectiveGroupMembers()) {
+      cachedGroup = state.effectiveGroupMembers();
       members =
-          listed.getMembers().stream()
+          cachedGroup.getMembers().stream()
               .map(server -> new Member(Endpoint.idOf(server), state.isVotingMember(server)))
               .collect(Collectors.toUnmodifiableList());
     }

@@ -17,16 +17,16 @@ import java.util.OptionalLong;
  */
 public final class Disk {
   private final DiskState state;
-  private final Fate fate;
+  private final Guard guard;
 
-  Disk(DiskState state, Fate fate) {
+  Disk(DiskState state, Guard guard) {
     this.state = state;
-    this.fate = fate;
+    this.guard = guard;
   }
 
   /** Returns a new write, which does nothing until its {@link Save#sync} or {@link Save#begin}. */
   public Save save() {
-    return new Save(state, fate);
+    return new Save(state, guard);
   }
 
   /** Returns the saved term. */

@@ -79,7 +79,7 @@ final class DiskState {
   }
 
   /** Returns the ID of the next save in the background. */
-  long await(Runnable whenDurable) {
+  long beginSave(Runnable whenDurable) {
     waiting.add(whenDurable);
     return lastDurable + waiting.size();
   }

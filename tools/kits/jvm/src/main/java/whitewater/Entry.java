@@ -63,6 +63,6 @@ public record Entry(long term, Kind kind, int tag, byte[] data) implements Seria
         .put(term)
         .put(kind.ordinal())
         .put(Integer.toUnsignedLong(tag))
-        .put(Fate.present(data, "the data of an entry"));
+        .put(Guard.nonNull(data, "the data of an entry"));
   }
 }

@@ -24,23 +24,23 @@ public final class Host {
   final Network network;
   long applyDelayMicros;
 
-  private final Fate fate;
+  private final Guard guard;
   private final Start start;
   private final Disk disk;
   private final Random random;
   private final Clock clock;
   private final ScheduledExecutorService executor;
 
-  Host(Boot boot, Fate fate) {
-    this.fate = fate;
+  Host(Boot boot, Guard guard) {
+    this.guard = guard;
     start = boot.start();
-    disk = new Disk(boot.disk(), fate);
+    disk = new Disk(boot.disk(), guard);
     time = boot.clock();
     applyDelayMicros = boot.applyDelayMicros();
     random = new Random(boot.seed());
     clock = time.withZone(ZoneOffset.UTC);
     timers = new Timers(time);
-    network = new Network(start, fate, timers);
+    network = new Network(start, guard, timers);
     executor = newExecutor();
   }
 
@@ -74,7 +74,7 @@ public final class Host {
    * one at a time, in the order in which they became due. So none may wait for another.
    */
   public ScheduledExecutorService newExecutor() {
-    return new SimulatedExecutor(timers, fate::swallowed);
+    return new SimulatedExecutor(timers, guard::swallowed);
   }
 
   /** Runs a task after this delay, unless the result is cancelled. */
@@ -103,7 +103,7 @@ public final class Host {
 
   /** Applies a committed command: each one once and in order, and again after a restart. */
   public void apply(long index, byte[] command) {
-    fate.act(new Frame('A').put(Fate.natural(index, "an index")).put(command));
+    guard.act(new Frame('A').put(Guard.nonNegative(index, "an index")).put(command));
   }
 
   /** Returns how long committed entries must now wait, for {@link Supports#LATE_APPLYING}. */
@@ -113,38 +113,38 @@ public final class Host {
 
   /** Promises that a proposal, read, or request never takes effect, and names a leader or 0. */
   public void refuse(long id, int leader) {
-    fate.act(new Frame('X').put(id).put(Fate.natural(leader, "the leader")));
+    guard.act(new Frame('X').put(id).put(Guard.nonNegative(leader, "the leader")));
   }
 
   /** Says that a read is linearizable once this index is applied. */
   public void serveRead(long id, long index) {
-    fate.act(new Frame('R').put(id).put(Fate.natural(index, "an index")));
+    guard.act(new Frame('R').put(id).put(Guard.nonNegative(index, "an index")));
   }
 
   /** Asks for {@link Server#snapshotTaken}, at this index or a later one. */
   public void takeSnapshot(long index) {
-    fate.act(new Frame('T').put(index));
+    guard.act(new Frame('T').put(index));
   }
 
   /** Returns the state for a snapshot. Exactly the commands up to this index must be applied. */
   public byte[] state(long index) {
-    return fate.ask(new Frame('Q').put(index)).bytes();
+    return guard.ask(new Frame('Q').put(index)).bytes();
   }
 
   /** Replaces the applied state by that of another server's snapshot. Save the snapshot, too. */
   public void restore(long index, byte[] state) {
-    fate.act(new Frame('L').put(index).put(state));
+    guard.act(new Frame('L').put(index).put(state));
   }
 
   /** Answers a request, with the value that a get has found, or the index of a write, or 0. */
   public void answer(long id, Request.Outcome outcome, byte[] value, long index) {
     byte[] found = value == null ? new byte[0] : value;
-    fate.act(new Frame('W').put(outcome.ordinal() + 1).put(id).put(found).put(index));
+    guard.act(new Frame('W').put(outcome.ordinal() + 1).put(id).put(found).put(index));
   }
 
   /** Reports data on which all servers must agree, such as a checksum of the state at an index. */
   public void observe(String sequence, long position, byte[] data) {
-    observe(sequence, position, Fate.present(data, "data"), 0, 0);
+    observe(sequence, position, Guard.nonNull(data, "data"), 0, 0);
   }
 
   /**
@@ -153,38 +153,38 @@ public final class Host {
    */
   public void observe(String sequence, long position, byte[] data, long subscriber, long from) {
     Frame frame = new Frame('V').put(sequence).put(position).put(data == null ? new byte[0] : data);
-    fate.act(frame.put(subscriber).put(from).put(data == null));
+    guard.act(frame.put(subscriber).put(from).put(data == null));
   }
 
   /** Tells the status between two steps of one task. Between two tasks, the kit does that. */
   public void report(Status status) {
-    fate.act(status.write(new Frame('P'), start.members(), time, 0));
+    guard.act(status.write(new Frame('P'), start.members(), time, 0));
   }
 
   /** Adds a line to the trace, as SLF4J and {@code System.out} do. */
   public void log(String line) {
     if (start.isRecorded()) {
-      fate.note(new Frame('N').put(line));
+      guard.note(new Frame('N').put(line));
     }
   }
 
   /** Ends the server because of a fatal error, which is a finding. */
   public void fail(String reason) {
-    fate.end(new Frame('F').put(reason));
+    guard.end(new Frame('F').put(reason));
   }
 
   /** Does the same for an exception, such as one that the library passes to a fault handler. */
   public void fail(Throwable thrown) {
-    fate.crashed(thrown);
+    guard.crashed(thrown);
   }
 
   /** Says that this server has seen all first members join, for {@link Supports#FORMS_CLUSTER}. */
   public void formed() {
-    fate.act(new Frame('I'));
+    guard.act(new Frame('I'));
   }
 
   /** Ends a server that has shut down or left the cluster, which is no finding. */
   public void leave() {
-    fate.leave();
+    guard.leave();
   }
 }

@@ -38,7 +38,7 @@ final class Incarnation {
     void run() throws Exception;
   }
 
-  private final Fate fate;
+  private final Guard guard;
   private final DiskState disk;
   private final Host host;
   private final Sandbox sandbox;
@@ -46,10 +46,10 @@ final class Incarnation {
   private Status reported;
 
   Incarnation(Boot boot, Settings settings, Pipe pipe) {
-    fate = new Fate(pipe, settings.handles);
+    guard = new Guard(pipe, settings.handles);
     disk = boot.disk();
-    host = new Host(boot, fate);
-    sandbox = new Sandbox(host, fate, settings);
+    host = new Host(boot, guard);
+    sandbox = new Sandbox(host, guard, settings);
   }
 
   /** Returns the status that ends the answer. */
@@ -88,7 +88,7 @@ final class Incarnation {
   private Frame run(Work work) {
     Hooks.simulate(sandbox);
     try {
-      return fate.run(() -> runUntilIdle(work)).orElseGet(() -> new Frame('D'));
+      return guard.run(() -> runUntilIdle(work)).orElseGet(() -> new Frame('D'));
     } finally {
       Logging.endLine();
       Thread.interrupted(); // clears the flag, because the next server gets the same thread
@@ -98,7 +98,7 @@ final class Incarnation {
 
   private Frame runUntilIdle(Work work) throws Exception {
     work.run();
-    for (int tasks = 0; !fate.hasEnded(); tasks++) {
+    for (int tasks = 0; !guard.hasEnded(); tasks++) {
       if (tasks == MOST_TASKS_AT_ONCE) {
         return done(host.time.reading() + PAUSE_MICROS);
       }
@@ -108,15 +108,15 @@ final class Incarnation {
       if (!host.timers.isDue()) {
         return done(host.timers.nextReading());
       }
-      reportNews();
+      reportIfChanged();
       host.timers.runNext();
     }
     return done(0);
   }
 
-  private void reportNews() {
+  private void reportIfChanged() {
     Status status = status();
-    if (status.isNewsAfter(reported)) {
+    if (status.hasChangedSince(reported)) {
       host.report(status);
       reported = status;
     }
@@ -130,7 +130,7 @@ final class Incarnation {
   private Status status() {
     Status status = server.status();
     if (status == null) {
-      throw Fate.unsupported(server.getClass().getName() + ".status must not return null");
+      throw Guard.unsupported(server.getClass().getName() + ".status must not return null");
     }
     return status;
   }

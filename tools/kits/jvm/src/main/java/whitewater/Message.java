@@ -62,8 +62,8 @@ public final class Message {
   /** Creates a message with the term that it carries, and its data in any encoding. */
   public Message(Kind kind, long term, byte[] data) {
     this.kind = kind;
-    this.term = Fate.natural(term, "a term");
-    this.data = Fate.present(data, "the data of a message");
+    this.term = Guard.nonNegative(term, "a term");
+    this.data = Guard.nonNull(data, "the data of a message");
   }
 
   /** Says whether a reply grants the vote, or accepts the entries. */
@@ -74,26 +74,26 @@ public final class Message {
 
   /** Sets the last entry that it carries or acknowledges. */
   public Message index(long index) {
-    this.index = Fate.natural(index, "an index");
+    this.index = Guard.nonNegative(index, "an index");
     return this;
   }
 
   /** Sets the last entry that it carries, or that of the candidate's or fetcher's log. */
   public Message last(long index, long term) {
-    lastTerm = Fate.natural(term, "a term");
+    lastTerm = Guard.nonNegative(term, "a term");
     return index(index);
   }
 
   /** Sets the entry before the new ones, or the conflict that a rejection names. */
   public Message previous(long index, long term) {
-    previousIndex = Fate.natural(index, "an index");
-    previousTerm = Fate.natural(term, "a term");
+    previousIndex = Guard.nonNegative(index, "an index");
+    previousTerm = Guard.nonNegative(term, "a term");
     return this;
   }
 
   /** Sets the commit index that it carries. */
   public Message commitIndex(long index) {
-    commitIndex = Fate.natural(index, "an index");
+    commitIndex = Guard.nonNegative(index, "an index");
     return this;
   }
 
@@ -124,9 +124,9 @@ public final class Message {
   }
 
   Frame frame(int to, long call, boolean isRecorded) {
-    Frame frame = new Frame('M').put(Fate.natural(to, "a server")).put(kind.ordinal());
+    Frame frame = new Frame('M').put(Guard.nonNegative(to, "a server")).put(kind.ordinal());
     frame.put(accepted).put(Long.BYTES + data.length).put(call).putRest(data);
-    frame.put(term).put(index).put(afterSave).put(isRecorded ? Logging.safely(text) : "");
+    frame.put(term).put(index).put(afterSave).put(isRecorded ? Logging.isolated(text) : "");
     frame.put(lastTerm).put(previousIndex).put(previousTerm).put(commitIndex);
     return frame.put(chunkOffset).put(chunkEnd).put(snapshotSize).put(isRetransmission);
   }

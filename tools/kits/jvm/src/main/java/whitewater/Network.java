@@ -15,22 +15,22 @@ import whitewater.internal.Timers;
  */
 final class Network {
   private final Start start;
-  private final Fate fate;
+  private final Guard guard;
   private final Timers timers;
   private final Map<Long, Call> unanswered = new HashMap<>();
   private long lastId;
 
   private record Call(Consumer<Optional<byte[]>> onReply, Timers.Timer timeout) {}
 
-  Network(Start start, Fate fate, Timers timers) {
+  Network(Start start, Guard guard, Timers timers) {
     this.start = start;
-    this.fate = fate;
+    this.guard = guard;
     this.timers = timers;
     lastId = start.incarnation() << Integer.SIZE; // a reply may arrive after a restart
   }
 
   void send(int to, long call, Message message) {
-    fate.act(message.frame(to, call, start.isRecorded()));
+    guard.act(message.frame(to, call, start.isRecorded()));
   }
 
   void call(int to, Message message, Duration timeout, Consumer<Optional<byte[]>> onReply) {

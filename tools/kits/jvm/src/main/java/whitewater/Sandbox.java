@@ -15,13 +15,13 @@ final class Sandbox implements Hooks.Simulation {
   private static final Map<String, SplittableRandom> INITIALIZERS = new HashMap<>();
 
   private final Host host;
-  private final Fate fate;
+  private final Guard guard;
   private final SplittableRandom random;
   private boolean warnsOfClock;
 
-  Sandbox(Host host, Fate fate, Settings settings) {
+  Sandbox(Host host, Guard guard, Settings settings) {
     this.host = host;
-    this.fate = fate;
+    this.guard = guard;
     random = new SplittableRandom(host.random().nextLong());
     warnsOfClock = !settings.readsSystemClock;
   }
@@ -33,9 +33,9 @@ final class Sandbox implements Hooks.Simulation {
     }
     if (warnsOfClock) {
       warnsOfClock = false;
-      String deed = " reads the real clock, and got the simulated time; ";
+      String problem = " reads the real clock, and got the simulated time; ";
       String remedy = "give the library Host.clock(), or declare Raft.readsSystemClock()";
-      fate.note(new Frame('C').put(Stack.caller() + deed + remedy));
+      guard.note(new Frame('C').put(Stack.caller() + problem + remedy));
     }
     return host.nanoTime();
   }
@@ -50,8 +50,8 @@ final class Sandbox implements Hooks.Simulation {
   }
 
   @Override
-  public Error refuse(String deed, String remedy) {
-    return Fate.misused(deed, remedy);
+  public Error refuse(String problem, String remedy) {
+    return Guard.misused(problem, remedy);
   }
 
   @Override
@@ -72,7 +72,7 @@ final class Sandbox implements Hooks.Simulation {
   @Override
   public void swallowed(Throwable thrown) {
     if (Stack.initializer().isEmpty()) {
-      fate.swallowed(thrown);
+      guard.swallowed(thrown);
     }
   }
 

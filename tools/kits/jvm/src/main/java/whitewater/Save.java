@@ -11,7 +11,7 @@ import whitewater.internal.Frame;
  */
 public final class Save {
   private final DiskState disk;
-  private final Fate fate;
+  private final Guard guard;
   private final Map<String, byte[]> keys = new TreeMap<>();
   private boolean hasVote;
   private long term;
@@ -22,26 +22,26 @@ public final class Save {
   private boolean keepsLog;
   private long compactIndex;
 
-  Save(DiskState disk, Fate fate) {
+  Save(DiskState disk, Guard guard) {
     this.disk = disk;
-    this.fate = fate;
+    this.guard = guard;
   }
 
   /** Sets the term, and the server that got the vote in it, or 0. */
   public Save vote(long term, int votedFor) {
     hasVote = true;
-    this.term = Fate.natural(term, "a term");
-    this.votedFor = (int) Fate.natural(votedFor, "a vote");
+    this.term = Guard.nonNegative(term, "a term");
+    this.votedFor = (int) Guard.nonNegative(votedFor, "a vote");
     return this;
   }
 
   /** Replaces the log from this index on. */
   public Save append(long firstIndex, List<Entry> entries) {
     if (firstIndex < 1) {
-      throw Fate.misused("saves at index " + firstIndex, "if your log begins at 0, add 1");
+      throw Guard.misused("saves at index " + firstIndex, "if your log begins at 0, add 1");
     }
     if (this.firstIndex != 0) {
-      throw Fate.misused("changes the log twice in one save", "one append also truncates");
+      throw Guard.misused("changes the log twice in one save", "one append also truncates");
     }
     this.firstIndex = firstIndex;
     this.entries = List.copyOf(entries);
@@ -67,13 +67,13 @@ public final class Save {
 
   /** Removes the entries up to and including this index. A shorter log resumes after it. */
   public Save compact(long index) {
-    compactIndex = Fate.natural(index, "an index");
+    compactIndex = Guard.nonNegative(index, "an index");
     return this;
   }
 
   /** Stores anything else, such as the commit index. An empty value removes the key. */
   public Save key(String name, byte[] value) {
-    keys.put(name, Fate.present(value, "a value"));
+    keys.put(name, Guard.nonNull(value, "a value"));
     return this;
   }
 
@@ -89,23 +89,23 @@ public final class Save {
 
   /** Does the same, and runs a task once the write is durable. */
   public long begin(Runnable whenDurable) {
-    long id = disk.await(Fate.present(whenDurable, "a task"));
+    long id = disk.beginSave(Guard.nonNull(whenDurable, "a task"));
     write(id);
     return id;
   }
 
   private void write(long id) {
-    showToReads();
+    applyToState();
     Frame frame = new Frame('S').put(disk.votedFor).put(disk.term).put(id).put(firstIndex);
     frame.put(entries.size());
     entries.forEach(entry -> entry.write(frame));
     snapshot.write(frame);
     frame.put(keys.size());
     keys.forEach((name, value) -> frame.put(name).put(value));
-    fate.act(frame.put(keepsLog).put(compactIndex));
+    guard.act(frame.put(keepsLog).put(compactIndex));
   }
 
-  private void showToReads() {
+  private void applyToState() {
     if (hasVote) {
       disk.term = term;
       disk.votedFor = votedFor;

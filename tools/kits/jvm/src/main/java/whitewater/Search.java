@@ -81,7 +81,7 @@ public final class Search {
    */
   public void run() {
     try {
-      Path folder = Files.createTempDirectory(Files.createDirectories(home()), "search-");
+      Path folder = Files.createTempDirectory(Files.createDirectories(outputFolder()), "search-");
       List<String> words = new ArrayList<>(List.of("kit", "search"));
       words.add("--raft-command=" + adapter.saveIn(folder, flags));
       words.add("--out=" + folder.resolve("results"));
@@ -101,7 +101,7 @@ public final class Search {
   }
 
   /** Returns a folder that the build tool cleans: Gradle has build, Maven and sbt have target. */
-  private static Path home() {
+  private static Path outputFolder() {
     boolean isGradle = System.getProperty("org.gradle.test.worker") != null;
     return Path.of(isGradle ? "build" : "target", "whitewater").toAbsolutePath();
   }

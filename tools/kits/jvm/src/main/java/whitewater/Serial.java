@@ -17,7 +17,7 @@ public final class Serial {
     try (var stream = new ObjectOutputStream(bytes)) {
       stream.writeObject(value);
     } catch (IOException failure) {
-      throw Fate.misused("can't encode a value", failure.toString());
+      throw Guard.misused("can't encode a value", failure.toString());
     }
     return bytes.toByteArray();
   }
@@ -27,7 +27,7 @@ public final class Serial {
     try (var stream = new ObjectInputStream(new ByteArrayInputStream(data))) {
       return type.cast(stream.readObject());
     } catch (IOException | ClassNotFoundException failure) {
-      throw Fate.misused("can't decode a " + type.getSimpleName(), failure.toString());
+      throw Guard.misused("can't decode a " + type.getSimpleName(), failure.toString());
     }
   }
 }

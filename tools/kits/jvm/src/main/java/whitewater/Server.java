@@ -79,6 +79,6 @@ public interface Server {
   default void idle() throws Exception {}
 
   private Error missing(String method) {
-    return Fate.unsupported(getClass().getName() + " must implement Server." + method);
+    return Guard.unsupported(getClass().getName() + " must implement Server." + method);
   }
 }

@@ -20,7 +20,7 @@ public record Snapshot(long index, long term, byte[] state, byte[] metadata)
   }
 
   void write(Frame frame) {
-    frame.put(index).put(term).put(Fate.present(state, "a state"));
-    frame.put(Fate.present(metadata, "metadata"));
+    frame.put(index).put(term).put(Guard.nonNull(state, "a state"));
+    frame.put(Guard.nonNull(metadata, "metadata"));
   }
 }

@@ -57,7 +57,7 @@ public record Start(
   /** Returns the value of an option that {@link Raft#option} has declared. */
   public String option(String name) {
     if (!options.containsKey(name)) {
-      throw Fate.misused("reads the option '" + name + "'", "declare it with Raft.option");
+      throw Guard.misused("reads the option '" + name + "'", "declare it with Raft.option");
     }
     return options.get(name);
   }

@@ -29,24 +29,24 @@ public final class Status {
   /** Creates a status with its two required parts. */
   public Status(Role role, long term) {
     this.role = role;
-    this.term = Fate.natural(term, "a term");
+    this.term = Guard.nonNegative(term, "a term");
   }
 
   /** Sets the leader that the server knows, or 0. */
   public Status leader(int id) {
-    leader = Fate.natural(id, "the leader");
+    leader = Guard.nonNegative(id, "the leader");
     return this;
   }
 
   /** Sets the commit index, exactly as the library has it. */
   public Status commitIndex(long index) {
-    commitIndex = Fate.natural(index, "an index");
+    commitIndex = Guard.nonNegative(index, "an index");
     return this;
   }
 
   /** Sets the last entry that was applied, whether or not it is a command. */
   public Status appliedIndex(long index) {
-    appliedIndex = Fate.natural(index, "an index");
+    appliedIndex = Guard.nonNegative(index, "an index");
     return this;
   }
 
@@ -65,7 +65,7 @@ public final class Status {
   /** Sets the configuration in use, and the index of its entry. With 0, Whitewater infers that. */
   public Status members(List<Member> members, long index) {
     this.members = List.copyOf(members);
-    membersIndex = Fate.natural(index, "an index");
+    membersIndex = Guard.nonNegative(index, "an index");
     return this;
   }
 
@@ -76,7 +76,7 @@ public final class Status {
   }
 
   /** Returns true if the checks must see this status before the server's next action. */
-  boolean isNewsAfter(Status earlier) {
+  boolean hasChangedSince(Status earlier) {
     return earlier == null
         || role != earlier.role
         || term != earlier.term

@@ -44,7 +44,7 @@
  *
  * <ol>
  *   <li>The package {@code internal}: frames, timers, and the agent that redirects the JDK's calls.
- *   <li>{@code Fate}, through which each action of a server passes, and {@code Serial}.
+ *   <li>{@code Guard}, through which each action of a server passes, and {@code Serial}.
  *   <li>Values, such as {@code Entry}, {@code Message}, {@code Status}, and {@code Start}.
  *   <li>One server: {@code Server}, {@code DiskState}, {@code Save}, {@code Disk}, {@code Network},
  *       {@code Settings}, {@code Boot}, {@code Host}, {@code Sandbox}, {@code Incarnation}.

@@ -34,7 +34,7 @@ public final class Hooks {
     long draw();
 
     /** Ends the run because of something that can't be simulated. The caller throws the result. */
-    Error refuse(String deed, String remedy);
+    Error refuse(String problem, String remedy);
 
     /** Takes each unchecked exception, before its constructor has finished. */
     void created(Throwable thrown);
@@ -149,7 +149,7 @@ public final class Hooks {
 
   /** Returns the current thread, which is about to wait. */
   public static Thread parkingThread() {
-    requireRealThread();
+    refuseBlocking();
     return Thread.currentThread();
   }
 
@@ -173,11 +173,11 @@ public final class Hooks {
 
   /** Replaces Object.wait() with a timeout. */
   public static void waitAtMost(Object monitor, long millis) throws InterruptedException {
-    requireRealThread();
+    refuseBlocking();
     monitor.wait(millis);
   }
 
-  private static void requireRealThread() {
+  private static void refuseBlocking() {
     if (isSimulating()) {
       throw running.refuse("blocks the only thread", "go on in a callback instead");
     }

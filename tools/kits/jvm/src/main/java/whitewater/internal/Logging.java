@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class Logging implements InvocationHandler {
   private static final List<String> LEVELS = List.of("trace", "debug", "info", "warn", "error");
-  private static final int LOWEST_SHOWN = lowestShown();
+  private static final int LOWEST_LEVEL = lowestLevel();
   private static final int ERROR = LEVELS.indexOf("error");
 
   private static final Lines LINES = new Lines();
@@ -29,7 +29,7 @@ public final class Logging implements InvocationHandler {
     this.name = name;
   }
 
-  private static int lowestShown() {
+  private static int lowestLevel() {
     String level = System.getProperty("whitewater.log", "info").toLowerCase(Locale.ROOT);
     if (!LEVELS.contains(level)) {
       System.err.println("whitewater.log must be one of " + LEVELS + ", not '" + level + "'");
@@ -55,7 +55,7 @@ public final class Logging implements InvocationHandler {
   }
 
   /** Returns text that only a recorded run asks for, so making it must not change the run. */
-  public static String safely(Supplier<String> text) {
+  public static String isolated(Supplier<String> text) {
     Hooks.Simulation server = Hooks.simulation();
     Hooks.simulate(null);
     try {
@@ -71,10 +71,10 @@ public final class Logging implements InvocationHandler {
   public Object invoke(Object logger, Method method, Object[] arguments) throws Throwable {
     return switch (method.getName()) {
       // The answers are the same in a run that nobody records, or a replay would run other code.
-      case "isTraceEnabled" -> LOWEST_SHOWN <= 0;
-      case "isDebugEnabled" -> LOWEST_SHOWN <= 1;
-      case "isInfoEnabled" -> LOWEST_SHOWN <= 2;
-      case "isWarnEnabled" -> LOWEST_SHOWN <= 3;
+      case "isTraceEnabled" -> LOWEST_LEVEL <= 0;
+      case "isDebugEnabled" -> LOWEST_LEVEL <= 1;
+      case "isInfoEnabled" -> LOWEST_LEVEL <= 2;
+      case "isWarnEnabled" -> LOWEST_LEVEL <= 3;
       case "isErrorEnabled" -> true;
       case "trace", "debug", "info", "warn", "error" -> {
         log(LEVELS.indexOf(method.getName()), method, arguments);
@@ -88,7 +88,7 @@ public final class Logging implements InvocationHandler {
   }
 
   private static boolean isShown(int level) {
-    return level >= LOWEST_SHOWN && Hooks.isSimulating() && Hooks.simulation().isRecorded();
+    return level >= LOWEST_LEVEL && Hooks.isSimulating() && Hooks.simulation().isRecorded();
   }
 
   private static void log(int level, Method method, Object[] arguments) {
@@ -101,7 +101,7 @@ public final class Logging implements InvocationHandler {
             ? given
             : Arrays.copyOfRange(arguments, pattern + 1, arguments.length);
     if (isShown(level)) {
-      String text = safely(() -> format(String.valueOf(arguments[pattern]), values));
+      String text = isolated(() -> format(String.valueOf(arguments[pattern]), values));
       Hooks.simulation().log(LEVELS.get(level).toUpperCase(Locale.ROOT) + " " + text);
     }
     for (Object value : values) {

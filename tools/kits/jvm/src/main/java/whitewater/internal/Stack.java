@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 public final class Stack {
   private static final int MOST_METHODS = 30;
   private static final String RUNTIME = "(javax?|jdk|sun|com\\.sun|kotlin|scala)\\..*";
-  private static final String FOREIGN = RUNTIME + "|whitewater\\.(internal\\.)?[^.]*";
+  private static final String JDK_OR_KIT = RUNTIME + "|whitewater\\.(internal\\.)?[^.]*";
 
   private Stack() {}
 
   /** Returns the innermost place in the user's code, such as "Node.start (Node.java:12)". */
   public static String caller() {
-    return own(new Throwable())
+    return ofUser(new Throwable())
         .findFirst()
         .map(at -> name(at) + " (" + at.getFileName() + ":" + at.getLineNumber() + ")")
         .orElse("the adapter");
@@ -26,12 +26,12 @@ public final class Stack {
    * own, "whitewater.panic" comes before them, so the library gets no blame.
    */
   public static List<String> methods(Throwable thrown) {
-    Stream<String> names = own(thrown).limit(MOST_METHODS).map(Stack::name);
+    Stream<String> names = ofUser(thrown).limit(MOST_METHODS).map(Stack::name);
     if (thrown instanceof StackOverflowError) {
       // The compiler decides where a recursion overflows, so name its methods in a fixed order.
-      names = own(thrown).skip(MOST_METHODS).map(Stack::name).distinct().sorted();
+      names = ofUser(thrown).skip(MOST_METHODS).map(Stack::name).distinct().sorted();
     }
-    return (isKits(thrown) ? Stream.concat(Stream.of("whitewater.panic"), names) : names).toList();
+    return (isInKit(thrown) ? Stream.concat(Stream.of("whitewater.panic"), names) : names).toList();
   }
 
   /**
@@ -39,7 +39,7 @@ public final class Stack {
    * so a library may fail in it, as with a task for an executor that it has shut down. And a
    * library's endless recursion may overflow anywhere.
    */
-  private static boolean isKits(Throwable thrown) {
+  private static boolean isInKit(Throwable thrown) {
     var types = Stream.of(thrown.getStackTrace()).map(StackTraceElement::getClassName);
     String innermost = types.filter(type -> !type.matches(RUNTIME)).findFirst().orElse("");
     return innermost.matches("whitewater\\.[^.]*") && !(thrown instanceof VirtualMachineError);
@@ -63,8 +63,8 @@ public final class Stack {
         .anyMatch(type -> type.startsWith(future + "$Async"));
   }
 
-  private static Stream<StackTraceElement> own(Throwable thrown) {
-    return Stream.of(thrown.getStackTrace()).filter(at -> !at.getClassName().matches(FOREIGN));
+  private static Stream<StackTraceElement> ofUser(Throwable thrown) {
+    return Stream.of(thrown.getStackTrace()).filter(at -> !at.getClassName().matches(JDK_OR_KIT));
   }
 
   /** Names a lambda after the method around it, because its number changes with any edit. */

@@ -16,13 +16,13 @@ import whitewater.internal.Pipe;
 import whitewater.internal.Stack;
 
 /** Passes on the actions of one start of a server until it ends, and tells why it has ended. */
-final class Fate {
+final class Guard {
   private static final int MOST_CAUSES = 20; // they may form a cycle
-  private static Fate running;
+  private static Guard running;
 
   private final Pipe pipe;
   private final Predicate<Throwable> isHandled;
-  private final Queue<Throwable> suspects = new ArrayDeque<>();
+  private final Queue<Throwable> swallowedErrors = new ArrayDeque<>();
   private boolean hasEnded;
   private boolean hasLeft;
 
@@ -35,7 +35,7 @@ final class Fate {
     }
   }
 
-  Fate(Pipe pipe, Predicate<Throwable> isHandled) {
+  Guard(Pipe pipe, Predicate<Throwable> isHandled) {
     this.pipe = pipe;
     this.isHandled = isHandled;
   }
@@ -49,12 +49,12 @@ final class Fate {
   }
 
   /** Does the same, and begins the sentence with the caller's place. */
-  static Error misused(String deed, String remedy) {
-    return unsupported(Stack.caller() + " " + deed + "; " + remedy);
+  static Error misused(String problem, String remedy) {
+    return unsupported(Stack.caller() + " " + problem + "; " + remedy);
   }
 
   /** Returns the number, unless it is negative, as the -1 that many libraries have for none. */
-  static long natural(long number, String what) {
+  static long nonNegative(long number, String what) {
     if (number < 0) {
       throw misused("passes " + number + " as " + what, "count from 1, and pass 0 for none");
     }
@@ -62,7 +62,7 @@ final class Fate {
   }
 
   /** Returns the value, unless it is null, which would later pass for a crash of the Raft. */
-  static <T> T present(T value, String what) {
+  static <T> T nonNull(T value, String what) {
     if (value == null) {
       throw misused("passes null as " + what, "pass an empty one for none");
     }
@@ -84,11 +84,11 @@ final class Fate {
   }
 
   boolean hasEnded() {
-    while (!hasEnded && !suspects.isEmpty()) {
-      Throwable suspect = suspects.remove();
-      if (!isHandled.test(suspect)) {
-        suspects.clear();
-        crashed(suspect);
+    while (!hasEnded && !swallowedErrors.isEmpty()) {
+      Throwable error = swallowedErrors.remove();
+      if (!isHandled.test(error)) {
+        swallowedErrors.clear();
+        crashed(error);
       }
     }
     return hasEnded;
@@ -133,7 +133,7 @@ final class Fate {
     if (thrown instanceof CompletionException || thrown instanceof ExecutionException) {
       swallowed(thrown.getCause());
     } else if (thrown instanceof RuntimeException || thrown instanceof Error) {
-      suspects.add(thrown);
+      swallowedErrors.add(thrown);
     }
   }
 
