@@ -24,7 +24,7 @@ class Change:
     file: str
     line: int
     function: str
-    before: str  # context
+    before: str  # the code before `removed`, which makes the place unique
     removed: str
     added: str
     ordinal: int = 1  # among the changes that would have the same name
@@ -59,7 +59,7 @@ class Source:
     def changes(self) -> Iterator[Change]:
         i = 0
         while i < len(self.words):
-            # The compiler evaluates the first, and the second is no part of the algorithm.
+            # A constexpr is evaluated before a run selects its mutant, and a CHECK only asserts.
             if self.words[i] in ("constexpr", "CHECK"):
                 i = self.end_of_declaration(i)
             else:

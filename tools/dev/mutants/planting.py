@@ -14,7 +14,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 
-# The weaver's code reads `planted`. Renaming it leaves the program's own planted bugs as they are.
+# Woven code selects its bug by the variable `planted`. The mutants get another variable, so the
+# program's own planted bugs keep working beside them.
 RENAMED = "-Dplanted=mutant"
 FROM_ENVIRONMENT = """#include <cstdlib>
 namespace whitewater::bugs {

@@ -13,7 +13,7 @@ from pathlib import Path
 
 MOST_RUNS = 30_000
 FEW_RUNS = 300
-EVERY_FEATURE = "follower_reads"  # the plain dialect lacks only this one
+EVERY_FEATURE = "follower_reads"  # the one habit that gives the plain dialect all features
 
 Outcome = tuple[int, str | None]  # the number of runs, and the first problem
 
@@ -51,7 +51,7 @@ def search_in_dialect(program: Path, bug: str, first: int, last: int) -> Outcome
 
 
 def count_runs(find: Callable[[str, int, int], Outcome], bugs: list[str]) -> bool:
-    """Searches five times for each bug. Returns whether all were found, and nine of ten soon."""
+    """Searches five times per bug. Returns True if all searches succeed, and 90% in FEW_RUNS."""
     needed: list[float] = []
     for bug in bugs:
         found = [find(bug, s, s + MOST_RUNS - 1) for s in range(1, 500_000, 100_000)]
@@ -71,7 +71,7 @@ def count_runs(find: Callable[[str, int, int], Outcome], bugs: list[str]) -> boo
 
 
 def count_harms(program: Path, bugs: list[str], settings: list[str]) -> bool:
-    """Returns whether the report shows harm for nine of ten bugs that first break a rule."""
+    """Returns True if 90% of the reports of a broken rule also show a run with real harm."""
     shown = []
     for bug in bugs:
         with tempfile.TemporaryDirectory() as folder:

@@ -1,4 +1,4 @@
-"""Turns raft.py into a library for applications: it adds snapshots, and the fate of proposals.
+"""Turns raft.py into a library for applications: it adds snapshots, and results of proposals.
 
 This file stands for the Raft library that you use. service.py is an application on top of it.
 """
@@ -25,7 +25,7 @@ class Proposal(NamedTuple):
 class Committed(NamedTuple):
     log_index: int
     command: str
-    id: int  # that propose() got, if that was on this server since its start; otherwise 0
+    id: int  # the ID from propose(), or 0 unless this server proposed it since its last start
 
 
 class Node(raft.Server, ABC):
@@ -41,7 +41,7 @@ class Node(raft.Server, ABC):
         self.commit_index = self.applied_index = applied_index
         self.adopt(start.snapshot, start.entries)
 
-    # What the application supplies
+    # The methods that the application supplies
 
     @abstractmethod
     def apply(self, batch: list[Committed]) -> None:
@@ -111,7 +111,7 @@ class Node(raft.Server, ABC):
         self.adopt(snapshot, self.log[index:] if self.term_at(index) == term else [])
 
     def adopt(self, snapshot: pipe.Snapshot, later_entries: list[pipe.Entry]) -> None:
-        """Lets the log begin with a saved snapshot, and restores that if the state is older."""
+        """Makes the log begin after a saved snapshot, and restores it if the state is older."""
         index, term, state, _ = snapshot
         self.snapshot_index, self.snapshot_state = index, state
         # raft.py finds an entry by its place in the list, so blanks stand for the compacted ones.
@@ -130,7 +130,7 @@ class Node(raft.Server, ABC):
         self.next_index[peer] = self.snapshot_index + 1
 
     def receive(self, peer: int, m: Fields) -> None:
-        super().receive(peer, m)  # which takes a newer term from any kind of message
+        super().receive(peer, m)  # this adopts a newer term from any kind of message
         if m.kind == INSTALL_SNAPSHOT:
             self.install_snapshot(peer, m)
         elif m.term == self.term and m.kind == INSTALL_SNAPSHOT_REPLY and self.role == raft.LEADER:

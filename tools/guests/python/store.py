@@ -40,7 +40,7 @@ class State:
 
 
 class Database(NamedTuple):
-    rows: dict[str, str]  # as they were at the start
+    rows: dict[str, str]  # the rows on disk when the server started
     write: Callable[[dict[str, str]], None]  # makes all of these rows durable, or none
 
 
@@ -78,8 +78,8 @@ class Store:
         del state.history[:-LONGEST_HISTORY]
 
     def compact(self, command: Command) -> None:
-        # Even perfect clocks don't excuse the mistake. n1 compacts when a change is 190 ms old, and
-        # keeps it. n2 applies the same command 50 ms later, and removes it.
+        # The mistake "local-clock" does harm even with perfect clocks. n1 compacts when a change is
+        # 190 ms old, and keeps it. n2 applies the same command 50 ms later, and removes it.
         now = self.clock() if self.mistake == "local-clock" else command.time
         history = self.state.history
         while history and history[0][1] < now - RETENTION_US:
@@ -106,7 +106,7 @@ class Store:
         self.flush()
 
     def checksum(self) -> str:
-        """Sums up the state. A checksum of snapshot() would miss whatever that leaves out."""
+        """Hashes the state itself, because a wrong snapshot() may leave out a field."""
         state = self.state
         return (f"revision={state.revision} history={len(state.history)} "
                 f"crc={zlib.crc32(state.encode().encode()):08x}")

@@ -17,8 +17,8 @@ calls, and a crash can fall between any two. Servers, indexes, and terms count f
 in seconds.
 
 An exception is a failure if it leaves a method or a callback, ends a task that nobody awaits, or is
-logged as an error. Logging a TimeoutError, ConnectionError, or CancelledError is harmless. A slip
-in the adapter, such as a TypeError, instead ends with exit code 2, and names its line.
+logged as an error. Logging a TimeoutError, ConnectionError, or CancelledError is harmless. A
+mistake in the adapter, such as a TypeError, instead ends with exit code 2, and names its line.
 
 These are the rarer limits:
 

@@ -1,4 +1,4 @@
-"""What a server can do, apart from writing to its disk."""
+"""The actions of a server, apart from writes to its disk."""
 import asyncio
 
 from . import _checked as checked, _running
@@ -24,7 +24,7 @@ def send(to: int, message: Message) -> None:
 
 
 async def call(to: int, request: Message, timeout: float | None = None) -> bytes:
-    """Returns the data of another server's reply. Each of its starts responds at most once.
+    """Returns the data of another server's reply. Only a restart can make it respond twice.
 
     Raises TimeoutError after `timeout` seconds. Without one, a lost message lets it wait forever.
     """
@@ -53,7 +53,7 @@ def apply(index: int, command: bytes) -> None:
 
 
 def check_first_apply(disk: Disk, index: int, command: bytes) -> None:
-    """Notices two errors of translation. Any other difference may be a bug, for the checks."""
+    """Rejects an index that is off by one, or a command that was mangled as text."""
     before, saved, after = (b"".join(entry.data for entry in disk.entries(i, i + 1))
                             for i in (index - 1, index, index + 1))
     if command != saved and command in (before, after):
@@ -76,7 +76,7 @@ def refuse(id: int, leader: int | None = None) -> None:
 
 
 def serve_read(id: int, index: int) -> None:
-    """Lets a read have its answer once `index` is applied."""
+    """Lets Whitewater answer the read `id` once this server has applied entry `index`."""
     act(b"R", checked.number("the ID", id), checked.number("the index", index))
 
 
@@ -86,7 +86,7 @@ def take_snapshot(index: int) -> None:
 
 
 def state(index: int) -> bytes:
-    """Returns the state for a snapshot. apply() must have got just the commands up to `index`."""
+    """Returns the state for a snapshot. Exactly the commands up to `index` must be applied."""
     act(b"Q", checked.number("the index", index))
     return pipe.read()[1].data()
 
@@ -103,7 +103,7 @@ def answer(id: int, outcome: Outcome, value: bytes = b"", index: int = 0) -> Non
 
 
 def observe(sequence: str, position: int, data: bytes | None, watch: Watch = Watch(0)) -> None:
-    """Reports data that all servers must agree on. None says that a watch has all up to here."""
+    """Reports data that all servers must agree on. None: the watch is complete up to here."""
     checked.instance("the watch", watch, Watch)
     act(b"V", text(sequence), checked.number("the position", position),
         checked.data("the data", b"" if data is None else data),
@@ -112,7 +112,7 @@ def observe(sequence: str, position: int, data: bytes | None, watch: Watch = Wat
 
 
 def report(status: Status | None = None) -> None:
-    """Tells the status between two steps of one call, such as committing and stepping down."""
+    """Reports the status in the middle of a call, as after a commit and before stepping down."""
     node = _running.required()
     node.report(node.invoker.status() if status is None
                 else checked.instance("the status", status, Status))

@@ -3,12 +3,13 @@ from ._checked import NUMBER_LIMIT
 from ._mistakes import mistake
 
 YEAR_2000 = 946_684_800.0
-FROZEN_READINGS, MOST_READINGS = 100, 200_000  # in one call
+FROZEN_READINGS, MOST_READINGS = 100, 200_000  # of the clock, in one callback
 
 
 class Clock:
     def __init__(self, seed: int, scale: float, step: float) -> None:
-        # Starts differ by up to a millisecond, so that random.seed(time.time()) does, too.
+        # n1 and n2 start at the same moment. If both called random.seed(time.time()), they would
+        # draw the same election timeouts. So each clock is ahead by up to a millisecond.
         self.now = self.epoch = YEAR_2000 + seed % 1000 / 1e6
         self.scale, self.step, self.readings = scale, step, 0
 
@@ -19,7 +20,7 @@ class Clock:
         self.now = max(self.now, self.epoch + self.duration(microseconds))
 
     def read(self) -> float:
-        """Returns the time to the library."""
+        """Returns the time for the library, and advances it by `step` if a loop polls it."""
         self.readings += 1
         if self.readings > FROZEN_READINGS:
             self.now += self.step

@@ -55,7 +55,7 @@ class Connection:
             self.sent += 1
 
     def receive(self, packet: bytes) -> bytes:
-        """Returns the message to deliver, or no bytes."""
+        """Returns the message in a packet, or b"" for a probe or a packet that must be dropped."""
         peers_epoch, epoch, sent = HEADER.unpack_from(packet)
         if peers_epoch < self.peers_epoch:
             return b""

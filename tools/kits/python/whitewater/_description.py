@@ -1,4 +1,4 @@
-"""What an adapter says about its library. The header whitewater.h explains each flag."""
+"""An adapter's description of its library. The header whitewater.h explains each flag."""
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Flag
@@ -41,7 +41,7 @@ class Supports(Flag):
     SHUTDOWN = 1 << 23
     OWN_STATE = 1 << 24
     STREAMS = 1 << 26
-    FORMS_CLUSTER = 1 << 27  # see formed()
+    FORMS_CLUSTER = 1 << 27  # the servers first join each other, and then call formed()
     RETRANSMITS = 1 << 28  # see Message.is_retransmission
     LIMITS_BYTES = 1 << 29
 
@@ -78,7 +78,7 @@ class Quorum(NamedTuple):
 
 
 def paired_term(round: int, candidate: int) -> int:
-    """Returns the number that stands for a term with Supports.PAIRED_TERMS, also in entries."""
+    """Encodes a term that is a pair as one number, also for entries. See PAIRED_TERMS."""
     return round * 64 + candidate
 
 

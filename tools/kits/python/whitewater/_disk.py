@@ -1,4 +1,4 @@
-"""A server's disk. It changes as in disk_contents.cpp, so it reads the same after a restart."""
+"""A server's disk. It mirrors disk_contents.cpp, so a server reads the same after a restart."""
 import asyncio
 from collections import deque
 from collections.abc import Generator, Iterable, Mapping
@@ -13,7 +13,7 @@ from ._pipe import Fields, counted, pack, pipe, text
 
 
 class EntryKind(Enum):
-    """What an entry holds. Only commands are applied."""
+    """The kind of data in an entry. Only commands are applied."""
 
     COMMAND = 0
     NOOP = 1
@@ -49,7 +49,7 @@ class Save:
 
     @property
     def is_durable(self) -> bool:
-        """True once no crash can lose it."""
+        """True once no crash can lose this write."""
         return self._id == 0 or self._done.is_set()
 
     def __await__(self) -> Generator[Any, None, None]:
@@ -95,12 +95,12 @@ class Disk:
 
     @property
     def term(self) -> int:
-        """The term, which is 0 on a new disk."""
+        """The saved term, which is 0 on a new disk."""
         return self._term
 
     @property
     def voted_for(self) -> int | None:
-        """The ID of the server that got the vote."""
+        """The ID of the server that this one has voted for in the saved term, or None."""
         return self._vote
 
     @property
@@ -120,7 +120,7 @@ class Disk:
 
     @property
     def keys(self) -> Mapping[str, bytes]:
-        """Anything else that was saved."""
+        """The values that were passed to save() as `keys`."""
         return MappingProxyType(self._keys)
 
     def entries(self, start: int = 1, stop: int | None = None) -> list[Entry]:
@@ -198,7 +198,8 @@ class Disk:
         if entries and index > self.last_index + 1:  # after a gap, the log begins again
             self._compact(index - 1)
         del self._entries[self._position(index):]
-        # Entries that were compacted come back only if the snapshot doesn't cover them.
+        # The snapshot ends at 5, the log begins at 9, and a save writes entries 4 to 10. The log
+        # then begins at 6, because entries that the snapshot covers never come back.
         uncovered = max(index, self._snapshot.index + 1)
         if not entries or uncovered < index + len(entries):
             self._first = min(self._first, uncovered)

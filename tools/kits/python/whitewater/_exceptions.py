@@ -1,4 +1,4 @@
-"""Decides whether an exception is a slip in the adapter or a finding, and reports it."""
+"""Decides whether an exception is a mistake in the adapter or a finding, and reports it."""
 import inspect
 import os
 import pickle
@@ -11,12 +11,12 @@ from typing import NoReturn
 from ._mistakes import KIT, closest, is_user_code, mistake, place
 from ._pipe import counted, pipe, text
 
-REPLACEMENTS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # for parts of Python
-CALLERS_OF_ADAPTER = {KIT + "_invoker.py", KIT + "_node.py"}  # the files that call an adapter
+REPLACEMENTS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # they replace Python's
+CALLERS_OF_ADAPTER = {KIT + "_invoker.py", KIT + "_node.py"}
 
 
 def user_frames(error: BaseException) -> list[tuple[FrameType, int]]:
-    """Returns the frames and their lines, the innermost first."""
+    """Returns the traceback's frames in user code, with their lines, the innermost first."""
     return [each for each in traceback.walk_tb(error.__traceback__) if is_user_code(each[0])][::-1]
 
 
@@ -35,7 +35,7 @@ def is_adapter_mistake(error: BaseException, frames: list[FrameType]) -> bool:
     if isinstance(error, (AttributeError, NameError, TypeError, UnicodeError)):
         return not frames or is_adapter_code(frames[0])
     # An adapter's store may raise these because the library asks for an entry that doesn't exist.
-    # So they are slips only in a method that the kit has called, with no library in between.
+    # So they are mistakes only in a method that the kit has called, with no library in between.
     if isinstance(error, (KeyError, ValueError, pickle.PickleError)):
         files = (frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__))
         return not CALLERS_OF_ADAPTER.isdisjoint(files) and all(map(is_adapter_code, frames))
@@ -45,8 +45,8 @@ def is_adapter_mistake(error: BaseException, frames: list[FrameType]) -> bool:
 def arose_in_kit(error: BaseException, frames: list[FrameType]) -> bool:
     """Returns True if the exception arose in the kit, and no library has caused it.
 
-    A library may fail in a stand-in, as with random.choice([]), or recurse until any function
-    overflows. The kit's coroutines pass on what they await, and save() refuses a library's gap.
+    A library causes it if it calls our random.choice([]), overflows the stack in the kit, or saves
+    entries after a gap. And a coroutine of the kit, such as call(), only passes on a timeout.
     """
     codes = [frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__)
              if is_user_code(frame) or frame.f_code.co_filename.startswith(KIT)]
@@ -96,7 +96,7 @@ def blame_adapter(error: BaseException) -> NoReturn:
 
 def crash(error: BaseException) -> NoReturn:
     """Ends the run because of an exception that nothing has handled."""
-    while isinstance(error, BaseExceptionGroup):  # a TaskGroup's own message names no cause
+    while isinstance(error, BaseExceptionGroup):  # a TaskGroup's message doesn't name the cause
         error = error.exceptions[0]
     frames = [frame for frame, _ in user_frames(error)]
     if is_adapter_mistake(error, frames):

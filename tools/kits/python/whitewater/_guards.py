@@ -39,7 +39,7 @@ def forbid(owner: object, names: str, sentence: str) -> None:
 
 
 def warn_of_files() -> None:
-    """Only warns, because a file may just be a log."""
+    """Makes open() warn when a server writes a real file. That is no error: it may be a log."""
     real_open = open
 
     def watched_open(file: Any, mode: str = "r", *arguments: Any, **keywords: Any) -> Any:

@@ -15,13 +15,13 @@ from ._exceptions import crash
 from ._mistakes import is_user_code, place
 from ._start import Start
 
-GRACE_TIMEOUTS = 10  # election timeouts, for which a failed task may wait to be awaited
+GRACE_TIMEOUTS = 10  # election timeouts within which a failed task must be awaited
 serial_numbers = itertools.count()
-kept_alive: list[object] = []  # coroutines that stay alive, so that Python never warns about them
+kept_alive: list[object] = []  # Python would warn of them as never awaited if they were freed
 
 
 class StableHash:
-    """A hash that is no address, so the sets from asyncio.wait() have an order that repeats."""
+    """Hashes by order of creation, so the sets from asyncio.wait() repeat from run to run."""
 
     def __init__(self, *arguments: Any, **keywords: Any) -> None:
         self.number = next(serial_numbers)
@@ -64,7 +64,7 @@ class Loop(asyncio.BaseEventLoop):
         self.grace_period = GRACE_TIMEOUTS * start.election_timeout_max
         self.ready: deque[asyncio.Handle] = deque()
         self.timers: list[tuple[float, int, asyncio.TimerHandle]] = []
-        self.tasks: dict[Task, None] = {}  # in order; the garbage collector must not end them
+        self.tasks: dict[Task, None] = {}  # an ordered set, which keeps unfinished tasks alive
         self.ended: list[Task] = []
 
     def time(self) -> float:
@@ -99,7 +99,8 @@ class Loop(asyncio.BaseEventLoop):
         """Does nothing, because a simulated server gets no signals."""
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
-        # All other calls come from finalizers, whose time depends on the garbage collector.
+        # A context with "handle" is a callback that has raised. The others come from finalizers,
+        # and are ignored because the garbage collector decides when those run.
         if "handle" in context and not isinstance(context["exception"], self.expected_errors):
             crash(context["exception"])
 
@@ -113,7 +114,7 @@ class Loop(asyncio.BaseEventLoop):
             self.ready.append(heapq.heappop(self.timers)[2])
 
     def check_ended_tasks(self) -> None:
-        """Fails for an exception that nobody has taken. REQUIRES: no callback is ready.
+        """Reports a failed task that nobody awaits. REQUIRES: no callback is ready.
 
         A candidate asks n2 and n3 in two tasks, and awaits them in turn. The second may time out
         while it still awaits the first. So errors of the network and the library's own classes get
@@ -132,7 +133,7 @@ class Loop(asyncio.BaseEventLoop):
             crash(error)
 
     def unretrieved_error(self, task: Any) -> BaseException | None:
-        # The public exception() would mark it as seen.
+        # The public Task.exception() would mark the error as retrieved.
         error = task._exception if task._log_traceback else None
         return None if isinstance(error, self.expected_errors) else error
 

@@ -10,7 +10,7 @@ from ._pipe import pack, pipe, sized, text
 
 
 class MessageKind(Enum):
-    """What a message means in Raft."""
+    """The meaning of a message in Raft's terms."""
 
     REQUEST_VOTE = 1
     REQUEST_VOTE_REPLY = 2

@@ -44,7 +44,7 @@ def caller() -> str:
 
 
 def mistake(sentence: str, where: str = "") -> NoReturn:
-    """Lets Whitewater end with this sentence and exit code 2."""
+    """Ends the run with exit code 2, and shows the sentence after the user's file and line."""
     sentence = f"{where or caller()}: {sentence}"
     if pipe.servers:
         pipe.abandon_run(sentence)

@@ -10,7 +10,7 @@ from ._mistakes import mistake
 from ._server import defines
 
 ONE_WAY, REQUEST, REPLY = b"m", b"?", b"!"  # the first byte of a message
-CALL_ID = struct.Struct("<IQ")  # has the incarnation, so a later start ignores an old reply
+CALL_ID = struct.Struct("<IQ")  # incarnation and count, so a restart ignores old replies
 
 
 class Network:

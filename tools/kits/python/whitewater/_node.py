@@ -20,8 +20,8 @@ MOST_CALLBACKS = 50_000  # in one event
 MOST_OVERDUE_TICKS = 1000  # in a row
 MOST_EARLY_ELECTIONS = 9
 LONGEST_WAIT = 100  # election timeouts
-REMEDY = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
-          "fixed_election_timeout to whitewater.Raft")
+UNITS = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
+         "fixed_election_timeout to whitewater.Raft")
 
 
 class Ticker:
@@ -35,9 +35,10 @@ class Ticker:
         self.early_terms: set[int] = set()
 
     def tick(self) -> None:
-        if (lag := self.clock.now - self.next_tick) >= 0:  # otherwise, a timer has woken us
+        if (lag := self.clock.now - self.next_tick) >= 0:  # otherwise, an asyncio timer is due
             self.next_tick = math.inf
-            # After a pause, regular ticks are overdue for a while, but they catch up.
+            # A server that ticks every 10 ms is paused for 20 s. Its next 2,000 ticks are overdue,
+            # but each by less than the last. Only a tick that doesn't catch up counts.
             self.overdue_ticks += lag > self.tick_lag - 1e-6
             self.tick_lag = lag
             self.invoker.invoke("tick")
@@ -47,7 +48,7 @@ class Ticker:
         if time is not None:
             require(self.adapter, "tick", "Status.next_tick")
         if self.is_too_far(self.next_tick):
-            mistake(f"Status.next_tick is more than {LONGEST_WAIT} election timeouts away; {REMEDY}")
+            mistake(f"Status.next_tick is more than {LONGEST_WAIT} election timeouts away; {UNITS}")
         if self.next_tick > self.clock.now:
             self.overdue_ticks = 0
         elif self.overdue_ticks > MOST_OVERDUE_TICKS:
@@ -105,8 +106,9 @@ class Node:
             if (count := count + 1) > MOST_CALLBACKS:
                 mistake("the tasks never wait, so simulated time can't pass; in a polling loop, "
                         "sleep for more than 0 seconds", self.place_of_task())
-            # One task may commit, and the next one step down. The checks must see both. But during
-            # the start, run() may not have created what status() reads.
+            # A leader may commit in one task, and step down in the next. The checks must see both
+            # states, so each callback is followed by a report. The first event is an exception,
+            # because Server.run() may not yet have created the objects that status() reads.
             if ready and self.reported and not self.has_ended:
                 self.report(self.invoker.status())
                 self.stall_by_chance()
@@ -146,12 +148,12 @@ class Node:
                         "whitewater.apply() first, or no client gets an answer")
 
     def check_first_timeout(self) -> None:
-        """Explains why a new voter would never start an election."""
+        """Reports a mistake if a new voter has no timer that could start an election."""
         if (self.ticker.next_tick < math.inf or self.has_ended
                 or self.invoker.status().role is not Role.FOLLOWER):
             return
         if self.ticker.is_too_far(self.loop.next_timer()):
-            mistake(f"the first timer is more than {LONGEST_WAIT} election timeouts away; {REMEDY}",
+            mistake(f"the first timer is more than {LONGEST_WAIT} election timeouts away; {UNITS}",
                     self.place_of_task())
         if defines(self.invoker.adapter, "tick") and not self.loop.tasks:
             mistake("this status has no next_tick, so tick() is never called; set it to your "

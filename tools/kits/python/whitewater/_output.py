@@ -16,7 +16,7 @@ ROUTINE_ERRORS = (TimeoutError, ConnectionError, asyncio.CancelledError)
 
 
 class Trace(io.FileIO):
-    """Standard error, except while a server is running."""
+    """A stream that writes to the running server's trace, or else to standard error."""
 
     def write(self, data: Any) -> int:
         if (node := _running.node) is None:
@@ -33,7 +33,7 @@ def log(logger: logging.Logger, record: logging.LogRecord) -> None:
     """Takes the place of all handlers, so each line shows once, and none goes to a real file."""
     node, error = _running.node, record.exc_info[1] if record.exc_info else None
     try:
-        words = record.getMessage()  # also if nobody reads it, because a __str__ may have effects
+        words = record.getMessage()  # even in an unrecorded run: a __str__ may change the state
     except Exception:  # logging never raises for a wrong format
         words = str(record.msg)
     print(f"{record.levelname} {record.name}: {words}" + (f": {error!r}" if error else ""))
@@ -52,10 +52,10 @@ def never_awaited(coroutine: Any) -> None:
 def install() -> None:
     sys.stdout = sys.stderr = io.TextIOWrapper(
         Trace(2, "w", closefd=False), "utf-8", "backslashreplace", write_through=True)
-    # For relativeCreated. The module has read the real clock, before the kit could replace that.
+    # LogRecord.relativeCreated counts from _startTime, which logging has taken from the real clock.
     setattr(logging, "_startTime", time.time_ns() if sys.version_info >= (3, 13) else time.time())
     logging.root.setLevel(logging.INFO)
     setattr(logging.Logger, "callHandlers", log)
-    # The interpreter calls this for its warning. No filter of warnings can hide it here.
+    # The interpreter calls this for a coroutine that was never awaited, whatever the filters say.
     setattr(warnings, "_warn_unawaited_coroutine", never_awaited)
     sys.set_coroutine_origin_tracking_depth(1)

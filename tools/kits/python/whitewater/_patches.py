@@ -14,7 +14,8 @@ from typing import Any
 from . import _running
 from ._clock import YEAR_2000
 
-# For what a module draws while it is imported. With Needs.NEW_PROCESS, that differs for each start.
+# The generator for a module that draws while it is imported, when no server runs. With
+# Needs.NEW_PROCESS, each start has another seed.
 import_random = random.Random(os.environ.get("WHITEWATER_START_SEED", ""))
 
 
@@ -53,7 +54,7 @@ def replacements() -> dict[object, Callable[..., object]]:
         asyncio.get_event_loop: event_loop,
         asyncio.new_event_loop: event_loop,
         asyncio.set_event_loop: lambda loop: None,
-        # It puts coroutines into a set, so they would start in the order of their addresses.
+        # The original puts coroutines into a set, so their addresses would decide their order.
         asyncio.as_completed: lambda fs, *, timeout=None: as_completed(
             [asyncio.ensure_future(each) for each in fs], timeout=timeout),
     }
@@ -72,8 +73,9 @@ def replacements() -> dict[object, Callable[..., object]]:
 
 
 def replace_everywhere(table: dict[object, Callable[..., object]]) -> None:
-    """Replaces functions in each module that has them, as `random` has os.urandom."""
-    # Like a built-in function, a bound method gets no `self` after `class Node: clock = time.time`.
+    """Replaces functions in each module that has imported them, such as os.urandom in random."""
+    # After `class Node: clock = time.time`, node.clock() would pass `self` to a plain function, but
+    # not to the built-in one. So each replacement is wrapped in a bound method.
     by_id = {id(old): partial(new).__call__ for old, new in table.items()}
     for module in list(sys.modules.values()):
         for name, value in list(getattr(module, "__dict__", {}).items()):
@@ -86,15 +88,16 @@ def install() -> None:
     time.tzset()
     replace_everywhere(replacements())
 
-    seed = random.Random.seed  # without an argument, it asks the kernel
+    seed = random.Random.seed  # without an argument, the original takes a seed from the kernel
     setattr(random.Random, "seed",
             lambda self, a=None, version=2: seed(self, urandom(16) if a is None else a, version))
 
-    # The class refuses setattr(), and a subclass in its place would break isinstance() and pickle.
+    # datetime refuses setattr(), and a subclass in its place would break isinstance() and pickle.
+    # So this changes the dict behind the class.
     methods: dict[str, Any] = gc.get_referents(vars(datetime.datetime))[0]
     methods["now"] = methods["utcnow"] = classmethod(
         lambda cls, tz=None: cls.fromtimestamp(now(), tz))
-    # From Python 3.15 on, this one no longer calls time.time().
+    # From Python 3.15 on, date.today() no longer calls time.time().
     methods = gc.get_referents(vars(datetime.date))[0]
     methods["today"] = classmethod(lambda cls: cls.fromtimestamp(now()))
     sys._clear_type_cache()

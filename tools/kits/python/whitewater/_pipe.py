@@ -50,10 +50,10 @@ class Pipe:
     def __init__(self) -> None:
         self.is_open = False
         self.unread, self.answer = bytearray(), bytearray()
-        self.servers = 0  # that have started, and not crashed
+        self.servers = 0  # the number of servers that have started, and not crashed
 
     def open(self) -> None:
-        """Takes standard input and output away from the library, also from its parts in C."""
+        """Reserves standard input and output for frames, so not even code in C can use them."""
         self.input, self.output, self.is_open = os.dup(0), open(os.dup(1), "wb"), True
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
@@ -84,7 +84,7 @@ class Pipe:
         return letter, fields
 
     def fork(self) -> bool:
-        """Returns True in a child, which serves until its last server is gone, and then False.
+        """Returns True in a child for one run. The parent waits for it, and returns False.
 
         A library may number its requests with a global counter. Without a new process, a seed would
         then send other bytes in a search than in its replay.
@@ -105,7 +105,7 @@ class Pipe:
         return False
 
     def abandon_run(self, sentence: str) -> NoReturn:
-        """Ends the run without blame. It raises nothing, because a library might catch that."""
+        """Answers all further events with this error. A library might catch an exception."""
         self.answer.clear()
         letter = b"E"
         while True:

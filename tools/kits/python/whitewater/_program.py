@@ -55,7 +55,7 @@ def answer_question(raft: Raft, letter: bytes, fields: Fields) -> None:
 
 def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     _guards.install_for_run()
-    # A crashed server stays in here. Freeing it would run the `finally` blocks of its tasks.
+    # Crashed servers are never removed, because freeing one would run its tasks' `finally` blocks.
     nodes: dict[int, Node] = {}
     letter = b"B"
     watchdog = Watchdog()

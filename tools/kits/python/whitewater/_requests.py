@@ -4,7 +4,7 @@ from enum import Enum, Flag
 
 
 class RequestKind(Flag):
-    """What a client asks for."""
+    """The operation that a client requests on one key."""
 
     GET = 1
     PUT = 2
@@ -24,7 +24,7 @@ class Request:
 
 
 class Outcome(Enum):
-    """What became of a request."""
+    """The result of a request, for answer()."""
 
     DONE = 1
     NO_MATCH = 2  # a get has found no such key, or a cas has not found the expected value

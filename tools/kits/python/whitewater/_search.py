@@ -59,7 +59,7 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
         titles = "; ".join(re.findall(r"REPORT\.md\n# (.*)", done.stdout))
         raise AssertionError(f"{titles or 'the search has failed'}\n{done.stdout}")
     shutil.rmtree(results)
-    print(done.stdout, end="")  # it names each check that was skipped
+    print(done.stdout, end="")  # the summary names each check that was skipped
 
 
 def command_for(adapter: Path) -> str:
@@ -67,6 +67,6 @@ def command_for(adapter: Path) -> str:
     usual = (STANDARD_LIBRARY.rstrip(os.sep), *site.getsitepackages())
     path = [os.path.abspath(each) for each in sys.path
             if not each.startswith(usual) and os.path.exists(each or ".")]
-    path += [".", "src"]  # of the project, as in the file from `init`
+    path += [".", "src"]  # the project's folders, as in a whitewater.toml from `init`
     return shlex.join(["env", "PYTHONHASHSEED=0", f"PYTHONPATH={os.pathsep.join(path)}",
                        sys.executable, "-B", "-m", __package__, str(adapter)])

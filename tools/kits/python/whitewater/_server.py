@@ -15,9 +15,9 @@ Done = Awaitable[None] | None
 
 
 class Server:
-    """One start of one server. A crash drops it without any call.
+    """A server from its start until its next crash, which drops the object without any call.
 
-    Each method but __init__ and status may be `async def`. Each of its calls then gets a task.
+    All methods but __init__ and status may be `async def`. Each call then runs in its own task.
     """
 
     def __init__(self, start: Start) -> None:
@@ -52,7 +52,7 @@ class Server:
         """Learns that a connection has broken. Until the next one, send() drops its messages."""
 
     def peer_ended(self, peer: int, incarnation: int, /) -> Done:
-        """Learns that a process has ended, but not its machine. For Supports.STREAMS."""
+        """Learns that a peer's process has ended, but not its machine. For Supports.STREAMS."""
 
     def read(self, id: int, /) -> Done:
         """Calls serve_read(id, index) or refuse(id), now or later. For Supports.READS."""
@@ -61,13 +61,13 @@ class Server:
         """May save this state as a snapshot, or take one of its own. For Supports.SNAPSHOTS."""
 
     def change_members(self, wanted: Members, is_joint: bool, /) -> Done:
-        """Takes one step towards these members. For Supports.MEMBERSHIP."""
+        """Begins the next change that leads to these members. For Supports.MEMBERSHIP."""
 
     def change_step(self, changes: dict[int, Change], is_joint: bool, /) -> Done:
         """Proposes these changes, by ID, as one entry. For Supports.PLANNED_CHANGES."""
 
     def transfer_leadership(self, to: int, /) -> Done:
-        """Lets another server lead. For Supports.TRANSFER."""
+        """Hands the leadership to the server `to`. For Supports.TRANSFER."""
 
     def shut_down(self) -> Done:
         """Closes the library, and then calls leave(). For Supports.SHUTDOWN."""

@@ -1,4 +1,4 @@
-"""What a server learns when it starts."""
+"""The settings and the disk that a server gets when it starts."""
 from ._clock import Clock
 from ._description import Raft, Supports
 from ._disk import Disk
@@ -42,6 +42,6 @@ class Start:
         self.disk._keys.update(fields.many(lambda: (fields.data().decode(), fields.data())))
         self.options = dict(zip(raft.options, fields.many(lambda: fields.data().decode())))
         self.is_recorded = bool(number())
-        number()  # the chance to yield doesn't apply: asyncio promises the order of its callbacks
+        number()  # skips the chance of a thread switch: asyncio's callbacks have a fixed order
         stall_chance, self._longest_stall_us = number() / 1e6, number()
         self._stall_chance = stall_chance if Supports.THREADS in raft.supports else 0

@@ -1,4 +1,4 @@
-"""What a server says about itself and its cluster."""
+"""A server's report of its own state, and of the members of its cluster."""
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
@@ -19,7 +19,7 @@ class Role(Enum):
 
 
 class Change(Enum):
-    """What becomes of one server in a planned change of members."""
+    """The step for one server in a planned change of members."""
 
     ADD_LEARNER = 1
     ADD_VOTER = 2
@@ -79,7 +79,7 @@ def checked_time(name: str, time: float) -> float:
 
 
 def encode_status(status: Status, ids: list[int], clock: Clock, wake_us: int) -> bytes:
-    """Returns the fields of a frame. `ids` are the initial members."""
+    """Encodes a status for Whitewater. `ids` are the initial members."""
     members, matches, votes, lease_end = [], [], [], 0
     if status.members is not None:
         given = checked.instance("Status.members", status.members, Members)

@@ -7,12 +7,12 @@ from types import FrameType
 from . import _running
 from ._mistakes import is_user_code, place
 
-INTERVAL_SECONDS = 1.0  # between two looks
+INTERVAL_SECONDS = 1.0
 MOST_LINES = 3
 
 
 class Watchdog:
-    """Only writes to standard error, so a slow machine can't change a run."""
+    """A real timer. It only writes to standard error, so a slow machine can't change a run."""
 
     def __init__(self) -> None:
         self.event = 0  # counts the frames from Whitewater

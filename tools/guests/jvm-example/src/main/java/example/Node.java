@@ -26,7 +26,7 @@ final class Node {
 
   record Config(int id, List<Integer> peers, Duration electionTimeout, Duration heartbeat) {}
 
-  /** What the application provides. A save is durable when it returns. */
+  /** The disk, network, and state machine of a node. A save is durable when it returns. */
   interface Ports {
     void saveVote(long term, int votedFor);
 
@@ -66,7 +66,7 @@ final class Node {
     restartElectionTimer();
   }
 
-  /** Returns false if this server doesn't lead. */
+  /** Appends a command. Returns false if this server doesn't lead. */
   boolean propose(byte[] command) {
     if (state != State.LEADER) {
       return false;
@@ -202,7 +202,7 @@ final class Node {
     ports.saveItems(firstIndex, items);
   }
 
-  /** Returns -1 for an index beyond the log. */
+  /** Returns the term of an entry, or -1 for an index beyond the log. */
   private long termAt(int index) {
     if (index > log.size()) {
       return -1;

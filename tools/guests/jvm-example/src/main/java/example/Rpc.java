@@ -17,6 +17,6 @@ sealed interface Rpc extends Serializable {
   record Append(long term, int prevIndex, long prevTerm, List<Item> items, int commit)
       implements Rpc {}
 
-  /** Without success, the index is that of the entry after which the leader should go on. */
+  /** A reply. If it is a rejection, the leader should next send the entries after the index. */
   record AppendReply(long term, boolean success, int index) implements Rpc {}
 }

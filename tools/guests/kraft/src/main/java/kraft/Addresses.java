@@ -37,17 +37,22 @@ final class Addresses {
     return InetSocketAddress.createUnresolved("n" + id, PORT);
   }
 
-  /** Goes by the host, because the client makes up the IDs of its bootstrap servers. */
+  /**
+   * Returns the ID in a node's host name, because the client makes up the IDs of its bootstrap
+   * servers.
+   */
   static int serverAt(Node node) {
     return Integer.parseInt(node.host().substring(1));
   }
 
-  /** Returns the listeners that the operator knows. */
+  /** Returns a server's fixed listener, which an operator names when adding it as a voter. */
   static Endpoints endpoints(int id) {
     return Endpoints.fromInetSocketAddresses(Map.of(LISTENER, address(id)));
   }
 
-  /** Returns the listeners that this start has. */
+  /**
+   * Returns the listeners of a server. With "moving", a second one has a new port at each start.
+   */
   static Endpoints listeners(Start start) {
     if (start.option("listeners").equals("fixed")) {
       return endpoints(start.id());

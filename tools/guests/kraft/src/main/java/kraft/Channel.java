@@ -52,7 +52,7 @@ final class Channel implements NetworkChannel {
   public void send(RaftRequest.Outbound request) {
     latestRequest = request;
     int to = Addresses.serverAt(request.destination());
-    if (to == host.start().id()) { // it is its only bootstrap server, and has no news for itself
+    if (to == host.start().id()) { // a lone server asks itself for the leader, and times out
       host.after(TIMEOUT, () -> complete(request, Optional.empty()));
       return;
     }
@@ -123,7 +123,10 @@ final class Channel implements NetworkChannel {
     }
   }
 
-  /** At a timeout, Kafka closes the connection, and reports that as BROKER_NOT_AVAILABLE. */
+  /**
+   * Completes a request with its reply. A timeout becomes BROKER_NOT_AVAILABLE, because Kafka would
+   * close the connection.
+   */
   private static void complete(RaftRequest.Outbound request, Optional<byte[]> reply) {
     ApiKeys api = ApiKeys.forId(request.data().apiKey());
     ApiMessage response =
@@ -134,7 +137,7 @@ final class Channel implements NetworkChannel {
         new RaftResponse.Inbound(request.correlationId(), response, request.destination()));
   }
 
-  /** Returns what a leader wants to know before it adds this server. */
+  /** Returns the supported KRaft versions, which a leader asks for before it adds this server. */
   private static ApiMessage supportedVersions() {
     var feature =
         new ApiVersionsResponseData.SupportedFeatureKey()

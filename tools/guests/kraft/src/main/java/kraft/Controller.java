@@ -12,7 +12,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.SnapshotReader;
 import whitewater.Host;
 
-/** The application. Like Kafka's controller, it takes the client's notices from a queue. */
+/** The application. Like Kafka's controller, it takes the client's callbacks from a queue. */
 final class Controller implements RaftClient.Listener<byte[]> {
   private final Host host;
   private final RaftClient<byte[]> client;
@@ -109,7 +109,7 @@ final class Controller implements RaftClient.Listener<byte[]> {
   private void restore(SnapshotReader<byte[]> reader) {
     try (reader) {
       if (reader.snapshotId().equals(applied)) {
-        return; // Whitewater has restored it at the start
+        return; // Whitewater has restored this snapshot at the start
       }
       applied = reader.snapshotId();
       while (reader.hasNext()) {

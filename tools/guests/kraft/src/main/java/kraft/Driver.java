@@ -13,7 +13,8 @@ import whitewater.Host;
 
 /** Stands for the client's thread and its queue. Where that thread would sleep, it sets a timer. */
 final class Driver implements RaftMessageQueue {
-  // Each change of state ends a poll with the timeout 0, and a few may follow each other.
+  // After a change of state, the client polls with the timeout 0. A few such changes may follow
+  // each other, but more polls than this mean that the client spins.
   private static final int MOST_EMPTY_POLLS = 4;
 
   private final Host host;

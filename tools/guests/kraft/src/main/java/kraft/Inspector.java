@@ -64,16 +64,19 @@ final class Inspector {
   }
 
   /**
-   * Returns the last high watermark that the client had. n1 follows with 7, and then wins. It has
-   * none until it commits a record of its own epoch, but it doesn't take back those 7. If its next
-   * one is 5, the checks see that.
+   * Returns the last high watermark that the client had. n1 has 7 as a follower, and then wins. It
+   * has none until it commits a record of its own epoch, so this still returns 7. If its next one
+   * is 5, the checks see that.
    */
   private long highWatermark() {
     quorum.highWatermark().ifPresent(position -> highWatermark = position.offset());
     return highWatermark;
   }
 
-  /** A server without a leader counts as a follower, and so does a leader that has resigned. */
+  /**
+   * Returns the role. A voter without a leader counts as a follower, and so does a leader that has
+   * resigned.
+   */
   private Role role() {
     if (quorum.isLeader()) {
       return Role.LEADER;

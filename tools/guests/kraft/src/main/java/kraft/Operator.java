@@ -12,7 +12,7 @@ import whitewater.Host;
 
 /** Makes the requests of the tools kafka-metadata-quorum and kafka-features. */
 record Operator(Host host, KafkaRaftClient<?> client) {
-  /** Asks once. Whitewater repeats the change until it has taken effect. */
+  /** Requests a change of voters once. Whitewater repeats the change until it has taken effect. */
   void change(Change change) {
     int id = change.id();
     if (!client.kraftVersion().isReconfigSupported()) {

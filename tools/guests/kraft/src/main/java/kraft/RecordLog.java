@@ -56,7 +56,8 @@ final class RecordLog implements RaftLog {
         && host.start().voters().contains(host.start().id())) {
       Checkpoint.format(host, this::remember);
     }
-    // n3 has fetched a snapshot, and crashed before it could empty its log.
+    // n3 has fetched a snapshot, and crashed before it could empty its log. That log is too short
+    // or conflicts with the snapshot, so it is emptied now.
     if (disk.lastIndex() < start.offset()
         || disk.termAt(start.offset()).orElse(0) != start.epoch()) {
       emptyLog();
@@ -69,7 +70,7 @@ final class RecordLog implements RaftLog {
     return appendAsFollower(records, epoch);
   }
 
-  /** Ignores the batches from the first one of a later epoch on, as the interface demands. */
+  /** Appends batches, but stops at the first one of a later epoch, as the interface demands. */
   @Override
   public LogAppendInfo appendAsFollower(Records records, int epoch) {
     long first = end();
@@ -92,7 +93,7 @@ final class RecordLog implements RaftLog {
     takeUnsaved().sync();
   }
 
-  /** Leaves records to the operating system, if the client's last step hasn't flushed them. */
+  /** Writes unflushed records in the background, as the operating system would. */
   void writeBehind() {
     if (!unsaved.isEmpty()) {
       takeUnsaved().begin();
@@ -123,7 +124,7 @@ final class RecordLog implements RaftLog {
       disk.save().truncate(startOfBatchAt(offset) + 1).begin();
       batchesByEnd.tailMap(offset, false).clear();
     }
-    findEpochEnds(); // this also forgets an epoch in which it led without writing
+    findEpochEnds(); // this also forgets an epoch in which this server led without writing
   }
 
   @Override
@@ -236,7 +237,10 @@ final class RecordLog implements RaftLog {
     return true;
   }
 
-  /** The scenario's {@code keep} takes the place of Kafka's retention by size and age. */
+  /**
+   * Compacts the log up to the latest snapshot that is at least {@code keep} entries older than the
+   * newest. This takes the place of Kafka's retention by size and age.
+   */
   @Override
   public boolean maybeClean() {
     return snapshots.descendingKeySet().stream()

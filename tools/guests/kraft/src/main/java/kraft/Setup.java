@@ -20,7 +20,9 @@ import whitewater.Start;
 
 /** Configures a client. Time is scaled, so its timeouts keep the defaults of production. */
 final class Setup {
-  /** The client asks for 8 MiB for each batch, but it enlarges a buffer that is too small. */
+  /**
+   * A pool of small buffers. The client asks for 8 MiB per batch, but enlarges a smaller buffer.
+   */
   private static final class SmallBuffers implements MemoryPool {
     @Override
     public ByteBuffer tryAllocate(int size) {
@@ -62,8 +64,9 @@ final class Setup {
         // These are controller.quorum.append.linger.ms and controller.quorum.fetch.max.bytes.
         .option("linger-ms", "25", "0")
         .option("fetch-bytes", "1048576", "1", "400")
-        // This is controller.quorum.fetch.snapshot.max.bytes. A scenario's `chunk` may be one byte.
-        // But a follower starts over after a timeout, and unlike TCP, our channel never resends.
+        // This is controller.quorum.fetch.snapshot.max.bytes. It doesn't follow a scenario's
+        // `chunk`, which may be one byte. Unlike TCP, our channel never resends, and a follower
+        // starts over after each timeout, so a snapshot in that many chunks might never arrive.
         .option("snapshot-bytes", "1048576", "256");
   }
 
@@ -109,7 +112,7 @@ final class Setup {
     return client;
   }
 
-  /** The public constructor would bring a queue that blocks. */
+  /** Returns the hidden constructor that takes a queue. The public one creates a blocking queue. */
   private static Constructor<?> fullConstructor() {
     Constructor<?> full =
         Stream.of(KafkaRaftClient.class.getDeclaredConstructors())

@@ -36,7 +36,8 @@ public final class Adapter implements Server {
             .supports(Supports.ALWAYS_PRE_VOTE, Supports.ALWAYS_CHECK_QUORUM)
             .needs(Needs.NEW_IDS, Needs.NO_DEMOTION)
             .obeys(Obeys.BATCH, Obeys.CHUNK);
-    // Half of an even number of voters can commit, because each majority includes one of them.
+    // Of 4 voters, the library needs 3 to elect, but only 2 to commit. That is safe, because any 3
+    // include one of the 2.
     for (int voters = 4; voters <= MOST_VOTERS; voters += 2) {
       raft.quorum(voters, voters / 2 + 1, voters / 2);
     }
@@ -68,7 +69,10 @@ public final class Adapter implements Server {
     return statuses.current();
   }
 
-  /** Shows the leader that commits its own removal, because it steps down in the same task. */
+  /**
+   * Reports a leader's status when it commits a change. If n1 commits its own removal, it steps
+   * down in the same task, and the checks would never see it commit as leader.
+   */
   private void reportCommittedChange() {
     if (node.state().role() == RaftRole.LEADER) {
       host.report(status());
@@ -104,7 +108,10 @@ public final class Adapter implements Server {
         .exceptionally(wrapper -> refuseAfter(id, wrapper.getCause()));
   }
 
-  /** Refuses if the library promises that nothing has happened. Otherwise, the client times out. */
+  /**
+   * Refuses a failed request if the exception proves that it had no effect. Otherwise, the client
+   * times out.
+   */
   private <T> T refuseAfter(long id, Throwable failure) {
     if (failure instanceof NotLeaderException || failure instanceof CannotReplicateException) {
       host.refuse(id, Endpoint.idOf(((RaftException) failure).getLeader()));

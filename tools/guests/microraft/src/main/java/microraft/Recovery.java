@@ -23,7 +23,8 @@ final class Recovery {
   private Recovery() {}
 
   /**
-   * Returns a builder with the disk's state. As in RaftSqliteStore, there is none without a term.
+   * Returns a builder with the disk's state. As in RaftSqliteStore, a disk without a term counts as
+   * empty.
    */
   static RaftNode.RaftNodeBuilder builderFor(Host host) {
     Start start = host.start();

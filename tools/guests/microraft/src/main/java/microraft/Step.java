@@ -12,8 +12,8 @@ import whitewater.Member;
 import whitewater.Start;
 
 /**
- * A change of one member. Whitewater's own plans don't fit, because the library limits its
- * learners.
+ * A change of one member. The adapter plans these itself, because the library limits the number of
+ * learners, and Whitewater's plans don't.
  *
  * @param server the member
  * @param mode what becomes of it

@@ -120,7 +120,8 @@ final class Store implements RaftStore {
   @Override
   public void flush() {
     if (isSnapshotDeleted) {
-      // No save can express that, and the log no longer has the entries that the snapshot covered.
+      // Our disk can't delete a snapshot. Doing so would lose data anyway, because the log no
+      // longer has the entries that the snapshot covered.
       host.fail("it deleted its latest snapshot");
     }
     if (tailIndex != 0) {

@@ -35,7 +35,8 @@ final class Tasks implements RaftNodeExecutor {
     if (task instanceof LeaderBackoffResetTask) {
       rounds.schedule(task, time);
     } else if (task instanceof LeaderElectionTimeoutTask) {
-      // The candidate has just flushed twice. Its clock shows that time only in the next event.
+      // The candidate has just flushed twice, but its clock stands still until the next event. So
+      // the timeout begins in that event, or the time of the flushes would count against it.
       host.after(Duration.ofNanos(1), () -> host.after(time.plusNanos(noiseNanos()), task));
     } else if (task instanceof PreVoteTimeoutTask) {
       host.after(time.plusNanos(noiseNanos()), task);

@@ -3,23 +3,23 @@ package whitewater;
 import whitewater.internal.Frame;
 
 /**
- * A part of a step towards other members.
+ * The change of one server in a planned change of members.
  *
  * @param id the server
  * @param kind what becomes of it
  */
 public record Change(int id, Kind kind) {
-  /** What becomes of a server. */
+  /** The ways in which the membership of a server can change. */
   public enum Kind {
-    /** It joins without a vote. */
+    /** The server joins as a learner. */
     ADD_LEARNER,
-    /** It joins with a vote. */
+    /** The server joins as a voter. */
     ADD_VOTER,
-    /** It gets a vote. */
+    /** The learner becomes a voter. */
     PROMOTE,
-    /** It loses its vote. */
+    /** The voter becomes a learner. */
     DEMOTE,
-    /** It leaves. */
+    /** The server leaves the cluster. */
     REMOVE
   }
 

@@ -34,7 +34,7 @@ public final class Disk {
     return state.term;
   }
 
-  /** Returns the server that got the vote in that term, or 0. */
+  /** Returns the server that this one has voted for in the saved term, or 0. */
   public int votedFor() {
     return state.votedFor;
   }

@@ -38,7 +38,7 @@ final class DiskState {
     return firstIndex + entries.size();
   }
 
-  /** Returns a view of the entries that it has in this half-open range. */
+  /** Returns a view of the entries from {@code from} up to, but excluding, {@code to}. */
   List<Entry> range(long from, long to) {
     return entries.subList(position(from), position(Math.max(from, to)));
   }
@@ -50,7 +50,7 @@ final class DiskState {
     return index == snapshot.index() ? OptionalLong.of(snapshot.term()) : OptionalLong.empty();
   }
 
-  /** Keeps only the entries that continue the snapshot. */
+  /** Removes the entries that the snapshot covers, or all if the log conflicts with it. */
   void beginAfterSnapshot() {
     long index = snapshot.index();
     if (firstIndex > index + 1 || termAt(index).orElseThrow() != snapshot.term()) {
@@ -67,7 +67,7 @@ final class DiskState {
 
   void replace(long index, List<Entry> added) {
     if (index > end() && !added.isEmpty()) {
-      compact(index - 1); // only what follows a gap stays
+      compact(index - 1); // after a gap, the log begins again at this index
     }
     range(index, end()).clear();
     long uncovered = Math.max(index, snapshot.index() + 1);
@@ -78,13 +78,13 @@ final class DiskState {
     entries.addAll(added.subList(covered, added.size()));
   }
 
-  /** Returns the ID of the next save in the background. */
+  /** Queues the callback of a save that runs in the background, and returns the ID of that save. */
   long beginSave(Runnable whenDurable) {
     waiting.add(whenDurable);
     return lastDurable + waiting.size();
   }
 
-  /** Passes on what has waited for this save or an earlier one. */
+  /** Passes the callbacks of all saves up to this ID to the executor, because they are durable. */
   void saved(long id, Consumer<Runnable> executor) {
     for (; lastDurable < id; lastDurable++) {
       executor.accept(waiting.remove());

@@ -13,7 +13,7 @@ import whitewater.internal.Frame;
  * @param data its bytes
  */
 public record Entry(long term, Kind kind, int tag, byte[] data) implements Serializable {
-  /** What the data of an entry is. Only commands are applied. */
+  /** The kind of data in an entry. Only commands are applied. */
   public enum Kind {
     /** The data is exactly what was proposed. */
     COMMAND,

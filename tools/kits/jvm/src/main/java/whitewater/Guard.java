@@ -15,9 +15,12 @@ import whitewater.internal.Hooks;
 import whitewater.internal.Pipe;
 import whitewater.internal.Stack;
 
-/** Passes on the actions of one start of a server until it ends, and tells why it has ended. */
+/**
+ * Passes a server's actions to Whitewater until the server fails or leaves, and reports the reason.
+ * The static methods end the run if the adapter misuses the kit.
+ */
 final class Guard {
-  private static final int MOST_CAUSES = 20; // they may form a cycle
+  private static final int MOST_CAUSES = 20; // the causes of an exception may form a cycle
   private static Guard running;
 
   private final Pipe pipe;
@@ -48,12 +51,12 @@ final class Guard {
     return new Ended(sentence);
   }
 
-  /** Does the same, and begins the sentence with the caller's place. */
+  /** Ends the run because of a mistake in the adapter, and names its file and line. */
   static Error misused(String problem, String remedy) {
     return unsupported(Stack.caller() + " " + problem + "; " + remedy);
   }
 
-  /** Returns the number, unless it is negative, as the -1 that many libraries have for none. */
+  /** Returns the number, or ends the run if it is negative. Many libraries use -1 for none. */
   static long nonNegative(long number, String what) {
     if (number < 0) {
       throw misused("passes " + number + " as " + what, "count from 1, and pass 0 for none");
@@ -61,7 +64,7 @@ final class Guard {
     return number;
   }
 
-  /** Returns the value, unless it is null, which would later pass for a crash of the Raft. */
+  /** Returns the value, or ends the run if it is null. A later exception would blame the Raft. */
   static <T> T nonNull(T value, String what) {
     if (value == null) {
       throw misused("passes null as " + what, "pass an empty one for none");
@@ -103,7 +106,10 @@ final class Guard {
     }
   }
 
-  /** Adds a remark. The one that explains a caught exception still gets into the trace. */
+  /**
+   * Writes a log line or a warning. Unlike {@link #act}, this leaves swallowed exceptions for
+   * later, so a line that explains one gets into the trace before the server ends.
+   */
   void note(Frame remark) {
     if (!hasEnded) {
       pipe.write(remark);
@@ -128,7 +134,10 @@ final class Guard {
     end(new Frame('G'));
   }
 
-  /** Takes an exception that may never escape. It is judged before the server's next action. */
+  /**
+   * Records an exception that the library may catch and hide. Unless {@link Raft#handles} accepts
+   * it, it ends the server before the next action.
+   */
   void swallowed(Throwable thrown) {
     if (thrown instanceof CompletionException || thrown instanceof ExecutionException) {
       swallowed(thrown.getCause());
@@ -141,7 +150,7 @@ final class Guard {
     if (hasEnded()) {
       return;
     }
-    thrown.printStackTrace(new PrintWriter(System.err, true)); // or it would be a suspect again
+    thrown.printStackTrace(new PrintWriter(System.err, true)); // System.err would record it again
     Throwable cause = thrown;
     for (int depth = 0; cause.getCause() != null && depth < MOST_CAUSES; depth++) {
       cause = cause.getCause();

@@ -49,7 +49,7 @@ public final class Host {
     return start;
   }
 
-  /** Returns the disk, with what has survived. */
+  /** Returns the server's disk, which holds what was durable at the last crash. */
   public Disk disk() {
     return disk;
   }
@@ -59,7 +59,7 @@ public final class Host {
     return clock;
   }
 
-  /** Returns the time of that clock in nanoseconds. */
+  /** Returns the time of {@link #clock} in nanoseconds. */
   public long nanoTime() {
     return time.nanos();
   }
@@ -149,14 +149,14 @@ public final class Host {
 
   /**
    * Reports what a watch has seen. It must see each position once and in order, beginning at {@code
-   * from}, or anywhere if that is 0. Null data says that it has all up to this position.
+   * from}, or anywhere if that is 0. Null data says that the watch is complete up to this position.
    */
   public void observe(String sequence, long position, byte[] data, long subscriber, long from) {
     Frame frame = new Frame('V').put(sequence).put(position).put(data == null ? new byte[0] : data);
     guard.act(frame.put(subscriber).put(from).put(data == null));
   }
 
-  /** Tells the status between two steps of one task. Between two tasks, the kit does that. */
+  /** Reports the status in the middle of a task. Between two tasks, the kit reports it itself. */
   public void report(Status status) {
     guard.act(status.write(new Frame('P'), start.members(), time, 0));
   }
@@ -173,7 +173,10 @@ public final class Host {
     guard.end(new Frame('F').put(reason));
   }
 
-  /** Does the same for an exception, such as one that the library passes to a fault handler. */
+  /**
+   * Ends the server because of an exception, such as one that the library passes to a fault
+   * handler.
+   */
   public void fail(Throwable thrown) {
     guard.crashed(thrown);
   }

@@ -8,7 +8,8 @@ import whitewater.internal.Pipe;
 
 /** Runs one start of a server: each of its events, and then the tasks that are due. */
 final class Incarnation {
-  // A task may submit itself until something happens, which can't while the clock stands still.
+  // A task may resubmit itself until a message arrives. That would never end, because the clock
+  // stands still during an event. So after this many tasks, the server pauses.
   private static final int MOST_TASKS_AT_ONCE = 1000;
   private static final long PAUSE_MICROS = 1000;
 
@@ -52,12 +53,12 @@ final class Incarnation {
     sandbox = new Sandbox(host, guard, settings);
   }
 
-  /** Returns the status that ends the answer. */
+  /** Creates the server, runs it until it is idle, and returns the frame with its status. */
   Frame start(ServerFactory factory) {
     return run(() -> server = factory.create(host));
   }
 
-  /** Returns the status that ends the answer. */
+  /** Delivers an event, runs the server until it is idle, and returns the frame with its status. */
   Frame step(Frame event) {
     return run(() -> deliver(event));
   }

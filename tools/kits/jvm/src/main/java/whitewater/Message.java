@@ -15,31 +15,31 @@ import whitewater.internal.Logging;
  * }</pre>
  */
 public final class Message {
-  /** What a message is for. */
+  /** The meaning of a message in Raft's terms. */
   public enum Kind {
-    /** Its kind is unknown, so the checks must assume that it is a vote or an acknowledgement. */
+    /** An unknown kind, so the checks must assume that it is a vote or an acknowledgement. */
     OTHER,
-    /** It asks for a vote. Set {@link Message#last}. */
+    /** A request for a vote. Set {@link Message#last}. */
     REQUEST_VOTE,
-    /** It answers that. Set {@link Message#accepted}. */
+    /** The reply to a request for a vote. Set {@link Message#accepted}. */
     REQUEST_VOTE_REPLY,
-    /** It asks whether the sender would get a vote. Its term need not be on disk. */
+    /** A question whether the sender would get a vote. Its term need not be on disk. */
     PRE_VOTE,
-    /** It answers that. */
+    /** The reply to a pre-vote. */
     PRE_VOTE_REPLY,
-    /** It is a leader's heartbeat, carries entries, or answers a fetch. */
+    /** A leader's heartbeat, its entries, or its answer to a fetch. */
     APPEND_ENTRIES,
-    /** It answers that. Set {@link Message#accepted} and {@link Message#index}. */
+    /** The reply to entries. Set {@link Message#accepted} and {@link Message#index}. */
     APPEND_ENTRIES_REPLY,
-    /** It carries a snapshot, or a chunk of one. */
+    /** A snapshot, or a chunk of one. */
     INSTALL_SNAPSHOT,
-    /** It answers that. */
+    /** The reply to a snapshot or a chunk. */
     INSTALL_SNAPSHOT_REPLY,
-    /** It tells the receiver to begin an election. */
+    /** An order to begin an election at once. */
     TIMEOUT_NOW,
-    /** It promises nothing, such as a forwarded request. */
+    /** A message that promises nothing, such as a forwarded request. */
     PLAIN,
-    /** It asks for the entries after the sender's {@link Message#last}, and acknowledges that. */
+    /** A follower's request for the entries after {@link Message#last}, which it acknowledges. */
     FETCH
   }
 
@@ -72,13 +72,13 @@ public final class Message {
     return this;
   }
 
-  /** Sets the last entry that it carries or acknowledges. */
+  /** Sets the last entry that the message carries or acknowledges. */
   public Message index(long index) {
     this.index = Guard.nonNegative(index, "an index");
     return this;
   }
 
-  /** Sets the last entry that it carries, or that of the candidate's or fetcher's log. */
+  /** Sets the last entry that the message carries, or that of the candidate's or fetcher's log. */
   public Message last(long index, long term) {
     lastTerm = Guard.nonNegative(term, "a term");
     return index(index);
@@ -91,13 +91,13 @@ public final class Message {
     return this;
   }
 
-  /** Sets the commit index that it carries. */
+  /** Sets the commit index that the message carries. */
   public Message commitIndex(long index) {
     commitIndex = Guard.nonNegative(index, "an index");
     return this;
   }
 
-  /** Sets the bytes of a snapshot that it carries or acknowledges. */
+  /** Sets the bytes of a snapshot that the message carries or acknowledges. */
   public Message chunk(long offset, long end, long snapshotSize) {
     chunkOffset = offset;
     chunkEnd = end;
@@ -105,7 +105,7 @@ public final class Message {
     return this;
   }
 
-  /** Holds it back until the save with this ID from {@link Save#begin} is durable. */
+  /** Holds the message back until the save with this ID from {@link Save#begin} is durable. */
   public Message afterSave(long id) {
     afterSave = id;
     return this;
@@ -117,7 +117,7 @@ public final class Message {
     return this;
   }
 
-  /** Describes it in the library's words. The supplier runs only if somebody reads them. */
+  /** Sets the message's text for traces. The supplier is called only if the run is recorded. */
   public Message text(Supplier<String> text) {
     this.text = text;
     return this;

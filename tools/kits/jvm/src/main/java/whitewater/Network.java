@@ -26,7 +26,7 @@ final class Network {
     this.start = start;
     this.guard = guard;
     this.timers = timers;
-    lastId = start.incarnation() << Integer.SIZE; // a reply may arrive after a restart
+    lastId = start.incarnation() << Integer.SIZE; // so a reply to an earlier start fits no call
   }
 
   void send(int to, long call, Message message) {

@@ -65,7 +65,7 @@ public final class Raft {
     return this;
   }
 
-  /** Adds assumptions. */
+  /** Adds assumptions of the library, which Whitewater then respects. */
   public Raft needs(Needs... assumptions) {
     needs |= flags(assumptions);
     return this;
@@ -77,7 +77,7 @@ public final class Raft {
     return this;
   }
 
-  /** Adds a switch, which the swarm draws and {@link Start#option} brings. */
+  /** Adds a switch. The search draws one of its values, and {@link Start#option} returns it. */
   public Raft option(String name, String byDefault, String... others) {
     settings.options.put(name, (byDefault + " " + String.join(" ", others)).strip());
     return this;
@@ -148,7 +148,7 @@ public final class Raft {
     return this;
   }
 
-  /** Names what {@link Server#operate} can do. */
+  /** Declares the names that {@link Server#operate} accepts. */
   public Raft operations(String... names) {
     operations = String.join(" ", names);
     return this;

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import whitewater.internal.Frame;
 
 /**
- * What a client asks of a server with {@link Supports#OWN_STATE}.
+ * A client's request to a server with {@link Supports#OWN_STATE}.
  *
  * @param kind the operation
  * @param key the key to read or write
@@ -33,7 +33,7 @@ public record Request(Kind kind, byte[] key, byte[] value, byte[] expected)
     DONE,
     /** A get has found no such key, or a cas hasn't found the expected value. */
     NO_MATCH,
-    /** It may have taken effect, or may still, as after a timeout. */
+    /** The request may have taken effect, or may still, as after a timeout. */
     UNKNOWN
   }
 

@@ -1,15 +1,15 @@
 package whitewater;
 
-/** What a server does in its term. */
+/** A server's role in its term. */
 public enum Role {
-  /** It may vote, and follows a leader or waits for one. */
+  /** The server may vote, and follows a leader or waits for one. */
   FOLLOWER,
-  /** It asks whether it could win an election. */
+  /** The server asks whether it could win an election. */
   PRE_CANDIDATE,
-  /** It asks for votes. */
+  /** The server asks for votes. */
   CANDIDATE,
-  /** It has won its term. */
+  /** The server has won its term. */
   LEADER,
-  /** It follows without a vote. */
+  /** The server follows without a vote. */
   LEARNER
 }

@@ -9,9 +9,11 @@ import whitewater.internal.Frame;
 import whitewater.internal.Hooks;
 import whitewater.internal.Stack;
 
-/** Answers for one start of a server when its code turns to the real machine, or to a logger. */
+/** The simulated clock, random numbers, and log that a server's calls of the JDK are led to. */
 final class Sandbox implements Hooks.Simulation {
-  // A class is initialized only in the first run that uses it, so it must not touch that run.
+  // A static initializer runs once per JVM: during seed 1 in a search, but during seed 7 in a
+  // replay of seed 7. If it drew from the server's generator, the two would differ. So each class
+  // has its own generator.
   private static final Map<String, SplittableRandom> INITIALIZERS = new HashMap<>();
 
   private final Host host;

@@ -53,7 +53,10 @@ public final class Save {
     return append(firstIndex, List.of());
   }
 
-  /** Stores a snapshot. Later entries stay if the log has its last one, and all others go. */
+  /**
+   * Stores a snapshot. The log keeps the entries after it if it has the snapshot's last entry, and
+   * is emptied otherwise.
+   */
   public Save snapshot(Snapshot snapshot) {
     this.snapshot = snapshot;
     return this;
@@ -87,7 +90,7 @@ public final class Save {
     return begin(() -> {});
   }
 
-  /** Does the same, and runs a task once the write is durable. */
+  /** Writes in the background, returns the ID, and runs a task once the write is durable. */
   public long begin(Runnable whenDurable) {
     long id = disk.beginSave(Guard.nonNull(whenDurable, "a task"));
     write(id);

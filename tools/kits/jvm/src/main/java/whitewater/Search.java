@@ -46,7 +46,7 @@ public final class Search {
     return new Search(new JavaCommand(adapter));
   }
 
-  /** Searches these seeds instead, including the last. */
+  /** Sets the range of seeds to search, including the last. */
   public Search seeds(long first, long last) {
     seeds = List.of("--seeds=" + first + ".." + last);
     return this;
@@ -93,7 +93,7 @@ public final class Search {
       if (exitCode != 0) {
         throw new AssertionError("whitewater exited with %d%n%s".formatted(exitCode, printed));
       }
-      System.out.print(printed); // it names each check that was skipped
+      System.out.print(printed); // the summary names each check that was skipped
       delete(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

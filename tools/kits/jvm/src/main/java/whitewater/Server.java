@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One start of a server, which gets events and acts through its {@link Host}. A crash just drops
- * it. A plain Raft needs {@link #receive}, {@link #propose}, and {@link #status}.
+ * A server from its start until its next crash, which just drops the object. It gets events, and
+ * acts through its {@link Host}. A plain Raft needs {@link #receive}, {@link #propose}, and {@link
+ * #status}.
  *
  * <p>An exception ends the server, and is a finding, in these cases:
  *
@@ -40,7 +41,10 @@ public interface Server {
     throw missing("read");
   }
 
-  /** Takes one step towards the wanted members. Whitewater asks until they are in force. */
+  /**
+   * Begins the next change that leads to the wanted members. Whitewater repeats the call until they
+   * are in force.
+   */
   default void changeMembers(List<Member> wanted, boolean isJoint) throws Exception {
     throw missing("changeMembers");
   }
@@ -50,12 +54,14 @@ public interface Server {
     throw missing("changeStep");
   }
 
-  /** Hands the leadership over. Whitewater asks until that has happened. */
+  /** Hands the leadership over. Whitewater repeats the call until that has happened. */
   default void transferLeadership(int to) throws Exception {
     throw missing("transferLeadership");
   }
 
-  /** Takes the state at an applied index, to save it. With an own state machine, it is empty. */
+  /**
+   * Takes the state at an applied index, to save it. With {@link Supports#OWN_STATE}, it is empty.
+   */
   default void snapshotTaken(long index, byte[] state) throws Exception {
     throw missing("snapshotTaken");
   }

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import whitewater.internal.Frame;
 
 /**
- * What replaces the beginning of the log.
+ * A state of the state machine, which replaces the beginning of the log.
  *
  * @param index the last entry that it covers
  * @param term the term of that entry

@@ -75,7 +75,7 @@ public final class Status {
     return this;
   }
 
-  /** Returns true if the checks must see this status before the server's next action. */
+  /** Returns true if the role, term, commit index, or members differ. The checks must see that. */
   boolean hasChangedSince(Status earlier) {
     return earlier == null
         || role != earlier.role

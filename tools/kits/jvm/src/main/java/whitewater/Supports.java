@@ -2,39 +2,41 @@ package whitewater;
 
 /** A feature of a Raft, or a trait of its design. The header whitewater.h has the rules. */
 public enum Supports {
-  /** It implements {@link Server#read}. Otherwise, reads go through the log as commands. */
+  /**
+   * The library implements {@link Server#read}. Otherwise, reads go through the log as commands.
+   */
   READS(0),
-  /** It switches pre-vote on or off as {@link Start#preVote} says. */
+  /** The library switches pre-vote on or off as {@link Start#preVote} says. */
   PRE_VOTE(1),
-  /** It switches check-quorum on or off as {@link Start#checkQuorum} says. */
+  /** The library switches check-quorum on or off as {@link Start#checkQuorum} says. */
   CHECK_QUORUM(2),
-  /** It implements {@link Server#changeMembers}, and reports {@link Status#members}. */
+  /** The library implements {@link Server#changeMembers}, and reports {@link Status#members}. */
   MEMBERSHIP(3),
-  /** It has members that don't vote. */
+  /** The library has members that don't vote. */
   LEARNERS(4),
-  /** It implements {@link Server#snapshotTaken}, and calls {@link Host#restore}. */
+  /** The library implements {@link Server#snapshotTaken}, and calls {@link Host#restore}. */
   SNAPSHOTS(5),
-  /** It implements {@link Server#transferLeadership}. */
+  /** The library implements {@link Server#transferLeadership}. */
   TRANSFER(6),
-  /** It can change several members at once. */
+  /** The library can change several members at once. */
   JOINT_CONSENSUS(7),
-  /** It obeys {@link Start#leaseReads}, and reports {@link Status#leaseEnd}. */
+  /** The library obeys {@link Start#leaseReads}, and reports {@link Status#leaseEnd}. */
   LEASES(8),
   /** A configuration takes effect only when it is applied. */
   APPLIES_MEMBERS(9),
-  /** Its pre-vote can't be switched off. */
+  /** The library's pre-vote can't be switched off. */
   ALWAYS_PRE_VOTE(10),
-  /** It has no pre-vote. */
+  /** The library has no pre-vote. */
   NEVER_PRE_VOTE(11),
-  /** Its check-quorum can't be switched off. */
+  /** The library's check-quorum can't be switched off. */
   ALWAYS_CHECK_QUORUM(12),
-  /** It has no check-quorum. */
+  /** The library has no check-quorum. */
   NEVER_CHECK_QUORUM(13),
   /** Followers and learners serve reads, too. */
   FOLLOWER_READS(15),
-  /** It lets committed entries wait for {@link Host#applyDelay}, and goes on meanwhile. */
+  /** The library lets committed entries wait for {@link Host#applyDelay}, and goes on meanwhile. */
   LATE_APPLYING(16),
-  /** It implements {@link Server#changeStep} in place of {@link Server#changeMembers}. */
+  /** The library implements {@link Server#changeStep} in place of {@link Server#changeMembers}. */
   PLANNED_CHANGES(17),
   /** A restarted leader may go on leading its term. */
   RESUMES_TERM(18),
@@ -44,13 +46,13 @@ public enum Supports {
   PRIORITIES(20),
   /** A server becomes a candidate only if its own log says that it is a voter. */
   LEARNERS_NEVER_STAND(21),
-  /** It implements {@link Server#shutDown}. */
+  /** The library implements {@link Server#shutDown}. */
   SHUTDOWN(23),
-  /** It has its own state machine, and implements {@link Server#request}. */
+  /** The library has its own state machine, and implements {@link Server#request}. */
   OWN_STATE(24),
-  /** Its servers first have to join each other, and then call {@link Host#formed}. */
+  /** The library's servers first have to join each other, and then call {@link Host#formed}. */
   FORMS_CLUSTER(27),
-  /** It marks messages with {@link Message#retransmission}. */
+  /** The library marks messages with {@link Message#retransmission}. */
   RETRANSMITS(28),
   /** A leader also limits the bytes in flight to a follower. */
   LIMITS_BYTES(29);

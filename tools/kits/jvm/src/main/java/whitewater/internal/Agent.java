@@ -20,7 +20,8 @@ import java.util.Map;
 public final class Agent implements ClassFileTransformer {
   private static boolean isInstalled;
 
-  // Each map leads from a member, as ClassFile names it, to its hook.
+  // A member such as "java/lang/Thread.sleep(J)" maps to the hook that replaces it. inJdk has one
+  // such map for each class of the JDK that is rewritten.
   private final Map<String, ClassFile.Target> inLibraries = new HashMap<>();
   private final Map<String, Map<String, ClassFile.Target>> inJdk = new HashMap<>();
   private final Map<String, ClassFile.Target> hooks = new HashMap<>();
@@ -103,7 +104,7 @@ public final class Agent implements ClassFileTransformer {
   /** Runs before {@code main}, with the jar that {@link Launcher} has written. */
   public static void premain(String jar, Instrumentation jvm)
       throws IOException, ClassNotFoundException, UnmodifiableClassException {
-    Hooks.simulate(null); // initializes it before the JDK relies on it
+    Hooks.simulate(null); // initializes Hooks before the JDK relies on it
     var agent = new Agent();
     List<Class<?>> classes = new ArrayList<>();
     for (String name : agent.inJdk.keySet()) {

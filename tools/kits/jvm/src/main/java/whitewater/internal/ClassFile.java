@@ -122,7 +122,7 @@ final class ClassFile {
     return String.join("", textAt(owner + 1), ".", textAt(nameAndType + 1), parameters);
   }
 
-  /** Returns the text whose index stands at this offset. */
+  /** Returns the UTF8 constant whose index is stored at this offset. */
   private String textAt(int offset) {
     int at = constants[file.getChar(offset)];
     return new String(file.array(), at + 3, file.getChar(at + 1), StandardCharsets.ISO_8859_1);
@@ -148,7 +148,9 @@ final class ClassFile {
     return constantCount++;
   }
 
-  /** An expression such as {@code System::nanoTime} is a constant, not an instruction. */
+  /**
+   * Redirects references such as {@code System::nanoTime}, which are constants, not instructions.
+   */
   private void rewriteMethodReferences(ByteBuffer changed) {
     for (int at : constants) {
       if (changed.get(at) == METHOD_HANDLE && replace(changed, at + 2)) {
@@ -193,7 +195,7 @@ final class ClassFile {
     }
   }
 
-  /** Returns true if the index at this offset has a replacement, which then stands there. */
+  /** Overwrites the constant's index at this offset with its replacement. Returns false if none. */
   private boolean replace(ByteBuffer bytes, int offset) {
     int replacement = replacements.getOrDefault((int) bytes.getChar(offset), 0);
     if (replacement != 0) {

@@ -16,8 +16,9 @@ public final class Hooks {
   /** The time at which each run begins, which is the year 2000. */
   public static final long EPOCH_NANOS = 946_684_800_000_000_000L;
 
-  // A Random without a seed gets this one, and stays in the state that Random's constructor makes
-  // of it. Each draw then comes from the running server, even if a static field holds the Random.
+  // `new Random()` gets the seed NO_SEED, which its constructor turns into the state UNSEEDED. That
+  // state never advances, and only marks the Random. Each of its draws comes from the running
+  // server, even if a static field shares the Random among servers.
   private static final long NO_SEED = 0x7768_6974_6577L;
   private static final long UNSEEDED = NO_SEED ^ 0x5DEECE66DL;
 
@@ -25,7 +26,7 @@ public final class Hooks {
   private static final Random OUTSIDE_SERVERS = new Random(0);
   private static Simulation running;
 
-  /** What stands for the machine while a server runs. */
+  /** The replacement for the real machine while a server runs. */
   public interface Simulation {
     /** Returns the nanoseconds since 1970. */
     long nanoTime();
@@ -66,7 +67,7 @@ public final class Hooks {
     return simulation() != null;
   }
 
-  /** Replaces the method of System. Before the first run, the clock waits at its beginning. */
+  /** Replaces System.nanoTime(). While no server runs, the main thread gets EPOCH_NANOS. */
   public static long nanoTime() {
     if (Thread.currentThread() != MAIN) {
       return System.currentTimeMillis() * 1_000_000;
@@ -74,7 +75,7 @@ public final class Hooks {
     return running == null ? EPOCH_NANOS : running.nanoTime();
   }
 
-  /** Replaces the method of System. */
+  /** Replaces System.currentTimeMillis(). */
   public static long currentTimeMillis() {
     return nanoTime() / 1_000_000;
   }
@@ -119,7 +120,7 @@ public final class Hooks {
     return draw();
   }
 
-  /** Replaces the method of SecureRandom. */
+  /** Replaces SecureRandom.nextBytes(). */
   public static void nextBytes(SecureRandom random, byte[] bytes) {
     new SplittableRandom(draw()).nextBytes(bytes);
   }
@@ -147,13 +148,13 @@ public final class Hooks {
     start.invoke(thread);
   }
 
-  /** Returns the current thread, which is about to wait. */
+  /** Replaces Thread.currentThread() in LockSupport, and ends the run if a server would block. */
   public static Thread parkingThread() {
     refuseBlocking();
     return Thread.currentThread();
   }
 
-  /** Replaces the method of Thread. */
+  /** Replaces Thread.sleep(). */
   public static void sleep(long millis) throws InterruptedException {
     sleepExactly(millis, 0);
   }

@@ -40,7 +40,10 @@ public final class Launcher {
 
   private Launcher() {}
 
-  /** Returns only in the second JVM. The first one waits for it, and exits with its code. */
+  /**
+   * Returns if this JVM has the agent. Otherwise, runs the same command in a second JVM that has
+   * it, and exits with that one's code.
+   */
   public static void requirePreparedJvm() throws IOException {
     if (Agent.isInstalled()) {
       return;
@@ -66,7 +69,7 @@ public final class Launcher {
     }
   }
 
-  /** ProcessHandle would cut a long class path off. */
+  /** Returns this JVM's arguments from /proc, because ProcessHandle cuts a long class path off. */
   private static List<String> arguments() throws IOException {
     byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));
     String[] words = new String(line, System.getProperty("sun.jnu.encoding")).split("\0", -1);

@@ -54,7 +54,10 @@ public final class Logging implements InvocationHandler {
     return Proxy.newProxyInstance(interfaces[0].getClassLoader(), interfaces, handler);
   }
 
-  /** Returns text that only a recorded run asks for, so making it must not change the run. */
+  /**
+   * Calls the supplier as if no server were running. Only a recorded run asks for such text. If a
+   * toString() drew one of the server's random numbers, the replay would differ from the search.
+   */
   public static String isolated(Supplier<String> text) {
     Hooks.Simulation server = Hooks.simulation();
     Hooks.simulate(null);
@@ -132,7 +135,10 @@ public final class Logging implements InvocationHandler {
     System.setErr(new Errors());
   }
 
-  /** Takes printStackTrace for logging an error. That method begins with println(this). */
+  /**
+   * Standard error, on which printStackTrace() counts as logging an error. That method begins with
+   * println(this).
+   */
   private static final class Errors extends PrintStream {
     Errors() {
       super(System.err, true, StandardCharsets.UTF_8);

@@ -111,7 +111,10 @@ public final class SimulatedExecutor extends AbstractExecutorService
     return isTerminated();
   }
 
-  /** A Runnable in Kotlin or Scala can throw a checked exception, which nobody expects. */
+  /**
+   * Wraps a Runnable. In Kotlin or Scala, it can throw a checked exception, which this makes
+   * unchecked so that it is a finding.
+   */
   private static <T> Callable<T> callable(Runnable task, T result) {
     return () -> {
       try {
@@ -176,7 +179,7 @@ public final class SimulatedExecutor extends AbstractExecutorService
       super.setException(thrown);
     }
 
-    /** Never interrupts, because all servers share the thread. */
+    /** Cancels the task, but never interrupts it, because all servers share the thread. */
     @Override
     public boolean cancel(boolean mayInterrupt) {
       timers.remove(timer);

@@ -35,9 +35,9 @@ public final class Stack {
   }
 
   /**
-   * Returns true if an exception arose in the kit's public package. This one stands in for the JDK,
-   * so a library may fail in it, as with a task for an executor that it has shut down. And a
-   * library's endless recursion may overflow anywhere.
+   * Returns true if an exception arose in the kit's public package. The package internal doesn't
+   * count. It replaces parts of the JDK, so a library may fail in it, as with a task for an
+   * executor that it has shut down. And a library's endless recursion may overflow anywhere.
    */
   private static boolean isInKit(Throwable thrown) {
     var types = Stream.of(thrown.getStackTrace()).map(StackTraceElement::getClassName);

@@ -23,7 +23,7 @@ public final class Timers {
     this.clock = clock;
   }
 
-  /** Adds a task. A negative delay is none, and a huge one never ends. */
+  /** Adds a task. A negative delay counts as 0, and a huge one doesn't overflow. */
   public Timer add(long delayNanos, Runnable task) {
     return addAfter(clock.nanos(), delayNanos, task);
   }
@@ -50,7 +50,10 @@ public final class Timers {
     queue.pollFirst().task().run();
   }
 
-  /** Returns the reading at which the first task is due, or 0 if there is none. */
+  /**
+   * Returns Whitewater's time in microseconds at which the first task is due, or 0 if there is
+   * none.
+   */
   public long nextReading() {
     return queue.isEmpty() ? 0 : clock.readingAt(queue.first().due());
   }
