@@ -223,18 +223,6 @@ void Observer::configuration(const ww_status& status, EntryId entry) {
     configured.configuration = configuration_ = used;
 }
 
-bool Observer::could_commit(const ww_status& status, Index index) const {
-    if (status.match_index == nullptr) return true;
-    NodeSet holders = configuration_.members();
-    const std::span<const ww_member> all = members(status);
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        const NodeId peer{all[i].id};
-        if (is_node(peer) && peer != self_ && Index{status.match_index[i]} < index)
-            holders = holders - NodeSet::of(peer);
-    }
-    return configuration_.is_met_by(holders);
-}
-
 // The status has one match index and one vote for each of these.
 std::span<const ww_member> Observer::members(const ww_status& status) const {
     if (status.members == nullptr) return first_members_;

@@ -170,11 +170,6 @@ Duration GuestRaft::min_election_timeout() const {
                     min_heartbeat() * std::max(min_heartbeats_per_election(), 3U));
 }
 
-std::set<std::string> GuestRaft::adapt(Scenario& scenario) const {
-    drop_mutation(scenario);
-    return fit(scenario);
-}
-
 std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     RaftSettings& raft = scenario.setup.raft;
     // If the adapter says nothing, either may be true. A Raft without them has to achieve less.

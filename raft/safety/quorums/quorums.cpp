@@ -38,10 +38,4 @@ bool Quorums::meets_every_election(NodeSet holders, const Configuration& members
     return !can_elect(members.voters() - holders, members);
 }
 
-void Quorums::committed_by(NodeSet holders, const Configuration& members) {
-    const std::uint32_t copies = (holders & members.voters()).size();
-    std::uint32_t& fewest = fewest_copies_[members.voters().size()];
-    if (!members.is_joint() && (fewest == 0 || copies < fewest)) fewest = copies;
-}
-
 }  // namespace whitewater::raft

@@ -250,11 +250,6 @@ bool LivenessPhase::is_over() const {
            !cluster_.has_idle_leader() && cluster_.is_converged() && missing_members().is_empty();
 }
 
-bool LivenessPhase::is_excused() const {
-    const Finding found = failure();
-    return row_for(found.id, found.facts) != nullptr;
-}
-
 // Returns the variant of the finding, and a clause that describes it.
 std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
     if (const NodeSet gone = missing_members() & cluster_.departed(); !gone.is_empty())

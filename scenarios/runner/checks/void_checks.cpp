@@ -73,10 +73,6 @@ void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list) {
     if (const auto exemption = exemption_of(trace)) list.push_back(*exemption);
 }
 
-std::string void_line(const std::string& reason) {
-    return reason.empty() ? "" : fmt::format("  void: {}, because {}\n", void_checks, reason);
-}
-
 nlohmann::ordered_json void_json(const std::string& reason) {
     auto list = nlohmann::ordered_json::array();
     if (reason.empty()) return list;

@@ -40,7 +40,8 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
   ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp)
 list(FILTER sources EXCLUDE REGEX
-  "/(raft/guest|runner/folder|linearizability/readers)/|/sim/trace/(deflate|json(_reader)?)\\.cpp$")
+  "/(compat|raft/guest|runner/folder|linearizability/readers)/")
+list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")
 list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
   ${root}/tools/whitewater/report/replay_report.cpp)
@@ -56,8 +57,8 @@ endforeach()
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, and the audit, which few runs use.
 string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/
-  /tools/whitewater/ /raft/audit/ /raft/judge/ /raft/safety/old_signatures /kv/trace_schema
-  /sim/trace/upgrade/ /sim/trace/header /sim/trace/names)
+  /tools/whitewater/ /raft/audit/ /raft/judge/ /raft/safety/known/ /raft/safety/findings
+  /raft/safety/old_signatures /kv/trace_schema /sim/trace/upgrade/ /sim/trace/header /sim/trace/names)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})
