@@ -45,7 +45,7 @@ enum class Kind : std::uint8_t {
     file_call,    // a = offset or new size, b = bytes, text = path. A sync only begins
     file_synced,  // its cause is the file_call of the sync
     file_error,   // like file_synced for a sync, and otherwise like file_call
-    file_lost,    // a = the file_call, b = FileFate, text = path. Its cause is the crash
+    file_lost,    // a = the file_call, b = PowerLossEffect, text = path. Its cause is the crash
     first_program_kind = 64,
 };
 

@@ -174,7 +174,8 @@ Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trac
 
 // Returns a wrong decision that precedes the violation that `told` has, if any. A wrong message
 // explains a later decision only if that is made by one of its two servers.
-decisions::Decision unreported_decision(const decisions::Inquiry& run, const Explanation& told) {
+decisions::Decision unreported_decision(const decisions::TraceQueries& run,
+                                        const Explanation& told) {
     const sim::TraceFinding* finding = run.index().finding();
     if (finding == nullptr) return {};
     const bool is_stall = finding->name == "recovery";
@@ -280,7 +281,7 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
     std::vector<Step> steps = ExplanationBuilder(index, detected).build();
     const raft::Violation* grave = first_grave(detected.findings);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
-    const decisions::Inquiry run(trace, index, detected.findings);
+    const decisions::TraceQueries run(trace, index, detected.findings);
     if (explanation.is_decision && !names_a_message(steps, explanation.cause))
         if (const Statement input = run.occasion_of(explanation.cause); is_confirmed(input, trace))
             explanation.decision.insert(0, words_of(input));

@@ -117,7 +117,7 @@ void World::State::lose_power(Host& host, CrashStyle style) {
                                   .a = loss.event,
                                   .b = static_cast<std::uint64_t>(loss.fate)},
                                  {}, loss.words);
-        if (loss.fate == FileFate::posix && first_posix_loss == 0) first_posix_loss = event;
+        if (loss.fate == PowerLossEffect::posix && first_posix_loss == 0) first_posix_loss = event;
     }
 }
 

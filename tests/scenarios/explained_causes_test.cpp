@@ -125,7 +125,7 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     const sim::Trace& trace = run_of("lost_append_not_resent").trace;
     kv::TraceIndex index(trace);
     const raft::Findings findings;
-    const kv::decisions::Inquiry run(trace, index, findings);
+    const kv::decisions::TraceQueries run(trace, index, findings);
     const kv::Statement decision = kv::decisions::omission(run).value();
     EXPECT_TRUE(is_confirmed(decision, trace));
     for (std::size_t i = 0; i < decision.grounds.size(); ++i) {
@@ -140,7 +140,7 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
         kv::decisions::sends(run[decision.seq].node, raft::MessageKind::append_entries);
     for (const kv::Ground& wrong :
          {run.never(appends, 1), run.majority(appends, decision.seq, decision.seq),
-          kv::Ground{kv::LastWords{"panic"}}})
+          kv::Ground{kv::ExitMessage{"panic"}}})
         EXPECT_FALSE(is_confirmed(kv::Statement{1, "", {wrong}}, trace));
 }
 

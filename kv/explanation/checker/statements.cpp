@@ -40,7 +40,7 @@ bool confirms(const sim::Trace& trace, const EventCount& counted) {
                                        .is_met_by(peers | NodeSet::of(counted.pattern.node));
 }
 
-bool confirms(const sim::Trace& trace, const LastWords& words) {
+bool confirms(const sim::Trace& trace, const ExitMessage& words) {
     return !trace.findings.empty() &&
            trace.findings.front().sentence.find(words.text) != std::string::npos;
 }

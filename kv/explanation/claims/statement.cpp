@@ -80,7 +80,7 @@ std::string field_of(const EventCount& counted, std::string_view field) {
     return counted.count == 1 ? "once" : fmt::format("{} times", counted.count);
 }
 
-std::string field_of(const LastWords& words, std::string_view /*field*/) {
+std::string field_of(const ExitMessage& words, std::string_view /*field*/) {
     return '"' + words.text + '"';
 }
 

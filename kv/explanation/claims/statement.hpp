@@ -67,12 +67,12 @@ struct EventCount {
 };
 
 // The message with which a server panicked or exited, from the run's first finding.
-struct LastWords {
+struct ExitMessage {
     std::string text;
 };
 
 // One piece of evidence for a Statement, which is_confirmed() can check against the trace.
-using Ground = std::variant<CitedEvent, KnowledgeClaim, EventCount, LastWords>;
+using Ground = std::variant<CitedEvent, KnowledgeClaim, EventCount, ExitMessage>;
 
 // Sentences about the event `seq`, as a template and the evidence that fills it in. In `form`,
 // "{1.node}" stands for a field of grounds[1]. statement.cpp lists the fields.

@@ -36,8 +36,8 @@ constexpr auto file_call_forms = std::to_array<FileCallForms>({
     {"use of", "used '{path}'"},
 });
 
-// The phrases for one effect of a power loss. The table is in the order of sim::FileFate, and its
-// last row is for a damaged trace.
+// The phrases for one effect of a power loss. The table is in the order of sim::PowerLossEffect,
+// and its last row is for a damaged trace.
 struct FileFateForms {
     const char* word;
     const char* sentence;

@@ -48,7 +48,7 @@ bool is_local_rule(const Violation& violation) {
     constexpr Check rules[] = {
         counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
         commits_own_term_only, durable_state_recovered, keeps_saved_vote};
-    return stake_of(violation) == Stake::promised_vote ||
+    return stake_of(violation) == AtRisk::promised_vote ||
            std::count(std::begin(rules), std::end(rules), check_of(violation)) > 0;
 }
 
@@ -58,19 +58,19 @@ Check check_of(const Violation& violation) {
     return *check_named(violation.property);
 }
 
-Stake stake_of(const Violation& hazard) {
+AtRisk stake_of(const Violation& hazard) {
     const Check check = check_of(hazard);
     if (check == overlapping_quorums || check == one_change_at_a_time ||
         check == latest_configuration || check == contiguous_log || check == members_as_requested ||
         check == committed_configuration)
-        return Stake::everything;
-    if (check == exclusive_lease || check == read_covers_writes) return Stake::lease;
+        return AtRisk::everything;
+    if (check == exclusive_lease || check == read_covers_writes) return AtRisk::lease;
     if (hazard.entries.empty())
-        return check == persisted_before_sent ? Stake::promised_vote : Stake::election;
-    if (check == persisted_before_sent) return Stake::promised_entries;
+        return check == persisted_before_sent ? AtRisk::promised_vote : AtRisk::election;
+    if (check == persisted_before_sent) return AtRisk::promised_entries;
     const bool is_removal = check == removes_only_conflicts || check == keeps_committed ||
                             check == durable_state_recovered;
-    return is_removal ? Stake::removed_entries : Stake::commit;
+    return is_removal ? AtRisk::removed_entries : AtRisk::commit;
 }
 
 bool can_lead_to(Check cause, Check effect) {
@@ -114,8 +114,8 @@ std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>
         if (is_early_warning(cause.property) && check_in(each.word) != cause.property) continue;
         const bool has_answered = std::any_of(servers.begin(), servers.end(),
                                               [&](NodeId id) { return each.servers.contains(id); });
-        if (cause.gravity == Gravity::harm || stake_of(cause) == Stake::everything ||
-            (stake_of(cause) == Stake::lease && has_answered))
+        if (cause.gravity == Gravity::harm || stake_of(cause) == AtRisk::everything ||
+            (stake_of(cause) == AtRisk::lease && has_answered))
             return each.word;
     }
     return {};

@@ -16,7 +16,7 @@ namespace whitewater::raft {
 // The thing that a hazard puts at risk. A hazard is a broken rule that may later break a safety
 // property. For example, n2 acknowledges entry 7 before it is on disk, which risks
 // `promised_entries`.
-enum class Stake : std::uint8_t {
+enum class AtRisk : std::uint8_t {
     election,          // the result of an election in the server's current term
     promised_vote,     // the same, but only if a restart makes the server forget its vote
     promised_entries,  // the entries that the server has acknowledged
@@ -25,12 +25,13 @@ enum class Stake : std::uint8_t {
     lease,             // the results of the reads that the involved servers answer
     everything,        // every later decision, as with a wrong configuration
 };
+using Stake = AtRisk;  // its name in earlier releases
 
 // Returns the check that reported the violation. REQUIRES, like all functions here:
 // `violation.property` is the name of a Check.
 Check check_of(const Violation& violation);
 // Returns the thing that the hazard puts at risk.
-Stake stake_of(const Violation& hazard);
+AtRisk stake_of(const Violation& hazard);
 
 // Returns true if a violation of `cause` can lead to one of `effect`.
 bool can_lead_to(Check cause, Check effect);

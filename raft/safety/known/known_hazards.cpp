@@ -49,7 +49,7 @@ void KnownHazards::note(const Violation& violation, const std::string& word,
     if (violation.entries.empty()) return;
     hazard.entry = violation.entries.front();
     hazard.reach = std::max(hazard.reach, hazard.entry.index);
-    if (hazard.stake == Stake::removed_entries)
+    if (hazard.stake == AtRisk::removed_entries)
         hazard.reach = std::max(hazard.reach, server.log.last().index);
 }
 
@@ -76,23 +76,24 @@ std::string KnownHazards::cause_of(const Violation& violation,
 // acknowledgments of both n2 and n3 do.
 bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
                                const ObservedCluster& cluster) const {
-    if (hazard.stake == Stake::everything) return true;
+    if (hazard.stake == AtRisk::everything) return true;
     if (rule.entries.empty()) {
         const bool is_count = check_of(rule) == Check::quorum_recount;
-        const bool is_open = hazard.stake == Stake::promised_vote
-                                 ? is_count || hazard.is_forgotten
-                                 : hazard.stake == Stake::election || hazard.stake == Stake::lease;
+        const bool is_open =
+            hazard.stake == AtRisk::promised_vote
+                ? is_count || hazard.is_forgotten
+                : hazard.stake == AtRisk::election || hazard.stake == AtRisk::lease;
         return is_open && is_up_to(hazard.term, rule, cluster) &&
                (is_count || rule.involved.front() == hazard.server);
     }
     const EntryId entry = rule.entries.front();
     if (!hazard.covers(entry)) return false;
-    if (hazard.stake != Stake::promised_entries) return true;
+    if (hazard.stake != AtRisk::promised_entries) return true;
     NodeSet counted;
     for (const ObservedServer& server : cluster.servers.subspan(1))
         if (server.disk.holds(entry)) counted.insert(server.self);
     for (const Hazard& each : hazards_)
-        if (each.stake == Stake::promised_entries && each.covers(entry))
+        if (each.stake == AtRisk::promised_entries && each.covers(entry))
             counted.insert(each.server);
     return cluster.can_commit(counted, entry.index);
 }
@@ -105,21 +106,21 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
         });
     };
     switch (hazard.stake) {
-        case Stake::election:
+        case AtRisk::election:
             return is_up_to(hazard.term, harm, cluster);
-        case Stake::promised_vote:
+        case AtRisk::promised_vote:
             return hazard.is_forgotten && is_up_to(hazard.term, harm, cluster);
-        case Stake::promised_entries:
-        case Stake::removed_entries:
+        case AtRisk::promised_entries:
+        case AtRisk::removed_entries:
             return is_about([&](EntryId entry) {
                 return !has_copy(cluster.servers[hazard.server.value], entry) &&
                        needed_copy_of(hazard.server, entry, harm, cluster);
             });
-        case Stake::commit:
+        case AtRisk::commit:
             return is_about([&](EntryId entry) { return !is_safe(entry, cluster); });
-        case Stake::lease:
+        case AtRisk::lease:
             return false;
-        case Stake::everything:
+        case AtRisk::everything:
             break;
     }
     return true;
@@ -139,16 +140,16 @@ bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const Observe
         std::find_if(cluster.servers.begin(), cluster.servers.end(),
                      [&](const ObservedServer& server) { return server.leads_in(hazard.term); });
     const bool has_leader = leader != cluster.servers.end();
-    if (hazard.stake == Stake::promised_entries || hazard.stake == Stake::removed_entries) {
+    if (hazard.stake == AtRisk::promised_entries || hazard.stake == AtRisk::removed_entries) {
         if (!has_leader) return false;
         const Index index = std::min(hazard.entry.index, leader->log.last().index);
         return !has_copy(cluster.servers[hazard.server.value], {leader->log.term_at(index), index});
     }
     if (symptom == Symptom::stop) return false;
-    if (hazard.stake == Stake::commit)
+    if (hazard.stake == AtRisk::commit)
         return cluster.committed.last().index <= hazard.reach && !is_safe(hazard.entry, cluster);
-    if (hazard.stake == Stake::promised_vote) return has_leader && hazard.is_forgotten;
-    return has_leader || hazard.stake == Stake::everything;
+    if (hazard.stake == AtRisk::promised_vote) return has_leader && hazard.is_forgotten;
+    return has_leader || hazard.stake == AtRisk::everything;
 }
 
 }  // namespace whitewater::raft

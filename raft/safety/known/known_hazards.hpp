@@ -42,7 +42,7 @@ class KnownHazards {
     struct Hazard {
         std::string word;  // the `--known` value that excuses them
         Check check{};
-        Stake stake{};
+        AtRisk stake{};
         NodeId server;
         Term term;
         EntryId entry{};            // the main entry of the latest violation

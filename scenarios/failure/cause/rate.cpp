@@ -24,7 +24,7 @@ double share_of(Rate rate) {
 
 // If nothing has changed, the hits of both samples are spread at random over all their runs. This
 // adds up the chances that at least as many as now fall into the second sample.
-bool has_risen(Rate before, Rate now, Rise least) {
+bool has_risen(Rate before, Rate now, RiseThreshold least) {
     if (before.of == 0 || now.of == 0) return false;
     if (share_of(now) <= least.factor * share_of(before)) return false;
     const std::uint64_t hits = before.runs + now.runs;

@@ -12,13 +12,13 @@ struct Rate {
 };
 
 // The thresholds above which a higher failure rate counts as a real increase.
-struct Rise {
+struct RiseThreshold {
     double factor = 1;  // the new rate must exceed the old one by this factor
     double chance = 0;  // the significance level: the p-value must be below it
 };
 
 // Returns true if `now` is significantly higher than `before`, by Fisher's exact test. Returns
 // false if either rate is unknown.
-bool has_risen(Rate before, Rate now, Rise least);
+bool has_risen(Rate before, Rate now, RiseThreshold least);
 
 }  // namespace whitewater::scenarios

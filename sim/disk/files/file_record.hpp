@@ -32,7 +32,7 @@
 namespace whitewater::sim {
 
 // Says what a power loss did to a change that wasn't durable. Traces store these numbers.
-enum class FileFate : std::uint8_t {
+enum class PowerLossEffect : std::uint8_t {
     lost,
     torn,         // a part of the write survived, or only the zeros of a truncation
     zeroed,       // the file has grown, but holds zeros there
@@ -71,7 +71,7 @@ class FileRecord {
     struct Loss {
         Seq event = 0;
         FileChange::Kind kind{};
-        FileFate fate{};
+        PowerLossEffect fate{};
         std::string words;
     };
     // Simulates a power loss, and returns the unsynced changes that didn't survive whole. The crash

@@ -34,11 +34,11 @@ class FileRecord::PowerLoss {
         share_ = Ratio::percent(std::array{0, 50, 50, 90, 100}[pick(5)]);
     }
 
-    FileFate decide(const Pending& pending) {
+    PowerLossEffect decide(const Pending& pending) {
         const bool is_in_journal = ++decided_ <= journal_end_ || pending.is_in_journal;
         if (!pending.is_write()) return is_in_journal ? from_journal(pending) : lose(pending);
         if (record_.inodes_.at(pending.change.file).pages.at(pending.position()).has_failed)
-            return FileFate::sync_failed;
+            return PowerLossEffect::sync_failed;
         return is_in_journal && !record_.is_overwrite(pending) ? extend(pending)
                                                                : overwrite(pending);
     }
@@ -49,31 +49,31 @@ class FileRecord::PowerLoss {
     }
     bool is_written_back() { return chance(draw_.key.with(++draws_), share_); }
 
-    FileFate lose(const Pending& pending) {
-        if (!pending.shrinks) return FileFate::lost;
+    PowerLossEffect lose(const Pending& pending) {
+        if (!pending.shrinks) return PowerLossEffect::lost;
         const std::uint64_t size = pending.change.offset;
         std::uint64_t& shortest = lost_cuts_.try_emplace(pending.change.file, size).first->second;
         shortest = std::min(shortest, size);
-        return pending.block && overwrite(pending) != FileFate::lost ? FileFate::torn
-                                                                     : FileFate::lost;
+        return pending.block && overwrite(pending) != PowerLossEffect::lost ? PowerLossEffect::torn
+                                                                            : PowerLossEffect::lost;
     }
 
-    FileFate from_journal(const Pending& pending) {
+    PowerLossEffect from_journal(const Pending& pending) {
         const bool needs_lost_name =
             pending.needs_all_names ? !lost_names_.is_empty() : lost_names_.includes(pending);
         if (record_.model_ == Model::posix && pending.change.is_of_name() &&
             (needs_lost_name || !is_written_back())) {
             lost_names_.add(pending);
-            return FileFate::posix;
+            return PowerLossEffect::posix;
         }
         record_.save(pending);
-        return FileFate::kept;
+        return PowerLossEffect::kept;
     }
 
     // Decides about a write that makes the file longer, or fills a hole. The journal records a new
     // block only once that is written whole. But ext4 can save the file's new size earlier, which
     // leaves zeros.
-    FileFate extend(const Pending& write) {
+    PowerLossEffect extend(const Pending& write) {
         const FileNumber number = write.change.file;
         const std::uint64_t begin = write.position() * FileTree::block_size;
         const std::uint64_t end = begin + FileTree::block_size;
@@ -81,16 +81,16 @@ class FileRecord::PowerLoss {
             stale_.lower_bound({number, begin}) != stale_.lower_bound({number, end});
         if (!is_stale && is_written_back()) {
             record_.save(write);
-            return FileFate::kept;
+            return PowerLossEffect::kept;
         }
         const FileTree::File& file = *record_.durable_.find(number);
         const bool grows = write.end > file.size && pick(2) == 0;
         if (grows) record_.durable_.resize(number, write.end);
-        const FileFate in_place = overwrite(write);
+        const PowerLossEffect in_place = overwrite(write);
         if (!record_.is_overwrite(write))
             for (std::uint64_t at = begin; at < end; at += draw_.sector_size)
                 stale_.emplace(number, at);
-        return grows && in_place == FileFate::lost ? FileFate::zeroed : in_place;
+        return grows && in_place == PowerLossEffect::lost ? PowerLossEffect::zeroed : in_place;
     }
 
     // Returns true if the write followed a lost truncation that had freed its block. It then went
@@ -102,14 +102,14 @@ class FileRecord::PowerLoss {
 
     // Decides about a write to bytes that the durable file already has. They change in place,
     // sector by sector, without the journal.
-    FileFate overwrite(const Pending& write) {
+    PowerLossEffect overwrite(const Pending& write) {
         const FileNumber number = write.change.file;
         const FileTree::File& file = *record_.durable_.find(number);
         const std::uint64_t end = std::min(write.end, file.size);
         const auto old = file.blocks.find(write.position());
         if (decided_ > data_end_ || write.change.offset >= end || old == file.blocks.end() ||
             has_moved(write))
-            return FileFate::lost;
+            return PowerLossEffect::lost;
         const std::uint64_t sector = draw_.sector_size;
         auto mixed = std::make_shared<FileTree::BlockBytes>(*old->second);
         bool has_new = false;
@@ -124,9 +124,9 @@ class FileRecord::PowerLoss {
             std::copy_n(write.block->data() + begin, sector, mixed->data() + begin);
             has_new = true;
         }
-        if (!has_new) return FileFate::lost;
+        if (!has_new) return PowerLossEffect::lost;
         record_.durable_.put(number, end, std::move(mixed));
-        return has_old ? FileFate::torn : FileFate::kept;
+        return has_old ? PowerLossEffect::torn : PowerLossEffect::kept;
     }
 
     FileRecord& record_;
@@ -155,16 +155,16 @@ std::vector<FileRecord::Loss> FileRecord::lose_power(const CrashDraw& draw) {
     PowerLoss power_loss(*this, draw, all.size());
     std::vector<Loss> losses;
     for (const Pending& each : all) {
-        const FileFate fate = power_loss.decide(each);
+        const PowerLossEffect fate = power_loss.decide(each);
         if (losses.empty() || losses.back().event != each.event)
             losses.push_back({each.event, each.change.kind, fate, each.words});
-        FileFate& of_all = losses.back().fate;  // the blocks of one write
+        PowerLossEffect& of_all = losses.back().fate;  // the blocks of one write
         if (fate == of_all) continue;
-        const bool has_part = fate == FileFate::kept || fate == FileFate::torn ||
-                              of_all == FileFate::kept || of_all == FileFate::torn;
-        of_all = has_part ? FileFate::torn : std::max(fate, of_all);
+        const bool has_part = fate == PowerLossEffect::kept || fate == PowerLossEffect::torn ||
+                              of_all == PowerLossEffect::kept || of_all == PowerLossEffect::torn;
+        of_all = has_part ? PowerLossEffect::torn : std::max(fate, of_all);
     }
-    std::erase_if(losses, [](const Loss& each) { return each.fate == FileFate::kept; });
+    std::erase_if(losses, [](const Loss& each) { return each.fate == PowerLossEffect::kept; });
     inodes_.clear();
     durable_.remove_unreachable();
     cached_ = durable_;

@@ -14,7 +14,7 @@ namespace {
 class FileStoryTest : public ::testing::Test {
   protected:
     using enum FileChange::Kind;
-    using enum sim::FileFate;
+    using enum sim::PowerLossEffect;
 
     FileStoryTest() {
         trace.schema = sim::simulator_schema();
@@ -37,7 +37,7 @@ class FileStoryTest : public ::testing::Test {
     sim::Seq crash(CrashStyle style) {
         return add({.kind = sim::Kind::crash, .label = static_cast<std::uint8_t>(style)});
     }
-    std::string lose(sim::Seq change, sim::FileFate fate = lost) {
+    std::string lose(sim::Seq change, sim::PowerLossEffect fate = lost) {
         add({.kind = sim::Kind::file_lost,
              .label = trace.records[change - 1].label,
              .a = change,
@@ -176,7 +176,7 @@ TEST_F(FileStoryTest, APanicConcernsTheFilesOnlyAfterACrashOrAnError) {
 
 TEST_F(FileStoryTest, SurvivesOddNamesAndADamagedTrace) {
     const sim::Seq change = call(FileChange::Kind{200}, "{a}\x1b");
-    const std::string words = lose(change, sim::FileFate{200}) + shown(change);
+    const std::string words = lose(change, sim::PowerLossEffect{200}) + shown(change);
     add({.kind = sim::Kind::file_lost, .a = 999});
     EXPECT_TRUE(words.starts_with("'{a}"));
     EXPECT_EQ((words + rows()).find('\x1b'), std::string::npos);

@@ -17,7 +17,7 @@ constexpr std::string_view far_above = " in most cases";
 
 // The rise at which advice counts as worse. With about a hundred kinds of advice, at most one
 // search in a hundred reports one by chance.
-constexpr scenarios::Rise rise_of_advice{.factor = 1.3, .chance = 1e-4};
+constexpr scenarios::RiseThreshold rise_of_advice{.factor = 1.3, .chance = 1e-4};
 
 // Returns a hash of the JSON's values. It ignores white space and the order of keys, because git
 // and formatters change those.

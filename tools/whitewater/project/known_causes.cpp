@@ -17,7 +17,7 @@ namespace {
 // A new bug may look just like a known one, and only make it more frequent. So a known cause stops
 // excusing runs once they are this much more frequent than when it was kept. That is tested at each
 // run, so the chance of a false alarm has to be small.
-constexpr scenarios::Rise rise_of_known{.factor = 2.5, .chance = 1e-5};
+constexpr scenarios::RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
 
 }  // namespace
 

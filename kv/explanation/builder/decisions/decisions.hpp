@@ -6,7 +6,7 @@
 
 #include <optional>
 
-#include "kv/explanation/builder/decisions/inquiry.hpp"
+#include "kv/explanation/builder/decisions/trace_queries.hpp"
 
 namespace whitewater::kv::decisions {
 
@@ -15,14 +15,14 @@ using Decision = std::optional<Statement>;
 
 // Returns the first message before the event `before` that contradicts its server's own state, such
 // as a rejection of an append that fits the log.
-Decision wrong_message(const Inquiry& run, Seq before);
+Decision wrong_message(const TraceQueries& run, Seq before);
 
 // Returns something that a server should have done but never did, such as answering a vote request.
 // Finds one only if the run failed because the cluster didn't recover.
-Decision omission(const Inquiry& run);
+Decision omission(const TraceQueries& run);
 
 // Returns the input on which a server panicked or exited, if that ended the run. It blames the
 // message's sender only if that broke a rule, because a panic may come long after the mistake.
-Decision decision_behind_stop(const Inquiry& run);
+Decision decision_behind_stop(const TraceQueries& run);
 
 }  // namespace whitewater::kv::decisions

@@ -11,7 +11,7 @@ namespace {
 // Returns the last fault, repair, crash, start, or step. Returns 0 if a server is still paused or
 // has a bad disk or clock, or if messages are still damaged, because a correct server may then be
 // unable to act.
-Seq last_interference(const Inquiry& run) {
+Seq last_interference(const TraceQueries& run) {
     using enum FaultRow::Course;
     Seq last = 0;
     std::set<std::uint64_t> hindrances;
@@ -36,7 +36,7 @@ Seq last_interference(const Inquiry& run) {
 // Blames a server that keeps getting appends or their replies from a later term, but stays in its
 // own. Vote requests don't count, because a server that hears from a leader may ignore them.
 void find_ignored_term(Stall& stall, NodeId server) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const std::uint64_t later = stall.finally[server].term.value + 1;
     const auto news = gets(server, append_entries)
                           .labeled(append_entries_reply)
@@ -78,7 +78,7 @@ void Stall::blame(const Statement& decision) {
 }
 
 void find_silence(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     if (!stall.repeats(requests) || !stall.lacks(replies)) return;
     const Seq arrival = run.first(requests, stall.since(replies));
     if (arrival == 0 || arrival > stall.middle) return;
@@ -95,7 +95,7 @@ void find_silence(Stall& stall, const EventPattern& requests, const EventPattern
 // Examines only failures of the final recovery check, which waits as long as the Raft's timeouts
 // need. A step such as `await leader within 10ms` may be too short for any Raft, so its failure
 // proves no omission.
-Decision omission(const Inquiry& run) {
+Decision omission(const TraceQueries& run) {
     using enum raft::Evidence;
     if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};
     Stall stall{run, last_interference(run)};

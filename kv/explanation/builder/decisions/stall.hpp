@@ -26,7 +26,7 @@ struct Stall {
     // Records the decision in `found`, unless that has an earlier one, which may be its cause.
     void blame(const Statement& decision);
 
-    const Inquiry& run;
+    const TraceQueries& run;
     Seq calm = 0;                            // the last fault, repair, or step
     Seq middle = 0;                          // the event halfway in time from `calm` to the end
     NodeSet running{};                       // the servers that are up at `middle` and at the end

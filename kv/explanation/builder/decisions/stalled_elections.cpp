@@ -29,7 +29,7 @@ EntryId end_of(const ServerView& view) {
 }
 
 // Returns true if nothing between the two events allowed the candidate to give up its round.
-bool is_undisturbed(const Inquiry& run, const Record& begin, Seq end) {
+bool is_undisturbed(const TraceQueries& run, const Record& begin, Seq end) {
     for (Seq seq = begin.seq + 1; seq < end; ++seq) {
         const Record& event = run[seq];
         if (event.node != begin.node) continue;
@@ -44,7 +44,7 @@ bool is_undisturbed(const Inquiry& run, const Record& begin, Seq end) {
 // Blames a server that gets a majority of votes but never leads, or of pre-votes but never starts
 // the election. A round begins with its own vote, or with its first request for a pre-vote.
 void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const bool is_real = kind == request_vote;
     const EventPattern rounds = is_real ? self_votes(server) : sends(server, pre_vote);
     const EventPattern success = is_real ? wins(server) : self_votes(server);
@@ -93,7 +93,7 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
 // Without a leader, it has no reason to. If the request understates the candidate's log, this
 // blames the candidate.
 void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     if (!stall.repeats(replies.saying(no)) || !stall.lacks(replies.saying(yes))) return;
     const EntryId offered = end_of(stall.halfway[requests.peer]);
     if (offered < end_of(stall.finally[requests.node])) return;
@@ -134,7 +134,7 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
 }
 
 void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const EventPattern requests = sends(candidate, request_vote).with(voter);
     const Seq stood = run.first(self_votes(candidate), stall.since(requests));
     if (stood != 0 && stall.repeats(self_votes(candidate)) && stall.lacks(requests))
@@ -169,7 +169,7 @@ bool can_win(Stall& stall, NodeId server) {
 // Blames a learner that has the best log but never stands. n4 is a learner in its own log, but a
 // voter in n2's shorter one. So n2 needs a vote that n4 must refuse. REQUIRES: no voter can win.
 void find_blocking_learner(Stall& stall, NodeId server) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).saying(no);
     if (stall.members_of(server).voters().contains(server) || !stall.repeats(refusals)) return;
     for (const NodeId rival : stall.running)
@@ -192,7 +192,7 @@ void find_blocking_learner(Stall& stall, NodeId server) {
 
 // Blames a server that hears from no leader, but never starts an election.
 void find_missing_candidate(Stall& stall, NodeId server) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const EventPattern heartbeats = gets(server, append_entries);
     const Seq last = std::max(
         {stall.since(heartbeats), run.last(vote_requests(server)), run.last(self_votes(server))});
@@ -235,7 +235,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
 // Blames the first leader after the last fault if it stepped down wrongly, or stopped sending
 // heartbeats. Call it if leaders keep changing.
 void find_lost_leadership(Stall& stall) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const Record& won = run[run.first(wins(nobody), stall.calm)];
     const Record& lost = run[run.first(does(won.node, TraceKind::role_changed), won.seq)];
     if (lost.seq == 0) return;

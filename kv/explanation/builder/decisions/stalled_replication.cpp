@@ -292,14 +292,14 @@ class FollowerExchange {
     }
 
     Stall& stall_;
-    const Inquiry& run_;
+    const TraceQueries& run_;
     const Record& election_;
     NodeId leader_;
     NodeId follower_;
 };
 
 void find_missing_commit(Stall& stall, const Record& election) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     const ServerView& view = stall.finally[leader];
     const EventPattern own = does(leader, TraceKind::appended).in_term(election.term);
@@ -339,7 +339,7 @@ void find_missing_commit(Stall& stall, const Record& election) {
 // Blames a server that has committed a command, but never applies it. Other entries don't count,
 // because a Raft need not pass them to its state machine.
 void find_missing_apply(Stall& stall, NodeId server) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const ServerView& view = stall.halfway[server];
     const auto commands = does(server, TraceKind::appended).labeled(raft::EntryKind::command);
     const Seq start = run.last(does(server, TraceKind::recovered));

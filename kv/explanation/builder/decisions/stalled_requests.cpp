@@ -12,7 +12,7 @@ enum class Access : std::uint8_t { read, write };
 // Returns the arrival of the first read or write since the server last served one, as `serves`
 // matches it. Returns 0 unless it came before `stall.middle`, and at least three went unserved.
 Seq first_unserved(const Stall& stall, Access access, const EventPattern& serves, Seq after) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     Seq first = 0;
     std::uint64_t count = 0;
     for (Seq seq = after + 1; seq <= run.end(); ++seq) {
@@ -27,7 +27,7 @@ Seq first_unserved(const Stall& stall, Access access, const EventPattern& serves
 }
 
 void find_unserved_client(Stall& stall, const Record& election, Access access) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     // A new leader may put requests off until it has committed an entry.
     const Seq ready =
@@ -88,7 +88,7 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
 }
 
 void find_unfinished_change(Stall& stall, const Record& election) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     const auto changes = does(leader, TraceKind::appended).labeled(raft::EntryKind::configuration);
     const EventPattern switches = does(leader, TraceKind::configured);
@@ -145,7 +145,7 @@ void find_unfinished_change(Stall& stall, const Record& election) {
 }  // namespace
 
 void examine_requests(Stall& stall, const Record& election) {
-    const Inquiry& run = stall.run;
+    const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     // Whatever keeps entries from being committed also holds up requests.
     if (stall.finally[leader].committed < stall.halfway[leader].last) return;

@@ -9,7 +9,7 @@ namespace whitewater::kv::decisions {
 namespace {
 
 // Returns the server's own words, without the time and the exit code that a finding begins with.
-LastWords last_words(const sim::TraceFinding& finding) {
+ExitMessage last_words(const sim::TraceFinding& finding) {
     constexpr std::size_t longest = 160;
     std::string_view text = finding.sentence;
     text = text.substr(0, text.find('\n'));
@@ -23,7 +23,7 @@ LastWords last_words(const sim::TraceFinding& finding) {
 
 // Returns the last event of the server that stopped, or the request that it was about to get.
 // Returns 0 if the trace ends earlier. After a failed start, clients may still boot.
-Seq last_event(const Inquiry& run, const sim::TraceFinding& finding) {
+Seq last_event(const TraceQueries& run, const sim::TraceFinding& finding) {
     const bool is_named = !finding.servers.empty();
     for (Seq seq = finding.event; seq > 0 && run[seq].time == finding.at; --seq) {
         const Record& event = run[seq];
@@ -37,7 +37,7 @@ Seq last_event(const Inquiry& run, const sim::TraceFinding& finding) {
 // index 5 to n2, whose log ends at 3, and n2 panics. If the heartbeat names no previous entry, n2
 // can't check it, so n1 must not exceed what n2 has acknowledged. If n2 has acknowledged entry 5,
 // n1 isn't blamed.
-Decision commit_beyond_log(const Inquiry& run, const Record& arrival) {
+Decision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
     const std::uint64_t commit = run.detail(arrival.seq, TraceDetail::commit);
     if (arrival.a != 0 || commit <= run.index().server(arrival.node, arrival.seq).last.value)
         return {};
@@ -60,7 +60,7 @@ Decision commit_beyond_log(const Inquiry& run, const Record& arrival) {
 }
 
 // Returns the administrator's last request for a transfer or for other members; 0 if there is none.
-Seq last_request(const Inquiry& run, Seq until) {
+Seq last_request(const TraceQueries& run, Seq until) {
     return run.index().previous(nobody, until, [](const Record& each) {
         return has_kind(each, TraceKind::requested) &&
                static_cast<RequestKind>(each.label) < RequestKind::snapshot;
@@ -68,7 +68,7 @@ Seq last_request(const Inquiry& run, Seq until) {
 }
 
 // Adds the rare events that have shaped the server's state, because a panic often goes back to one.
-void add_background(const Inquiry& run, const Record& event, Statement& said) {
+void add_background(const TraceQueries& run, const Record& event, Statement& said) {
     const Seq start = run.last(does(event.node, TraceKind::recovered));
     if (const Seq crash = run.last({Kind::crash, event.node}, start); crash != 0)
         said.add(" At {0.time}, it had restarted with term {0.term} on its disk.",
@@ -83,7 +83,7 @@ void add_background(const Inquiry& run, const Record& event, Statement& said) {
     said.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
 }
 
-Statement failed_start(const Inquiry& run, const Record& boot, const LastWords& words) {
+Statement failed_start(const TraceQueries& run, const Record& boot, const ExitMessage& words) {
     Statement said{boot.seq};
     const Seq crash = run.last({Kind::crash, boot.node}, boot.seq);
     if (crash == 0) {
@@ -102,7 +102,7 @@ Statement failed_start(const Inquiry& run, const Record& boot, const LastWords& 
     return said.in_short("{0.node} failed while it restarted from its disk.");
 }
 
-Decision failed_call(const Inquiry& run, const Record& event, const LastWords& words) {
+Decision failed_call(const TraceQueries& run, const Record& event, const ExitMessage& words) {
     const bool is_input = of_kind(Kind::deliver, Kind::timer_fired, Kind::sync_done)(event);
     // The administrator's calls into a Raft have no events. If the trace ends with an action of the
     // follower n2, the leader n1 may have failed in such a call, so n2 isn't blamed.
@@ -134,7 +134,7 @@ Decision failed_call(const Inquiry& run, const Record& event, const LastWords& w
 
 // Returns true if a fault made the server lose data, or made its disk fail. Then it is right to
 // stop.
-bool had_bad_disk(const Inquiry& run, NodeId server) {
+bool had_bad_disk(const TraceQueries& run, NodeId server) {
     const EventPattern faults{Kind::fault_on};
     for (Seq seq = run.first(faults, 0); seq != 0; seq = run.first(faults, seq))
         if (run.index().begins<Wipe, DiskRestore, DiskRots, DiskFails, DiskFull>(seq) &&
@@ -145,7 +145,7 @@ bool had_bad_disk(const Inquiry& run, NodeId server) {
 
 }  // namespace
 
-Decision decision_behind_stop(const Inquiry& run) {
+Decision decision_behind_stop(const TraceQueries& run) {
     const sim::TraceFinding& finding = *run.index().finding();
     const std::string& name = finding.name;
     if (name != "exit" && name != "failure" && name != "exception" &&
@@ -155,7 +155,7 @@ Decision decision_behind_stop(const Inquiry& run) {
     if (event.seq == 0) return {};
     if (event.kind == Kind::deliver && run.sees({raft::Evidence::log}))
         if (Decision senders = commit_beyond_log(run, event)) return senders;
-    const LastWords words = last_words(finding);
+    const ExitMessage words = last_words(finding);
     if (has_kind(event, TraceKind::requested))
         return Statement{event.seq}
             .add(

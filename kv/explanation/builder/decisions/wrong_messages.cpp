@@ -12,7 +12,7 @@ namespace {
 // Reads a trace in order, and finds messages that contradict their server's own state.
 class MessageReader {
   public:
-    explicit MessageReader(const Inquiry& run) : run_(run) {}
+    explicit MessageReader(const TraceQueries& run) : run_(run) {}
 
     // Returns the wrong decision that the event shows, if any. REQUIRES: it gets all events in
     // order.
@@ -161,7 +161,7 @@ class MessageReader {
                 "another term in its log.");
     }
 
-    const Inquiry& run_;
+    const TraceQueries& run_;
     NodeSet bad_disks_;                          // a server that can't write may reject anything
     std::map<NodeId, std::uint64_t> compacted_;  // the last index of each server's snapshot
     // By follower and leader: how many appends deserve a rejection that hasn't been sent yet.
@@ -170,7 +170,7 @@ class MessageReader {
 
 }  // namespace
 
-Decision wrong_message(const Inquiry& run, Seq before) {
+Decision wrong_message(const TraceQueries& run, Seq before) {
     if (!run.sees({raft::Evidence::log, raft::Evidence::roles})) return {};
     MessageReader reader(run);
     for (Seq seq = 1; seq < before; ++seq)

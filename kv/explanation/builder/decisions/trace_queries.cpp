@@ -1,5 +1,5 @@
 // Finds and counts the events that match a pattern, by scanning the trace.
-#include "kv/explanation/builder/decisions/inquiry.hpp"
+#include "kv/explanation/builder/decisions/trace_queries.hpp"
 
 namespace whitewater::kv::decisions {
 
@@ -15,29 +15,30 @@ EventPattern does(NodeId server, TraceKind kind) {
     return {static_cast<Kind>(kind), server};
 }
 
-Inquiry::Inquiry(const sim::Trace& trace, TraceIndex& index, const raft::Findings& findings)
+TraceQueries::TraceQueries(const sim::Trace& trace, TraceIndex& index,
+                           const raft::Findings& findings)
     : trace_(trace), index_(index), findings_(findings), end_(index.last()) {
     const sim::TraceFinding* finding = index.finding();
     if (finding == nullptr || finding->name != "recovery") return;
     while (end_ > 0 && index.event(end_).time > finding->at) --end_;
 }
 
-Seq Inquiry::first(const EventPattern& pattern, Seq after) const {
+Seq TraceQueries::first(const EventPattern& pattern, Seq after) const {
     for (Seq seq = after + 1; seq <= end(); ++seq)
         if (pattern.matches(trace_, index_.event(seq))) return seq;
     return 0;
 }
 
-Seq Inquiry::last(const EventPattern& pattern, Seq until) const {
+Seq TraceQueries::last(const EventPattern& pattern, Seq until) const {
     while (until > 0 && !pattern.matches(trace_, index_.event(until))) --until;
     return until;
 }
 
-Seq Inquiry::last_of(NodeId server, Seq until) const {
+Seq TraceQueries::last_of(NodeId server, Seq until) const {
     return index_.previous(server, until, [](const Record&) { return true; });
 }
 
-Seq Inquiry::first_majority(const EventPattern& arrivals, Seq after) const {
+Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const {
     const raft::Configuration members = index_.members(after);
     NodeSet heard = NodeSet::of(arrivals.node);
     Seq seq = after;
@@ -50,40 +51,40 @@ Seq Inquiry::first_majority(const EventPattern& arrivals, Seq after) const {
     return counts_majorities && index_.members(seq) == members ? seq : 0;
 }
 
-Seq Inquiry::input_behind(Seq seq) const {
+Seq TraceQueries::input_behind(Seq seq) const {
     const NodeId server = index_.event(seq).node;
     for (; seq != 0 && index_.event(seq).node == server; seq = index_.event(seq).cause)
         if (of_kind(Kind::deliver, Kind::timer_fired, Kind::boot)(index_.event(seq))) return seq;
     return 0;
 }
 
-std::uint64_t Inquiry::detail(Seq seq, TraceDetail key) const {
+std::uint64_t TraceQueries::detail(Seq seq, TraceDetail key) const {
     return index_.details(index_.event(seq).msg).find(key).value_or(0);
 }
 
-Ground Inquiry::cite(Seq seq) const {
+Ground TraceQueries::cite(Seq seq) const {
     const Seq sent = index_.event(seq).msg;
     const sim::Details details = index_.details(sent);
     return CitedEvent{
         index_.claim_about(seq), {details.begin(), details.end()}, std::string(index_.text(sent))};
 }
 
-Ground Inquiry::state(NodeId server, Seq at) const {
+Ground TraceQueries::state(NodeId server, Seq at) const {
     const Seq own = last_of(server, at);
     return knowledge_of(index_, own, own);
 }
 
-Ground Inquiry::never(const EventPattern& pattern, Seq after) const {
+Ground TraceQueries::never(const EventPattern& pattern, Seq after) const {
     return EventCount{pattern, after, end(), index_.event(end()).time - index_.event(after).time};
 }
 
-Ground Inquiry::majority(const EventPattern& arrivals, Seq after, Seq until) const {
+Ground TraceQueries::majority(const EventPattern& arrivals, Seq after, Seq until) const {
     EventCount counted = count(arrivals, after, until);
     counted.is_majority = true;
     return counted;
 }
 
-EventCount Inquiry::count(const EventPattern& pattern, Seq after, Seq until) const {
+EventCount TraceQueries::count(const EventPattern& pattern, Seq after, Seq until) const {
     EventCount counted{pattern, after, until, index_.event(until).time - index_.event(after).time};
     for (Seq seq = first(pattern, after); seq != 0 && seq <= until; seq = first(pattern, seq)) {
         ++counted.count;
@@ -92,7 +93,7 @@ EventCount Inquiry::count(const EventPattern& pattern, Seq after, Seq until) con
     return counted;
 }
 
-Statement Inquiry::occasion_of(Seq seq) const {
+Statement TraceQueries::occasion_of(Seq seq) const {
     const Record& input = index_.event(input_behind(seq));
     if (input.seq == 0 || !is_node(input.node)) return {};
     const char* form = "{0.node} had received {0.message} from {0.peer} at {0.time}. ";
@@ -101,7 +102,7 @@ Statement Inquiry::occasion_of(Seq seq) const {
     return Statement{seq}.add(form, {cite(input.seq)});
 }
 
-Statement Inquiry::on_arrival(Seq arrival) const {
+Statement TraceQueries::on_arrival(Seq arrival) const {
     return Statement{arrival}.add("{0.node}, {1.role}, received {0.message} from {0.peer}.",
                                   {cite(arrival), state(index_.event(arrival).node, arrival)});
 }

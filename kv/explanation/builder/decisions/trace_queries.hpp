@@ -19,10 +19,10 @@ EventPattern gets(NodeId server, MessageKind kind);
 EventPattern does(NodeId server, TraceKind kind);
 
 // Queries on the trace of a failed run, which also build the evidence for a Statement.
-class Inquiry {
+class TraceQueries {
   public:
     // REQUIRES: all arguments outlive this object.
-    Inquiry(const sim::Trace& trace, TraceIndex& index, const raft::Findings& findings);
+    TraceQueries(const sim::Trace& trace, TraceIndex& index, const raft::Findings& findings);
 
     const sim::Trace& trace() const { return trace_; }
     TraceIndex& index() const { return index_; }
