@@ -47,8 +47,7 @@ void find_ignored_term(Stall& stall, NodeId server) {
     if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
     stall.blame(run.on_arrival(arrival)
                     .add(" That message had term {0.term}, but {0.node} never entered that term. A "
-                         "correct server "
-                         "adopts a later term at once, as a follower (§3.3).",
+                         "correct server adopts a later term at once, as a follower (§3.3).",
                          {run.cite(arrival), run.never(adopts, arrival)})
                     .in_short("{0.node} never entered term {0.term}, although {0.peer} had told it "
                               "of that term."));
@@ -85,8 +84,7 @@ void find_silence(Stall& stall, const EventPattern& requests, const EventPattern
     stall.blame(
         run.on_arrival(arrival)
             .add(" Such requests arrived {0.times} in {0.span}: {0.node} received them and never "
-                 "answered. "
-                 "A correct server answers each one, with yes or no.",
+                 "answered. A correct server answers each one, with yes or no.",
                  {run.count(requests, arrival - 1), run.never(replies, arrival)})
             .in_short(
                 "{0.node} never answered {0.message} from {0.peer}, although more kept arriving."));

@@ -74,9 +74,8 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                          {run.cite(begin)});
         }
         said.add(is_real ? " It had the votes of a majority ({0.servers}), but never showed the "
-                           "role of leader "
-                           "in the next {1.span}. A correct candidate waits for the votes, leads "
-                           "once it has a majority, and appends an entry (§3.4)."
+                           "role of leader in the next {1.span}. A correct candidate waits for the "
+                           "votes, leads once it has a majority, and appends an entry (§3.4)."
                          : " It had the pre-votes of a majority ({0.servers}), but never began the "
                            "real election in the next {1.span}. A correct server waits for the "
                            "pre-votes, and with a majority votes for itself in a new term (§9.6).",
@@ -111,21 +110,18 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
         const Ground own_log = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
             told < last_entry(run.index(), requests.peer, sent))
-            return stall.blame(Statement{sent}
-                                   .add("{0.node} sent {0.peer} {0.message}, although its log "
-                                        "{1.log}. A correct candidate "
-                                        "names its last entry (§3.6.1).",
-                                        {run.cite(sent), own_log})
-                                   .in_short("{0.node} asked {0.peer} for a vote, but named an "
-                                             "earlier last entry than its log had."));
+            return stall.blame(
+                Statement{sent}
+                    .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct "
+                         "candidate names its last entry (§3.6.1).",
+                         {run.cite(sent), own_log})
+                    .in_short("{0.node} asked {0.peer} for a vote, but named an earlier last entry "
+                              "than its log had."));
         return stall.blame(
             run.on_arrival(arrival)
                 .add(" It refused, {0.times} in all. But its own log {1.log}, and {2.node}'s "
-                     "{2.log}. "
-                     "Without "
-                     "a leader, a correct voter says yes to a later term and a log as good as its "
-                     "own "
-                     "(§3.6.1).",
+                     "{2.log}. Without a leader, a correct voter says yes to a later term and a "
+                     "log as good as its own (§3.6.1).",
                      {run.count(replies.saying(no), arrival), run.state(requests.node, arrival),
                       own_log})
                 .in_short("{0.node} kept refusing {0.peer} its vote, although nobody led, and "
@@ -140,9 +136,8 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
     if (stood != 0 && stall.repeats(self_votes(candidate)) && stall.lacks(requests))
         stall.blame(
             Statement{stood}
-                .add("{0.node} stood for election in term {0.term}, but never asked "
-                     "{1.peer} for its vote. A "
-                     "correct candidate asks every voter (§3.4).",
+                .add("{0.node} stood for election in term {0.term}, but never asked {1.peer} for "
+                     "its vote. A correct candidate asks every voter (§3.4).",
                      {run.cite(stood), run.never(requests, stood)})
                 .in_short(
                     "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
@@ -178,14 +173,12 @@ void find_blocking_learner(Stall& stall, NodeId server) {
     if (refusal == 0 || refusal > stall.middle) return;
     stall.blame(
         Statement{refusal}
-            .add(
-                "{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and {0.peer}'s "
-                "{2.log}. But {0.node} never asked for votes itself in the next {3.span}. A "
-                "correct server "
-                "stands while others need its log, even if it is no voter in its own configuration "
-                "(§4.2.2).",
-                {run.cite(refusal), run.state(server, refusal),
-                 run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
+            .add("{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and "
+                 "{0.peer}'s {2.log}. But {0.node} never asked for votes itself in the next "
+                 "{3.span}. A correct server stands while others need its log, even if it is no "
+                 "voter in its own configuration (§4.2.2).",
+                 {run.cite(refusal), run.state(server, refusal),
+                  run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
             .in_short("{0.node} kept refusing its vote, but never stood itself, although no voter "
                       "could win without it."));
 }
@@ -219,8 +212,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
     Statement said{last};
     said.add(
             "From here on, {0.node} heard from no leader for {1.span}. It ended as {0.role}, and "
-            "never "
-            "asked for a vote.",
+            "never asked for a vote.",
             {run.state(server, run.end()), run.never(heartbeats, last),
              run.never(vote_requests(server), last), run.never(self_votes(server), last)})
         .in_short(
@@ -261,16 +253,14 @@ void find_lost_leadership(Stall& stall) {
         said.add(
                 ", and stepped down in that term, although it had heard from a majority "
                 "({1.servers}) in the last {1.span}. A correct leader stays while a majority "
-                "answers "
-                "(§6.2).",
+                "answers (§6.2).",
                 {run.cite(lost.seq), run.majority(acks, recently, lost.seq)})
             .in_short("{0.node} stepped down as leader, although a majority still answered it.");
     } else if (sent.count == 0 &&
                stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
         said.add(
                 ", but sent no heartbeat in the {0.span} before it lost that role. A correct "
-                "leader "
-                "sends heartbeats more often than followers time out (§3.4).",
+                "leader sends heartbeats more often than followers time out (§3.4).",
                 {sent, run.cite(lost.seq)})
             .in_short("{0.node} stopped sending heartbeats while it led, and then lost that role.");
     } else {

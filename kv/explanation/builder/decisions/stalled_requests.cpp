@@ -59,8 +59,8 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
             run.first(does(leader, TraceKind::applied).reaching(run[proposed].a), proposed);
         if (applied == 0) return;
         said.add(
-            " It appended it as entry {0.index} and applied that, but never returned the "
-            "result. A correct leader answers when it has applied the entry (Figure 3.1).",
+            " It appended it as entry {0.index} and applied that, but never returned the result. A "
+            "correct leader answers when it has applied the entry (Figure 3.1).",
             {run.cite(proposed), run.cite(applied), unserved});
     } else if (traits_in(run.trace()).has_own_state) {
         said.add(
@@ -70,13 +70,12 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     } else if (access == Access::write) {
         said.add(
             " It never appended the write to its log in the next {0.span}. A correct leader "
-            "appends "
-            "a client's write, and replicates it (§3.5).",
+            "appends a client's write, and replicates it (§3.5).",
             {run.never(proposes, arrival)});
     } else {
         said.add(
-            " It still heard from a majority ({0.servers}), but never served the read "
-            "in the next {1.span}.",
+            " It still heard from a majority ({0.servers}), but never served the read in the next "
+            "{1.span}.",
             {run.majority(acks, arrival, confirmed), unserved});
         // A refusal may have a good reason that the trace lacks, such as a pending barrier.
         if (refusal == 0)
@@ -102,12 +101,9 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     if (unused != 0 && commit > used && commit < stall.middle)
         return stall.blame(Statement{commit}
                                .add("After the request {0.text}, the leader {1.node} committed "
-                                    "entry {1.index}, a change "
-                                    "of "
-                                    "members. But its configuration stayed the same for {2.span}. "
-                                    "A correct server uses "
-                                    "the "
-                                    "new one when it applies the entry, at the latest (§4.1).",
+                                    "entry {1.index}, a change of members. But its configuration "
+                                    "stayed the same for {2.span}. A correct server uses the new "
+                                    "one when it applies the entry, at the latest (§4.1).",
                                     {run.cite(asked), run.cite(unused), run.never(switches, commit),
                                      run.cite(commit)})
                                .in_short("The leader {1.node} committed a change of members, but "
@@ -115,15 +111,13 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     const Seq due = std::max({used, change, election.seq});
     if (due > stall.middle || stall.halfway[leader].committed.value < run[change].a) return;
     if (used != 0 && stall.members_of(leader).is_joint())
-        return stall.blame(
-            Statement{due}
-                .add("The leader {0.node} used the joint configuration {0.text}, but appended no "
-                     "other in "
-                     "the "
-                     "next {1.span}. A correct leader leaves it once it is committed (§4.3).",
-                     {run.cite(used), run.never(changes, due)})
-                .in_short("The leader {0.node} never left its joint configuration, although that "
-                          "was committed."));
+        return stall.blame(Statement{due}
+                               .add("The leader {0.node} used the joint configuration {0.text}, "
+                                    "but appended no other in the next {1.span}. A correct leader "
+                                    "leaves it once it is committed (§4.3).",
+                                    {run.cite(used), run.never(changes, due)})
+                               .in_short("The leader {0.node} never left its joint configuration, "
+                                         "although that was committed."));
     const auto kind = static_cast<RequestKind>(run[asked].label);
     const bool is_only = run.first(does(nobody, TraceKind::requested), 0) == asked;
     if (kind == RequestKind::transfer || kind >= RequestKind::snapshot) return;
@@ -133,10 +127,9 @@ void find_unfinished_change(Stall& stall, const Record& election) {
         if (stall.finally[member].last < stall.halfway[leader].last) return;
     const Seq idle = std::max(due, asked);
     stall.blame(Statement{idle}
-                    .add("The administrator had asked for {0.text}. {1.node}, {1.role}, "
-                         "appended no change of members "
-                         "in the next {2.span}. A correct leader begins one when all earlier "
-                         "ones are committed (§4.1).",
+                    .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended "
+                         "no change of members in the next {2.span}. A correct leader begins one "
+                         "when all earlier ones are committed (§4.1).",
                          {run.cite(asked), run.state(leader, idle), run.never(changes, idle)})
                     .in_short("The leader {1.node} never began the change {0.text}, although all "
                               "earlier ones were committed."));

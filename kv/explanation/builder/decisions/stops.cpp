@@ -47,11 +47,9 @@ Decision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
     return Statement{arrival.msg}
         .add(
             "{0.node}, {1.role}, sent {0.peer} {0.message}, although {0.peer} had not acknowledged "
-            "entry "
-            "{2.index} in that term. {0.peer}'s log {3.log}, and it stopped on that message. If a "
-            "heartbeat names no previous entry, a correct leader limits its commit index to what "
-            "that "
-            "follower has acknowledged.",
+            "entry {2.index} in that term. {0.peer}'s log {3.log}, and it stopped on that message. "
+            "If a heartbeat names no previous entry, a correct leader limits its commit index to "
+            "what that follower has acknowledged.",
             {run.cite(arrival.msg), run.state(arrival.peer, arrival.msg), had,
              run.state(arrival.node, arrival.seq)})
         .in_short(
@@ -94,8 +92,8 @@ Statement failed_start(const TraceQueries& run, const Record& boot, const ExitMe
         return said.in_short("{0.node} failed during its first start.");
     }
     said.add(
-        "{0.node} stopped while it restarted from its disk, with {1.words}. Before its crash, "
-        "its log {2.log}.",
+        "{0.node} stopped while it restarted from its disk, with {1.words}. Before its crash, its "
+        "log {2.log}.",
         {run.cite(boot.seq), words, run.state(boot.node, crash - 1)});
     if (const Seq taken = run.last(does(boot.node, TraceKind::snapshot_taken), crash); taken != 0)
         said.add(" It had taken a snapshot up to entry {0.index}.", {run.cite(taken)});

@@ -134,8 +134,7 @@ class MessageReader {
         return run_.on_arrival(arrival)
             .add(
                 " It answered with {0.message}. A correct voter grants a vote only in the term of "
-                "the "
-                "request (§3.4).",
+                "the request (§3.4).",
                 {run_.cite(vote.seq)})
             .in_short(
                 "{0.node} granted {0.peer} a vote in a term for which {0.peer} had not asked.");
@@ -153,8 +152,7 @@ class MessageReader {
         return Statement{sent.seq}
             .add(
                 "{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}. A "
-                "correct "
-                "leader names the term that the preceding entry has in its log (§3.5).",
+                "correct leader names the term that the preceding entry has in its log (§3.5).",
                 {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
             .in_short(
                 "The leader {0.node} sent {0.peer} {0.message}, although the preceding entry has "
