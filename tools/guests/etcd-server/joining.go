@@ -19,8 +19,8 @@ import (
 	"whitewater/ww"
 )
 
-// patience is how long we wait for another member. etcd's first start waits as long.
-const patience = time.Second
+// peerTimeout is how long we wait for another member. etcd's first start waits as long.
+const peerTimeout = time.Second
 
 // A new member gives up if it reaches no other, or one that knows other members than it was told.
 var failedToJoin = regexp.MustCompile(`^(cannot fetch cluster info|error validating peerURLs|` +
@@ -54,7 +54,7 @@ func startOrJoin(m *whole.Machine) (*embed.Etcd, error) {
 // awaitPredecessor lets the founders start in turn. Each asks all others whether it has been a
 // member before, and answers nobody meanwhile. So five that start together wait for four seconds.
 func awaitPredecessor(m *whole.Machine) {
-	for began := time.Now(); m.ID > 1 && time.Since(began) < patience; {
+	for began := time.Now(); m.ID > 1 && time.Since(began) < peerTimeout; {
 		if _, err := askForMembers(whole.Host(m.ID - 1)); err == nil {
 			return
 		}
@@ -75,7 +75,7 @@ func awaitCaller(id uint64) string {
 }
 
 func askForMembers(host string) ([]ww.Member, error) {
-	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
+	client := http.Client{Timeout: peerTimeout, Transport: &http.Transport{DisableKeepAlives: true}}
 	response, err := client.Get(fmt.Sprintf("http://%v:%d/members", host, peerPort))
 	if err != nil {
 		return nil, err

@@ -26,11 +26,12 @@ import (
 )
 
 // Stalls hit the server and these packages. One within raft would let Status see half of a step.
-var stalled = []string{"go.etcd.io/etcd/pkg", "go.etcd.io/etcd/client/pkg", "go.etcd.io/bbolt"}
+var stalledPackages = []string{"go.etcd.io/etcd/pkg", "go.etcd.io/etcd/client/pkg",
+	"go.etcd.io/bbolt"}
 
 func main() {
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
-	whole.Main(sim.Adapter{Library: etcdserver.NewServer, Packages: stalled, Raft: ww.Raft{
+	whole.Main(sim.Adapter{Library: etcdserver.NewServer, Packages: stalledPackages, Raft: ww.Raft{
 		Name:    "etcd",
 		Version: ww.VersionOf("go.etcd.io/etcd/server/v3"),
 		Supports: ww.SupportsReads | ww.SupportsFollowerReads | ww.SupportsPreVote |
@@ -62,7 +63,7 @@ type server struct {
 	lifetime  context.Context // of all calls
 	endCalls  context.CancelFunc
 
-	newest int64 // the highest revision in any answer so far
+	highestRevision int64 // the highest revision in any answer so far
 }
 
 func start(m *whole.Machine) *server {

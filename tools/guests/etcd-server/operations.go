@@ -37,12 +37,12 @@ type operation struct {
 	revision int64 // the latest one that this server had applied at the beginning
 }
 
-// ownKeys begins the keys that operations write. No client of a scenario can name them.
-const ownKeys = "own key "
+// ownKeyPrefix begins the keys that operations write. No client of a scenario can name them.
+const ownKeyPrefix = "own key "
 
 func (s *server) Operate(name string, random uint64) {
 	s.attempt(name, func(ctx context.Context) error {
-		local, err := s.admin.Get(ctx, ownKeys, clientv3.WithSerializable())
+		local, err := s.admin.Get(ctx, ownKeyPrefix, clientv3.WithSerializable())
 		if err != nil {
 			return err
 		}
@@ -83,7 +83,7 @@ func (o *operation) compact() error {
 
 // reclaim frees the space of a key: it deletes the key, and then the history that still has it.
 func (o *operation) reclaim() error {
-	const key = ownKeys + "to reclaim"
+	const key = ownKeyPrefix + "to reclaim"
 	if _, err := o.do(o.ctx, put(key, "unwanted")); err != nil {
 		return err
 	}
@@ -137,7 +137,7 @@ func (o *operation) readPast() error {
 func (o *operation) transact() error {
 	var steps []clientv3.Op
 	for _, number := range o.random.Perm(3) {
-		key := fmt.Sprint(ownKeys, number)
+		key := fmt.Sprint(ownKeyPrefix, number)
 		write := put(key, fmt.Sprint(o.random.IntN(1e6)))
 		if o.random.IntN(3) == 0 {
 			write = remove(key)
@@ -145,7 +145,7 @@ func (o *operation) transact() error {
 		steps = append(steps, write, clientv3.OpGet(key))
 	}
 	if o.random.IntN(4) == 0 {
-		steps = []clientv3.Op{remove(ownKeys, clientv3.WithPrefix())}
+		steps = []clientv3.Op{remove(ownKeyPrefix, clientv3.WithPrefix())}
 	}
 	_, err := o.do(o.ctx, clientv3.OpTxn(nil, steps, nil))
 	return err

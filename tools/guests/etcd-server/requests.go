@@ -94,7 +94,7 @@ func (s *server) appendTo(ctx context.Context, key, suffix string) error {
 
 // do performs a linearizable operation, and observes all that its response tells.
 func (s *server) do(ctx context.Context, op clientv3.Op) (clientv3.OpResponse, error) {
-	kv, earlier := s.kv, s.newest
+	kv, earlier := s.kv, s.highestRevision
 	if *s.isLearner { // its port refuses nearly everything
 		kv = s.admin
 	}
@@ -107,7 +107,7 @@ func (s *server) do(ctx context.Context, op clientv3.Op) (clientv3.OpResponse, e
 		s.Fail(fmt.Sprintf("broken promise: the revision went back from %d to %d",
 			earlier, revision))
 	}
-	s.newest = max(s.newest, revision)
+	s.highestRevision = max(s.highestRevision, revision)
 	return response, nil
 }
 

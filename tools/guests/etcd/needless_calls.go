@@ -10,7 +10,7 @@ import (
 )
 
 // stranger is never a member.
-const stranger = maxID + 1
+const nonMember = maxID + 1
 
 // callNeedlessly follows some of Whitewater's requests, so an idle cluster stays idle.
 func (s *server) callNeedlessly() {
@@ -20,7 +20,7 @@ func (s *server) callNeedlessly() {
 	}
 	id := s.status.Members[random.IntN(len(s.status.Members))].ID
 	if id == s.id {
-		id = stranger
+		id = nonMember
 	}
 	isLeader := *s.inner.state == raft.StateLeader
 	switch random.IntN(8) {
@@ -66,7 +66,7 @@ func (s *server) expectNoEffect(name string, call func()) {
 // stepMisdirected passes on a local message from the network, and the response of a stranger.
 func (s *server) stepMisdirected() {
 	for _, kind := range []pb.MessageType{pb.MsgHup, pb.MsgAppResp} {
-		m := &pb.Message{Type: set(kind), From: set[uint64](stranger), Term: set(s.disk.term + 1)}
+		m := &pb.Message{Type: set(kind), From: set[uint64](nonMember), Term: set(s.disk.term + 1)}
 		s.expectNoEffect("Step", func() { s.node.Step(field(m)) })
 	}
 }
@@ -78,7 +78,7 @@ func (s *server) needlessChange(id uint64, random *rand.Rand) pb.ConfChangeI {
 		return &pb.ConfChangeV2{}
 	case choice == 1:
 		return confChange(pb.ConfChangeAddNode, raft.None) // so etcd cancels a change
-	case id == stranger:
+	case id == nonMember:
 		return confChange(pb.ConfChangeRemoveNode, id)
 	case s.voterField(id) == 0:
 		return confChange(pb.ConfChangeAddLearnerNode, id)

@@ -56,11 +56,11 @@ func (s *server) checkInvalidChanges() {
 	}
 	before := changer.Tracker.ConfState()
 	if len(before.VotersOutgoing) > 0 {
-		refuses(changer.EnterJoint(true, changeOf(pb.ConfChangeAddNode, stranger).Changes...))
-		refuses(changer.Simple(changeOf(pb.ConfChangeAddNode, stranger).Changes...))
+		refuses(changer.EnterJoint(true, changeOf(pb.ConfChangeAddNode, nonMember).Changes...))
+		refuses(changer.Simple(changeOf(pb.ConfChangeAddNode, nonMember).Changes...))
 	} else {
 		refuses(changer.LeaveJoint())
-		refuses(changer.Simple(changeOf(pb.ConfChangeAddNode, stranger, stranger+1).Changes...))
+		refuses(changer.Simple(changeOf(pb.ConfChangeAddNode, nonMember, nonMember+1).Changes...))
 		removals := changeOf(pb.ConfChangeRemoveNode, before.Voters...)
 		refuses(changer.EnterJoint(true, removals.Changes...))
 	}

@@ -30,17 +30,17 @@ var errReset = errors.New("connection reset by peer")
 const (
 	isRequest = iota
 	isReply
-	asksForNews // about a call without a reply. While that is being handled, nothing answers
+	asksForStatus // about a call without a reply. While that is being handled, nothing answers
 	lacksRequest
 	hasReplied
 	lacksReply
 )
 
 var purposeTexts = [...]string{
-	asksForNews:  "TCP: has the request arrived?",
-	lacksRequest: "TCP: the request is missing",
-	hasReplied:   "TCP: the reply has left",
-	lacksReply:   "TCP: the reply is missing",
+	asksForStatus: "TCP: has the request arrived?",
+	lacksRequest:  "TCP: the request is missing",
+	hasReplied:    "TCP: the reply has left",
+	lacksReply:    "TCP: the reply is missing",
 }
 
 // callID has the server at the other end, and the caller's incarnation and count of calls.
@@ -85,7 +85,7 @@ type connections struct {
 
 	calls        uint64
 	open         []*call
-	isTending    bool
+	isPolling    bool
 	replies      map[callID]*sentMessage // for each request that has arrived; nil: none is kept
 	replied      []callID                // those whose replies are kept, the oldest first
 	incarnations map[uint64]uint64       // of the other servers, as far as they are known
@@ -115,8 +115,8 @@ func (c *connections) begin(to uint64, request ww.Message) *call {
 	}
 	c.open = append(c.open, begun)
 	begun.request = c.send(isRequest, begun.id, request)
-	if !c.isTending {
-		c.isTending = true
+	if !c.isPolling {
+		c.isPolling = true
 		go c.tend()
 	}
 	return begun
@@ -146,11 +146,11 @@ func (c *connections) tend() {
 			} else if !now.Before(k.nextAsk) {
 				k.pause *= 2
 				k.nextAsk = now.Add(k.pause)
-				c.tell(asksForNews, k.id)
+				c.tell(asksForStatus, k.id)
 			}
 		}
 	}
-	c.isTending = false
+	c.isPolling = false
 }
 
 func (c *connections) send(purpose uint64, id callID, message ww.Message) sentMessage {
@@ -191,7 +191,7 @@ func (c *connections) receive(from uint64, message ww.Message) {
 		if k := c.find(id); k != nil {
 			c.end(k, message.Data, nil)
 		}
-	case asksForNews:
+	case asksForStatus:
 		if reply, hasArrived := c.replies[id]; !hasArrived {
 			c.tell(lacksRequest, id)
 		} else if reply != nil {

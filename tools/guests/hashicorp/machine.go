@@ -55,7 +55,7 @@ func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
 }
 
 // image is what the state machine writes into a snapshot.
-type image struct {
+type savedState struct {
 	Index uint64
 	State []byte
 }
@@ -65,7 +65,7 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	if err != nil {
 		return err
 	}
-	var restored image
+	var restored savedState
 	sim.DecodeFromLibrary(data, &restored)
 	m.applied = restored.Index
 	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
@@ -108,7 +108,7 @@ func (states statesByIndex) Persist(sink raft.SnapshotSink) error {
 	if !ok {
 		return fmt.Errorf("there is no state for index %d", index)
 	}
-	_, err := sink.Write(sim.Encode(image{index, state}))
+	_, err := sink.Write(sim.Encode(savedState{index, state}))
 	return err
 }
 

@@ -19,9 +19,9 @@ import (
 )
 
 func main() {
-	if len(misfits) > 0 {
+	if len(fieldErrors) > 0 {
 		fmt.Fprintf(os.Stderr, "in hashicorp/raft %s, %s; adapt version.go\n",
-			version, strings.Join(misfits, ", and "))
+			version, strings.Join(fieldErrors, ", and "))
 		os.Exit(2)
 	}
 	debug.SetGCPercent(400) // the library allocates for each message, and keeps little

@@ -14,7 +14,7 @@ import (
 )
 
 // stranger is never a member.
-var stranger = serverOf(ww.Member{ID: 64, Voter: 1})
+var nonMember = serverOf(ww.Member{ID: 64, Voter: 1})
 
 // callNeedlessly names the present members in each change, so none takes effect on later ones.
 func (s *server) callNeedlessly() {
@@ -37,12 +37,12 @@ func (s *server) callNeedlessly() {
 	case choice == 2 && (!leads || isOnlyVoter):
 		s.transferToAnybody()
 	case choice == 3:
-		s.transferTo(stranger)
+		s.transferTo(nonMember)
 	case choice == 4:
-		refuses(func() raft.Future { return s.raft.RemoveServer(stranger.ID, math.MaxUint64, 0) })
+		refuses(func() raft.Future { return s.raft.RemoveServer(nonMember.ID, math.MaxUint64, 0) })
 	case choice == 5:
 		taken := member.Address
-		refuses(func() raft.Future { return s.raft.AddVoter(stranger.ID, taken, index, 0) })
+		refuses(func() raft.Future { return s.raft.AddVoter(nonMember.ID, taken, index, 0) })
 	case choice == 6 && isOnlyVoter:
 		self := raft.ServerID(nameOf(s.ID))
 		refuses(func() raft.Future { return s.raft.DemoteVoter(self, index, 0) })

@@ -12,12 +12,12 @@ import (
 
 // No timeout could tell a broken promise from a slow disk or a paused process. So the adapter looks
 // regularly, and counts only the looks at which the library has nothing to do.
-const lookEvery, mostIdleLooks = 400 * time.Millisecond, 4
+const pollInterval, mostIdlePolls = 400 * time.Millisecond, 4
 
 type promises struct {
-	areChecked bool
-	calls      []*openCall
-	wrongLooks map[string]int // in a row, by reason
+	areChecked  bool
+	calls       []*openCall
+	failedPolls map[string]int // in a row, by reason
 
 	// The latest notifications.
 	byLeaderCh, byNotifyCh bool
@@ -26,7 +26,7 @@ type promises struct {
 
 type openCall struct {
 	name      string
-	idleLooks int
+	idlePolls int
 }
 
 // require ends the run unless the promise is kept. The reason becomes the finding's ID.
@@ -48,7 +48,7 @@ func (s *server) await(name string, call func() raft.Future) error {
 
 func (s *server) checkPromises() {
 	p := &s.promises
-	p.areChecked, p.wrongLooks = true, map[string]int{}
+	p.areChecked, p.failedPolls = true, map[string]int{}
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, s.observe))
 	go func() {
 		for p.byLeaderCh = range s.raft.LeaderCh() {
@@ -58,7 +58,7 @@ func (s *server) checkPromises() {
 	go func() {
 		for s.raft.State() != raft.Shutdown {
 			applied := s.machine.applied
-			time.Sleep(lookEvery)
+			time.Sleep(pollInterval)
 			if s.answersAtOnce() {
 				s.checkNotifications()
 				s.checkCalls(s.machine.isWaiting || s.machine.applied != applied)
@@ -72,7 +72,7 @@ func (s *server) checkPromises() {
 func (s *server) observe(o *raft.Observation) bool {
 	if state, ok := o.Data.(raft.RaftState); ok {
 		s.promises.observedState = state
-		s.require(state != raft.Candidate || s.hasVote(s.ID) || s.traffic.ordersToStand > 0,
+		s.require(state != raft.Candidate || s.hasVote(s.ID) || s.traffic.openTimeoutNows > 0,
 			"a server without a vote stands for election")
 	}
 	return false
@@ -102,11 +102,11 @@ func (s *server) checkNotifications() {
 
 // requireSoon allows for a change that is under way.
 func (s *server) requireSoon(isKept bool, reason string) {
-	looks := s.promises.wrongLooks
-	if looks[reason]++; isKept {
-		looks[reason] = 0
+	polls := s.promises.failedPolls
+	if polls[reason]++; isKept {
+		polls[reason] = 0
 	}
-	s.require(looks[reason] < mostIdleLooks, reason)
+	s.require(polls[reason] < mostIdlePolls, reason)
 }
 
 // checkCalls waits for the state machine, which answers the calls whose entries are committed.
@@ -115,7 +115,7 @@ func (s *server) checkCalls(isApplying bool) {
 		return
 	}
 	for _, open := range s.promises.calls {
-		open.idleLooks++
-		s.require(open.idleLooks < mostIdleLooks, open.name+" does not return")
+		open.idlePolls++
+		s.require(open.idlePolls < mostIdlePolls, open.name+" does not return")
 	}
 }

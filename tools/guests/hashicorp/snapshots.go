@@ -35,7 +35,7 @@ type snapshot struct {
 func newSnapshotStore(n *sim.Node, faults *storeErrors) *snapshotStore {
 	s := &snapshotStore{node: n, faults: faults, saved: n.Snapshot.Index}
 	if n.Snapshot.Index != 0 {
-		found := &snapshot{data: sim.Encode(image{n.Snapshot.Index, n.Snapshot.State})}
+		found := &snapshot{data: sim.Encode(savedState{n.Snapshot.Index, n.Snapshot.State})}
 		sim.Decode(n.Snapshot.Metadata, &found.SnapshotMeta)
 		s.all = append(s.all, found)
 	}
@@ -111,7 +111,7 @@ func (k *snapshot) Close() error {
 }
 
 func (k *snapshot) describe() ww.Snapshot {
-	var written image
+	var written savedState
 	sim.DecodeFromLibrary(k.data, &written)
 	return ww.Snapshot{Index: k.Index, Term: k.Term,
 		State: written.State, Metadata: sim.Encode(k.SnapshotMeta)}

@@ -10,11 +10,11 @@ import (
 )
 
 type traffic struct {
-	ordersToStand int // TimeoutNow requests that are being handled
-	contacts      int // requests that are being handled, and may count for LastContact
-	lastContact   time.Time
-	successors    map[raft.ServerID]bool // that some call of a transfer has allowed
-	misaddressed  map[raft.ServerID]int  // heartbeats in a row
+	openTimeoutNows int // TimeoutNow requests that are being handled
+	contacts        int // requests that are being handled, and may count for LastContact
+	lastContact     time.Time
+	successors      map[raft.ServerID]bool // that some call of a transfer has allowed
+	misaddressed    map[raft.ServerID]int  // heartbeats in a row
 }
 
 func newTraffic() traffic {
@@ -33,8 +33,8 @@ func (s *server) checkHandling(request any) (end func()) {
 		t.contacts++
 		return func() { t.contacts--; t.noteContact() }
 	case *raft.TimeoutNowRequest:
-		t.ordersToStand++
-		return func() { t.ordersToStand-- }
+		t.openTimeoutNows++
+		return func() { t.openTimeoutNows-- }
 	}
 	return func() {
 		claimed := s.raft.LastContact()

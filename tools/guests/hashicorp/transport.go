@@ -13,16 +13,16 @@ import (
 )
 
 type transport struct {
-	node        *sim.Node
-	server      *server
-	address     []byte
-	connections *connections
-	requests    chan raft.RPC
-	spare       chan raft.RPCResponse // of an earlier request, or nil
-	heartbeat   func(raft.RPC)        // nil: heartbeats are requests like all others
-	pipelines   uint64                // that it has opened
-	inboxes     map[pipelineID]*inbox
-	preVoteTerm uint64 // the last one for which it has asked
+	node           *sim.Node
+	server         *server
+	address        []byte
+	connections    *connections
+	requests       chan raft.RPC
+	spareResponses chan raft.RPCResponse // of an earlier request, or nil
+	heartbeat      func(raft.RPC)        // nil: heartbeats are requests like all others
+	pipelines      uint64                // that it has opened
+	inboxes        map[pipelineID]*inbox
+	preVoteTerm    uint64 // the last one for which it has asked
 }
 
 func newTransport(s *server) *transport {
@@ -112,8 +112,8 @@ func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
 	if t.server.promises.areChecked {
 		defer t.server.checkHandling(rpc.Command)()
 	}
-	responses := t.spare
-	t.spare = nil
+	responses := t.spareResponses
+	t.spareResponses = nil
 	if responses == nil {
 		responses = make(chan raft.RPCResponse, 1)
 	}
@@ -124,6 +124,6 @@ func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
 		t.requests <- rpc
 	}
 	response := <-responses
-	t.spare = responses
+	t.spareResponses = responses
 	return encodeReply(rpc.Command, response), true
 }

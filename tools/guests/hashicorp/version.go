@@ -27,12 +27,12 @@ var (
 )
 
 // misfits says which of them are missing, or have another type.
-var misfits []string
+var fieldErrors []string
 
 func private[T any](path string) func(*raft.Raft) *T {
 	field, err := sim.FindField[raft.Raft, T](path)
 	if err != nil {
-		misfits = append(misfits, err.Error())
+		fieldErrors = append(fieldErrors, err.Error())
 	}
 	return field
 }

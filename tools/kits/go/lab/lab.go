@@ -80,9 +80,9 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 	adapter := sim.Adapter{Raft: raft, Library: Make,
 		FixedElectionTimeout: solution.ElectionTimeout}
 	sim.Main(adapter, func(n *sim.Node) *server {
-		s, persister, applyCh := &server{Node: n, offers: make(chan image)}, new(P), make(chan M)
+		s, persister, applyCh := &server{Node: n, offers: make(chan labSnapshot)}, new(P), make(chan M)
 		s.disk = any(persister).(*Persister).load(s)
-		s.applied = imageOf(s.disk.snapshot).position
+		s.applied = decodeSnapshot(s.disk.snapshot).position
 		peers := make([]*E, len(n.Members))
 		for i := range peers {
 			peers[i] = new(E)
@@ -90,7 +90,7 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 		}
 		go serve(s, applyCh)
 		made := any(Make(peers, int(n.ID)-1, persister, applyCh))
-		s.raft, s.status = made.(raftOfLab), func() Status { return solution.Status(made.(R)) }
+		s.raft, s.status = made.(solutionRaft), func() Status { return solution.Status(made.(R)) }
 		s.disk.checkRecovery()
 		return s
 	})

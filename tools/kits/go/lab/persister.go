@@ -17,11 +17,11 @@ type Persister struct {
 	state, snapshot []byte
 
 	server *server
-	saved  contents
+	saved  diskContents
 }
 
 // contents are what Whitewater's disk holds.
-type contents struct {
+type diskContents struct {
 	term, votedFor uint64
 	snapshotIndex  uint64
 	entries        []ww.Entry // after the snapshot
@@ -36,11 +36,11 @@ func (p *Persister) load(s *server) *Persister {
 		p.state = append(p.state, s.Keys[strconv.Itoa(i)]...)
 	}
 	if s.Snapshot.Index != 0 {
-		restored := image{State: s.Snapshot.State}
+		restored := labSnapshot{State: s.Snapshot.State}
 		sim.Decode(s.Snapshot.Metadata, &restored.position)
 		p.snapshot = sim.Encode(restored)
 	}
-	p.server, p.saved = s, contents{s.Term, s.VotedFor, s.Snapshot.Index, s.Entries, p.state}
+	p.server, p.saved = s, diskContents{s.Term, s.VotedFor, s.Snapshot.Index, s.Entries, p.state}
 	return p
 }
 
@@ -80,7 +80,7 @@ func (p *Persister) checkRecovery() {
 }
 
 func (p *Persister) flush() {
-	snapshot, status := imageOf(p.snapshot), p.server.status()
+	snapshot, status := decodeSnapshot(p.snapshot), p.server.status()
 	if status.Log.length > 0 && status.Log.entry(0).Term == 0 {
 		p.server.Crashed(ww.Crash{Frames: []string{"whitewater.panic"}, // the adapter's mistake
 			Message: "Status.Log begins with a dummy of term 0; leave it out, as in rf.log[1:]"})
@@ -93,7 +93,7 @@ func (p *Persister) flush() {
 }
 
 // update makes the contents equal to the status, and returns the save that does so on the disk.
-func (c *contents) update(status Status, snapshot image, state []byte) (ww.Save, bool) {
+func (c *diskContents) update(status Status, snapshot labSnapshot, state []byte) (ww.Save, bool) {
 	save := ww.Save{Term: uint64(status.Term), VotedFor: status.vote(),
 		Keys: changedBlocks(c.state, state)}
 	if snapshot.Index != c.snapshotIndex {
@@ -113,23 +113,23 @@ func (c *contents) update(status Status, snapshot image, state []byte) (ww.Save,
 	}
 	hasChanged := save.Term != c.term || save.VotedFor != c.votedFor || save.FirstIndex != 0 ||
 		len(save.Keys) > 0
-	*c = contents{save.Term, save.VotedFor, snapshot.Index,
+	*c = diskContents{save.Term, save.VotedFor, snapshot.Index,
 		append(c.entries[:same], save.Entries...), state}
 	return save, hasChanged
 }
 
 // at returns an entry of term 0 if the log lacks the index.
-func (c *contents) at(index uint64) ww.Entry {
+func (c *diskContents) at(index uint64) ww.Entry {
 	if offset := index - c.snapshotIndex - 1; offset < uint64(len(c.entries)) {
 		return c.entries[offset]
 	}
 	return ww.Entry{}
 }
 
-func (c *contents) isNoop(index uint64) bool { return c.at(index).Kind == ww.Noop }
+func (c *diskContents) isNoop(index uint64) bool { return c.at(index).Kind == ww.Noop }
 
 // holds tells if a heartbeat confirms an entry. Some solutions accept one without checking the log.
-func (c *contents) holds(index, term uint64) bool {
+func (c *diskContents) holds(index, term uint64) bool {
 	return index <= c.snapshotIndex || c.at(index).Term == term
 }
 

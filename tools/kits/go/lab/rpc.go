@@ -21,14 +21,14 @@ type End struct {
 func (e *End) connect(s *server, to uint64) { e.server, e.to = s, to }
 
 // A late reply must be able to arrive in a later term, as it can in the course.
-const patience = 4 // election timeouts
+const callTimeout = 4 // election timeouts
 
 // Call calls a method such as "Raft.RequestVote" on the peer, and returns false if no reply came.
 func (e *End) Call(method string, arguments, reply any) bool {
 	method = method[strings.LastIndex(method, ".")+1:]
 	request, _ := e.server.describeRequest(method, fieldsOf(arguments))
 	request.Data = append(codec.LikeGob.Encode(method), codec.LikeGob.Encode(arguments)...)
-	timeout := patience * e.server.ElectionTimeoutMin
+	timeout := callTimeout * e.server.ElectionTimeoutMin
 	answer, err := e.server.Call(context.Background(), e.to, request, timeout)
 	if err == nil {
 		codec.LikeGob.Decode(answer.Data, reply)
@@ -59,7 +59,7 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 // fields are those of a request, a reply, an entry, or an ApplyMsg.
 type fields struct {
 	reflect.Value
-	lacks []string // all that was asked for in vain
+	missing []string // all that was asked for in vain
 }
 
 func fieldsOf(message any) *fields {
@@ -89,7 +89,7 @@ func (f *fields) required(name string) reflect.Value {
 func (f *fields) ofKind(name string, kind reflect.Kind) reflect.Value {
 	field := f.named(name)
 	if field.Kind() != kind {
-		f.lacks = append(f.lacks, fmt.Sprint("the ", kind, " ", name))
+		f.missing = append(f.missing, fmt.Sprint("the ", kind, " ", name))
 	}
 	return field
 }
@@ -99,7 +99,7 @@ func (f *fields) number(name string) uint64 {
 	if field := f.named(name); field.CanUint() {
 		return field.Uint()
 	} else if !field.CanInt() {
-		f.lacks = append(f.lacks, "the integer "+name)
+		f.missing = append(f.missing, "the integer "+name)
 	} else if field.Int() > 0 {
 		return uint64(field.Int())
 	}
@@ -115,9 +115,9 @@ func (f *fields) answer(name string) ww.Answer {
 
 // warnOf ends with the type, because a summary has one warning for each remedy.
 func (s *server) warnOf(f *fields) {
-	if len(f.lacks) > 0 && f.IsValid() {
+	if len(f.missing) > 0 && f.IsValid() {
 		s.AddWarning(fmt.Sprintf("checks are lost, because a message lacks %s; for %v, use the "+
-			"names of the Raft paper and the course", strings.Join(f.lacks, " and "), f.Type()))
+			"names of the Raft paper and the course", strings.Join(f.missing, " and "), f.Type()))
 	}
 }
 
@@ -135,10 +135,10 @@ func (s *server) describeRequest(method string, f *fields) (m ww.Message, isClea
 		m.Kind, m.Index = ww.InstallSnapshot, f.number("LastIncludedIndex")
 	case strings.HasPrefix(method, "AppendEntr"):
 		m.Kind, m.CommitIndex = ww.AppendEntries, f.number("LeaderCommit")
-		lacked := len(f.lacks)
+		lacked := len(f.missing)
 		prevIndex, prevTerm := f.number("PrevLogIndex"), f.number("PrevLogTerm")
 		entries := f.ofKind("Entries", reflect.Slice)
-		if len(f.lacks) > lacked {
+		if len(f.missing) > lacked {
 			return m, false
 		}
 		m.PrevIndex, m.PrevTerm = prevIndex, prevTerm
@@ -149,7 +149,7 @@ func (s *server) describeRequest(method string, f *fields) (m ww.Message, isClea
 			s.warnOf(last)
 		}
 	default:
-		f.lacks = append(f.lacks, "a known method in place of "+method)
+		f.missing = append(f.missing, "a known method in place of "+method)
 	}
 	return m, m.Term != 0
 }

@@ -9,13 +9,13 @@ import (
 	"whitewater/ww"
 )
 
-type raftOfLab interface {
+type solutionRaft interface {
 	Start(command any) (index, term int, isLeader bool)
 	Snapshot(index int, snapshot []byte)
 }
 
 // image is the snapshot that the service gives to its Raft.
-type image struct {
+type labSnapshot struct {
 	position
 	State []byte
 }
@@ -28,11 +28,11 @@ type position struct {
 
 type server struct {
 	*sim.Node
-	raft    raftOfLab
+	raft    solutionRaft
 	status  func() Status // nil until Make has returned
 	disk    *Persister
 	applied position
-	offers  chan image // from Whitewater
+	offers  chan labSnapshot // from Whitewater
 }
 
 func (s *server) Propose(command []byte) (isRefused bool) {
@@ -41,13 +41,13 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 }
 
 func (s *server) Compact(index uint64, state []byte) {
-	s.offers <- image{position{Index: index}, state}
+	s.offers <- labSnapshot{position{Index: index}, state}
 }
 
 // serve reads no ApplyMsg while it calls Snapshot, like the service of the course's tests. It reads
 // none while its state machine is slow, either.
 func serve[M any](s *server, messages chan M) {
-	for offer := (image{}); ; {
+	for offer := (labSnapshot{}); ; {
 		select {
 		case message := <-messages:
 			s.AwaitStateMachine()
@@ -57,7 +57,7 @@ func serve[M any](s *server, messages chan M) {
 		if s.canSnapshotAt(offer.Index) {
 			offer.CommandIndex = s.applied.CommandIndex - (s.applied.Index - offer.Index)
 			s.raft.Snapshot(int(offer.CommandIndex), sim.Encode(offer))
-			offer = image{}
+			offer = labSnapshot{}
 		}
 	}
 }
@@ -111,7 +111,7 @@ func (s *server) install(term, index int, snapshot []byte) {
 	if ok && !older.CondInstallSnapshot(term, index, snapshot) || index == 0 && len(snapshot) == 0 {
 		return
 	}
-	restored := imageOf(snapshot)
+	restored := decodeSnapshot(snapshot)
 	if restored.CommandIndex != uint64(index) {
 		s.Fail(fmt.Sprintf("it applied a snapshot up to index %d as one up to %d",
 			restored.CommandIndex, index))
@@ -121,7 +121,7 @@ func (s *server) install(term, index int, snapshot []byte) {
 	}
 }
 
-func imageOf(snapshot []byte) (decoded image) {
+func decodeSnapshot(snapshot []byte) (decoded labSnapshot) {
 	if len(snapshot) > 0 {
 		sim.DecodeFromLibrary(snapshot, &decoded)
 	}

@@ -61,7 +61,7 @@ func (n *Node) Begin(to uint64, request ww.Message) *Pending {
 // Await is the second half of Call. Call it at most once.
 func (p *Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message, error) {
 	if p.isOpen() {
-		p.node.watch(p, timeout)
+		p.node.setDeadline(p, timeout)
 	}
 	if canceled := ctx.Done(); canceled == nil {
 		<-p.ended // much cheaper than a select
@@ -80,7 +80,7 @@ func (p *Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message,
 func (p *Pending) isOpen() bool { return p.data == nil && p.err == nil }
 
 // watch takes the place of a timer, which is slow to make and to stop.
-func (n *Node) watch(p *Pending, timeout time.Duration) {
+func (n *Node) setDeadline(p *Pending, timeout time.Duration) {
 	if timeout <= 0 {
 		n.end(p, ErrTimeout)
 		return

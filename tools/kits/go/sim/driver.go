@@ -32,7 +32,7 @@ func boot(n *Node, start func() anyServer) *driver {
 		if n.library.isWhole {
 			n.network, _ = server.(network)
 		} else if n.HasFiles() && !n.hasRecovered {
-			n.misused("the adapter's start returns without Recover; say there what the store holds")
+			n.abortRun("the adapter's start returns without Recover; say there what the store holds")
 		}
 		n.server = server
 		close(n.started)

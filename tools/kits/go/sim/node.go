@@ -46,7 +46,7 @@ func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout ti
 		term:        from.Term, votedFor: from.VotedFor}
 	n.world = newWorld(from.Seed, n.interrupt)
 	if code.isWhole {
-		n.sites = &siteStalls{lastVisit: map[site]*int64{}}
+		n.sites = &siteStalls{lastVisit: map[callSite]*int64{}}
 	}
 	if from.Folder != "" {
 		n.openDisk()
@@ -90,7 +90,7 @@ func (n *Node) SaveAtOnce(save ww.Save) { n.write(save, 0) }
 
 func (n *Node) write(save ww.Save, id uint64) {
 	if n.HasFiles() {
-		n.misused("the adapter calls Save in a run with files; use Persist if HasFiles() is true")
+		n.abortRun("the adapter calls Save in a run with files; use Persist if HasFiles() is true")
 	}
 	if save.Term != 0 {
 		n.term, n.votedFor = save.Term, save.VotedFor

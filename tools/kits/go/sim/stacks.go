@@ -11,7 +11,7 @@ import (
 )
 
 // waiters are goroutines with the same state and stack.
-type waiters struct {
+type goroutineGroup struct {
 	state  string
 	places []string
 	count  int
@@ -19,12 +19,12 @@ type waiters struct {
 }
 
 // isSuspect returns true for a wait that an idle server doesn't have.
-func (w *waiters) isSuspect() bool {
+func (w *goroutineGroup) isSuspect() bool {
 	return !strings.HasPrefix(w.state, "select") && !strings.HasPrefix(w.state, "chan receive") &&
 		w.state != "sleep" && w.state != "sync.Cond.Wait"
 }
 
-func (w *waiters) describe(waited time.Duration) string {
+func (w *goroutineGroup) describe(waited time.Duration) string {
 	who, places := "1 goroutine", w.places
 	if w.count > 1 {
 		who = fmt.Sprint(w.count, " goroutines")
@@ -46,8 +46,8 @@ func (d *driver) Stacks() string {
 	// Only events tell the time. So if no timer is due soon, any wait may have been long.
 	nextTick := d.clock.epoch + int64(d.clock.toWorld(d.status.NextTick))
 	knowsTime := d.status.NextTick != 0 && time.Duration(nextTick-d.now) <= 2*d.ElectionTimeoutMax
-	groups := map[string]*waiters{}
-	var all []*waiters
+	groups := map[string]*goroutineGroup{}
+	var all []*goroutineGroup
 	d.world.Visit(func(state string, since int64, stack []uintptr) {
 		places := placesOf(stack)
 		if knowsTime && time.Duration(d.now-since) <= d.ElectionTimeoutMax || len(places) == 0 {
@@ -55,7 +55,7 @@ func (d *driver) Stacks() string {
 		}
 		key := fmt.Sprint(state, places)
 		if groups[key] == nil {
-			groups[key] = &waiters{strings.TrimSuffix(state, " (durable)"), places, 0, since}
+			groups[key] = &goroutineGroup{strings.TrimSuffix(state, " (durable)"), places, 0, since}
 			all = append(all, groups[key])
 		}
 		if groups[key].count++; since < groups[key].since {

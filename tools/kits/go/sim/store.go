@@ -33,7 +33,7 @@ func (n *Node) HasFiles() bool { return n.disk != nil }
 func (n *Node) Recover(read func() (ww.Save, error)) {
 	n.requireFiles("Recover")
 	if n.hasRecovered {
-		n.misused("the adapter calls Recover twice; call it once, in start")
+		n.abortRun("the adapter calls Recover twice; call it once, in start")
 	}
 	n.disk.IsFaultless = true
 	all, err := read()
@@ -54,7 +54,7 @@ func (n *Node) Recover(read func() (ww.Save, error)) {
 func (n *Node) Persist(change ww.Save, write func() error) error {
 	n.requireFiles("Persist")
 	if !n.hasRecovered {
-		n.misused("the adapter calls Persist before Recover; first say what the store holds")
+		n.abortRun("the adapter calls Persist before Recover; first say what the store holds")
 	}
 	term, votedFor := n.term, n.votedFor
 	if change.Term != 0 {
@@ -97,13 +97,13 @@ func (n *Node) Halt(reason error) {
 
 func (n *Node) requireFiles(method string) {
 	if !n.HasFiles() {
-		n.misused("the adapter calls " + method + " in a run without files; " +
+		n.abortRun("the adapter calls " + method + " in a run without files; " +
 			"declare ww.SupportsFiles, and use Save unless HasFiles() is true")
 	}
 }
 
 // misused ends the run because of a mistake in the adapter, so the library gets no blame.
-func (n *Node) misused(sentence string) {
+func (n *Node) abortRun(sentence string) {
 	n.harness.Unobservable(sentence)
 	n.endProcess()
 }

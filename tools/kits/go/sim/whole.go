@@ -32,14 +32,14 @@ const (
 
 // A site is a place with its nearest callers. etcd takes one lock, in one helper, for each put and
 // for each compaction, so the place alone doesn't say what is rare.
-type site [4]uintptr
+type callSite [4]uintptr
 
 // siteStalls stand in for failpoints. With one chance for each visit, nearly all stalls would hit
 // the locks of heartbeats, and a lock that a compaction takes once would get none. So the chance is
 // for each site and period, however often the server comes by.
 type siteStalls struct {
-	lastVisit map[site]*int64 // on the world's clock
-	stack     [32]uintptr     // room for return addresses
+	lastVisit map[callSite]*int64 // on the world's clock
+	stack     [32]uintptr         // room for return addresses
 }
 
 // interruptWhole may stall or yield before a lock or a channel in the server's code.
@@ -60,15 +60,15 @@ func (n *Node) mayStall() {
 	if n.StallPPM == 0 {
 		return
 	}
-	if here, ok := n.currentSite(); ok && n.draw(1e6*1e3) < n.StallPPM*n.rarityOf(here) {
+	if here, ok := n.currentSite(); ok && n.draw(1e6*1e3) < n.StallPPM*n.stallWeightOf(here) {
 		// Half of the stalls aren't shortened, so that they can outlast a periodic flush.
 		duration := n.draw(uint64(n.LongestStall)) >> (n.draw(2) * n.draw(8))
 		n.stall(time.Duration(duration)+1, here[0])
 	}
 }
 
-// rarityOf returns the thousandths of a period that have passed since the last visit, up to 1,000.
-func (n *Node) rarityOf(here site) uint64 {
+// stallWeightOf returns the thousandths of a period that have passed since the last visit, up to 1,000.
+func (n *Node) stallWeightOf(here callSite) uint64 {
 	period := 2 * int64(n.ElectionTimeoutMin)
 	last := n.sites.lastVisit[here]
 	if last == nil {
@@ -83,7 +83,7 @@ func (n *Node) rarityOf(here site) uint64 {
 }
 
 // currentSite begins at the innermost place in the server's code.
-func (n *Node) currentSite() (here site, ok bool) {
+func (n *Node) currentSite() (here callSite, ok bool) {
 	stack := n.sites.stack[:n.world.Callers(n.sites.stack[:])]
 	for i, pc := range stack {
 		if n.library.has(pc) {

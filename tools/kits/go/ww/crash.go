@@ -31,16 +31,16 @@ func CrashOf(value any) Crash {
 			crash.Frames = nil // the frames above it only handle the panic
 		}
 	}
-	if isKits(crash.Frames) {
+	if beganInKit(crash.Frames) {
 		crash.Frames = append([]string{"whitewater.panic"}, crash.Frames...)
 	}
 	return crash
 }
 
-// isKits returns true if a panic began in the kit, or in the part of Go's runtime that it called.
+// beganInKit returns true if a panic began in the kit, or in a part of Go's runtime that it called.
 // But the codec only notices a bug of n1's library if that cuts its snapshot short, passes labrpc a
 // reply that is no pointer, or refuses in UnmarshalBinary what its own MarshalBinary has written.
-func isKits(frames []string) (hasKit bool) {
+func beganInKit(frames []string) (hasKit bool) {
 	for _, frame := range frames {
 		if frame == "whitewater/sim.DecodeFromLibrary" || frame == "whitewater/lab.(*End).Call" ||
 			strings.Contains(frame, ".forMarshaler.") {

@@ -17,7 +17,7 @@ func TestAPanicIsTheKitsOnlyIfItBeginsThere(t *testing.T) {
 		"whitewatery.org/raft.step whitewater/sim.(*Node).handle":                 false,
 		"runtime.goPanicIndex runtime.goexit":                                     false,
 	} {
-		if isKits(strings.Fields(stack)) != expected {
+		if beganInKit(strings.Fields(stack)) != expected {
 			t.Errorf("expected %v for %s", expected, stack)
 		}
 	}

@@ -18,7 +18,7 @@ type mailbox struct {
 }
 
 // offered is nil if the program was started in the usual way.
-var offered = findMailbox()
+var sharedMailbox = findMailbox()
 
 func findMailbox() *mailbox {
 	const variable = "WHITEWATER_MAILBOX_1"

@@ -25,8 +25,8 @@ type transport interface {
 }
 
 func connect() transport {
-	if offered != nil {
-		return &sharedMemory{mailbox: offered}
+	if sharedMailbox != nil {
+		return &sharedMemory{mailbox: sharedMailbox}
 	}
 	return openPipe()
 }

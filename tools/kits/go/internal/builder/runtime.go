@@ -42,15 +42,15 @@ func (b *Build) changeRuntime() error {
 
 // applyHooks names all hooks that don't fit, so that one attempt shows the work for a new Go.
 func (b *Build) applyHooks() error {
-	var misfits []string
+	var failures []string
 	for _, each := range hooks {
 		if err := b.files.apply(b.toolchain.source(), each); err != nil {
-			misfits = append(misfits, err.Error())
+			failures = append(failures, err.Error())
 		}
 	}
-	if len(misfits) > 0 {
+	if len(failures) > 0 {
 		return fmt.Errorf("these hooks don't fit its source:\n%s",
-			Indent(strings.Join(misfits, "\n")))
+			Indent(strings.Join(failures, "\n")))
 	}
 	for _, each := range hooksForSpeed {
 		_ = b.files.apply(b.toolchain.source(), each)

@@ -37,7 +37,7 @@ func (c *Codec) Encode(value any) []byte {
 	if !v.IsValid() {
 		panic(fmt.Sprintf("sim.Encode: the message is a nil %T", value))
 	}
-	return c.coderOf(v.Type()).encode(make([]byte, 0, 64), addressOf(v), trail{})
+	return c.coderOf(v.Type()).encode(make([]byte, 0, 64), addressOf(v), cycleCheck{})
 }
 
 // Decode sets the value that target points to, and returns the bytes that follow.
@@ -64,7 +64,7 @@ func addressOf(v reflect.Value) unsafe.Pointer {
 }
 
 type (
-	encoder func(out []byte, value unsafe.Pointer, path trail) []byte
+	encoder func(out []byte, value unsafe.Pointer, path cycleCheck) []byte
 	decoder func(in []byte, value unsafe.Pointer) (rest []byte)
 )
 
@@ -124,7 +124,7 @@ func (c *Codec) choose(self *coder) (encoder, decoder) {
 
 // forZeroOnly is for a type whose other values mean nothing to another server.
 func forZeroOnly(self *coder, place string) (encoder, decoder) {
-	encode := func(out []byte, value unsafe.Pointer, _ trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 		if !self.at(value).IsZero() {
 			panic(fmt.Sprintf("sim.Encode: %s can't hold a %v", place, self.of))
 		}

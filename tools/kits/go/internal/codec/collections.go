@@ -10,7 +10,7 @@ import (
 	"unsafe"
 )
 
-func (c *coder) encodeEach(out []byte, first unsafe.Pointer, count int, path trail) []byte {
+func (c *coder) encodeEach(out []byte, first unsafe.Pointer, count int, path cycleCheck) []byte {
 	for i, size := 0, int(c.of.Size()); i < count; i++ {
 		out = c.encode(out, unsafe.Add(first, i*size), path)
 	}
@@ -26,7 +26,7 @@ func (c *coder) decodeEach(in []byte, first unsafe.Pointer, count int) []byte {
 
 func (c *Codec) forArray(t reflect.Type) (encoder, decoder) {
 	element, count := c.coderOf(t.Elem()), t.Len()
-	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		return element.encodeEach(out, value, count, path)
 	}
 	decode := func(in []byte, value unsafe.Pointer) []byte {
@@ -44,7 +44,7 @@ type slice struct {
 func (c *Codec) forSlice(self *coder) (encoder, decoder) {
 	element := c.coderOf(self.of.Elem())
 	holdsBytes := element.of.Kind() == reflect.Uint8
-	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		s := (*slice)(value)
 		if s.first == nil || s.length == 0 && c == LikeGob {
 			return append(out, 0)
@@ -76,7 +76,7 @@ func (c *Codec) forSlice(self *coder) (encoder, decoder) {
 
 func (c *Codec) forMap(self *coder) (encoder, decoder) {
 	keys, elements := c.coderOf(self.of.Key()), c.coderOf(self.of.Elem())
-	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		m := self.at(value)
 		if m.IsNil() {
 			return append(out, 0)

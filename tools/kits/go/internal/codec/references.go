@@ -11,7 +11,7 @@ import (
 // A trail finds a cycle without allocating, by Brent's method. On the way down from the message, it
 // remembers reference 1, then 2, 4, 8, and so on. Once that one lies in the cycle, and the next is
 // more than a round away, it comes up again.
-type trail struct {
+type cycleCheck struct {
 	depth int
 	mark  reference
 }
@@ -24,7 +24,7 @@ type reference struct {
 	length int
 }
 
-func (t trail) enter(self *coder, target unsafe.Pointer, length int) trail {
+func (t cycleCheck) enter(self *coder, target unsafe.Pointer, length int) cycleCheck {
 	here := reference{self, target, length}
 	if here == t.mark {
 		panic(fmt.Sprintf("sim.Encode: a message can't hold a %v that contains itself", self.of))
@@ -38,7 +38,7 @@ func (t trail) enter(self *coder, target unsafe.Pointer, length int) trail {
 
 func (c *Codec) forPointer(self *coder) (encoder, decoder) {
 	element := c.coderOf(self.of.Elem())
-	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		target := *(*unsafe.Pointer)(value)
 		if target == nil {
 			return append(out, 0)
@@ -62,7 +62,7 @@ func (c *Codec) forPointer(self *coder) (encoder, decoder) {
 const nameOfNil = "\x00"
 
 func (c *Codec) forInterface(self *coder) (encoder, decoder) {
-	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		content := self.at(value).Elem()
 		if !content.IsValid() {
 			return appendText(out, nameOfNil)

@@ -45,7 +45,7 @@ func readText(in []byte) (text, rest []byte) {
 	return split(in, size)
 }
 
-func encodeString(out []byte, value unsafe.Pointer, _ trail) []byte {
+func encodeString(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 	return appendText(out, *(*string)(value))
 }
 
@@ -76,7 +76,7 @@ type bits interface {
 	uint8 | uint16 | uint32 | uint64
 }
 
-func encodeBits[T bits](out []byte, value unsafe.Pointer, _ trail) []byte {
+func encodeBits[T bits](out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 	return binary.AppendUvarint(out, uint64(*(*T)(value)))
 }
 
@@ -86,7 +86,7 @@ func decodeBits[T bits](in []byte, value unsafe.Pointer) []byte {
 	return in
 }
 
-func encodeSigned(out []byte, value unsafe.Pointer, _ trail) []byte {
+func encodeSigned(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 	return binary.AppendVarint(out, *(*int64)(value))
 }
 

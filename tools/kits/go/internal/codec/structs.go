@@ -38,7 +38,7 @@ func (c *Codec) forFields(t reflect.Type) (encoder, decoder) {
 			fields = append(fields, field{c.coderOfField(t, each), each.Offset})
 		}
 	}
-	encode := func(out []byte, value unsafe.Pointer, path trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		for _, each := range fields {
 			out = each.encode(out, unsafe.Add(value, each.offset), path)
 		}
@@ -97,7 +97,7 @@ func marshalsItself(t reflect.Type) bool {
 }
 
 func forMarshaler(t reflect.Type) (encoder, decoder) {
-	encode := func(out []byte, value unsafe.Pointer, _ trail) []byte {
+	encode := func(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 		data, err := reflect.NewAt(t, value).Interface().(marshaler).MarshalBinary()
 		if err != nil {
 			panic(fmt.Sprintf("sim.Encode: %v: %v", t, err))
@@ -123,7 +123,7 @@ const (
 
 // encodeTime is faster than MarshalBinary, which matters because each entry of hashicorp's log has
 // a time. Both leave out the monotonic clock, which means nothing on another machine.
-func encodeTime(out []byte, value unsafe.Pointer, _ trail) []byte {
+func encodeTime(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 	t := (*time.Time)(value)
 	out = binary.AppendVarint(out, t.Unix())
 	out = binary.AppendVarint(out, int64(t.Nanosecond()))

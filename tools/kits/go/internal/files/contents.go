@@ -71,11 +71,11 @@ func (d *Disk) faultsOfRead() ww.DiskFaults {
 	if d.IsFaultless {
 		return 0
 	}
-	if faults&ww.ReadFailsOnce != 0 && d.sparedReads < faults.ReadsBeforeFailure() {
-		d.sparedReads++
+	if faults&ww.ReadFailsOnce != 0 && d.readsBeforeFault < faults.ReadsBeforeFailure() {
+		d.readsBeforeFault++
 		return ww.ReadsFail
 	}
-	d.sparedReads = 0
+	d.readsBeforeFault = 0
 	return ww.ReadsFail | ww.ReadFailsOnce
 }
 
@@ -159,7 +159,7 @@ func (d *Disk) truncate(file *openFile, size int64) errno {
 	return d.resize(file.node, size)
 }
 
-func (d *Disk) truncatePath(c Call, at place) (uintptr, errno) {
+func (d *Disk) truncatePath(c Call, at resolvedPath) (uintptr, errno) {
 	descriptor, err := d.openAt(at, syscall.O_WRONLY)
 	if err == 0 {
 		err = d.resize(at.node, c.offset(1))

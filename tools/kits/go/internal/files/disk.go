@@ -49,8 +49,8 @@ type Disk struct {
 	lastSync        uint64          // its ID
 	denied          map[string]bool // the files outside that have got a warning
 
-	hasFilledUp bool // a write has been short since the disk is full
-	sparedReads int  // since a failing read was announced
+	hasFilledUp      bool // a write has been short since the disk is full
+	readsBeforeFault int  // since a failing read was announced
 }
 
 // Open takes over the folder that Whitewater has built for a start.

@@ -30,10 +30,10 @@ var forbidden = map[uintptr]string{
 	sysCloseRange: "close_range",
 }
 
-type effect int
+type pathEffect int
 
 const (
-	reads effect = iota
+	reads pathEffect = iota
 	changes
 	opens // its flags tell
 )
@@ -42,8 +42,8 @@ const (
 type pathCall struct {
 	name   string
 	path   int // the argument; unless it is 0, a relative path begins at the descriptor before it
-	effect effect
-	handle func(*Disk, Call, place) (uintptr, errno) // nil: it is refused
+	effect pathEffect
+	handle func(*Disk, Call, resolvedPath) (uintptr, errno) // nil: it is refused
 }
 
 var pathCalls = map[uintptr]pathCall{
@@ -77,8 +77,8 @@ var pathCalls = map[uintptr]pathCall{
 var exists = answers(0)
 
 // answers returns a handler that has the same result for each file that exists.
-func answers(err errno) func(*Disk, Call, place) (uintptr, errno) {
-	return func(_ *Disk, _ Call, at place) (uintptr, errno) {
+func answers(err errno) func(*Disk, Call, resolvedPath) (uintptr, errno) {
+	return func(_ *Disk, _ Call, at resolvedPath) (uintptr, errno) {
 		if at.node == nil {
 			return 0, syscall.ENOENT
 		}

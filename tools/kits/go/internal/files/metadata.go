@@ -31,7 +31,7 @@ func (n *inode) stat(out *syscall.Stat_t) {
 // setCount is for a field whose width depends on the processor.
 func setCount[T uint32 | uint64](field *T, count int) { *field = T(count) }
 
-func (d *Disk) statPath(c Call, at place) (uintptr, errno) {
+func (d *Disk) statPath(c Call, at resolvedPath) (uintptr, errno) {
 	if at.node == nil {
 		return 0, syscall.ENOENT
 	}
@@ -49,7 +49,7 @@ func (d *Disk) statDisk(out *syscall.Statfs_t) {
 	}
 }
 
-func (d *Disk) statDiskAt(c Call, at place) (uintptr, errno) {
+func (d *Disk) statDiskAt(c Call, at resolvedPath) (uintptr, errno) {
 	if at.node == nil {
 		return 0, syscall.ENOENT
 	}

@@ -8,14 +8,14 @@ import (
 	"whitewater/ww"
 )
 
-func (d *Disk) open(c Call, at place) (uintptr, errno) {
+func (d *Disk) open(c Call, at resolvedPath) (uintptr, errno) {
 	if at.folder == nil && c.text(1) == "" {
 		return 0, syscall.ENOENT
 	}
 	return d.openAt(at, c.integer(2))
 }
 
-func (d *Disk) openAt(at place, flags int) (uintptr, errno) {
+func (d *Disk) openAt(at resolvedPath, flags int) (uintptr, errno) {
 	const exclusive = syscall.O_CREAT | syscall.O_EXCL
 	node, err := at.node, errno(0)
 	switch {
@@ -48,7 +48,7 @@ func (d *Disk) openAt(at place, flags int) (uintptr, errno) {
 	return descriptor, err
 }
 
-func (d *Disk) makeFolder(_ Call, at place) (uintptr, errno) {
+func (d *Disk) makeFolder(_ Call, at resolvedPath) (uintptr, errno) {
 	if at.node != nil {
 		return 0, syscall.EEXIST
 	}
@@ -56,7 +56,7 @@ func (d *Disk) makeFolder(_ Call, at place) (uintptr, errno) {
 	return 0, err
 }
 
-func (d *Disk) create(at place, kind ww.FileChangeKind) (node *inode, err errno) {
+func (d *Disk) create(at resolvedPath, kind ww.FileChangeKind) (node *inode, err errno) {
 	change := ww.FileChange{Kind: kind, File: d.nextFile, Folder: at.folder.number, Name: at.name}
 	if d.fails(change, ww.DiskIsFull) {
 		return nil, syscall.ENOSPC
@@ -84,7 +84,7 @@ func createFile(path string) error {
 	return syscall.Close(descriptor)
 }
 
-func (d *Disk) unlink(c Call, at place) (_ uintptr, err errno) {
+func (d *Disk) unlink(c Call, at resolvedPath) (_ uintptr, err errno) {
 	switch {
 	case at.node == nil:
 		err = syscall.ENOENT
@@ -105,7 +105,7 @@ func (d *Disk) unlink(c Call, at place) (_ uintptr, err errno) {
 }
 
 // target returns the second place of a rename or a link.
-func (d *Disk) target(c *Call, from place, call string) (place, errno) {
+func (d *Disk) target(c *Call, from resolvedPath, call string) (resolvedPath, errno) {
 	to, err := d.resolve(c, 3)
 	switch {
 	case err != 0:
@@ -121,7 +121,7 @@ func (d *Disk) target(c *Call, from place, call string) (place, errno) {
 	return to, err
 }
 
-func (d *Disk) rename(c Call, from place) (uintptr, errno) {
+func (d *Disk) rename(c Call, from resolvedPath) (uintptr, errno) {
 	const noReplace = 1 // RENAME_NOREPLACE
 	flags := 0
 	if c.Number == sysRenameat2 {
@@ -147,7 +147,7 @@ func (d *Disk) rename(c Call, from place) (uintptr, errno) {
 	return 0, err
 }
 
-func (d *Disk) link(c Call, from place) (uintptr, errno) {
+func (d *Disk) link(c Call, from resolvedPath) (uintptr, errno) {
 	if from.node == nil {
 		return 0, syscall.ENOENT
 	}

@@ -48,16 +48,16 @@ func (n *inode) path() string {
 }
 
 // A place is where a path leads. All fields are empty if that is outside of the disk.
-type place struct {
+type resolvedPath struct {
 	node        *inode // nil if nothing has that name
 	folder      *inode // nil if the path ends in no name, but in the root, ".", or ".."
 	name        string
 	endsInSlash bool
 }
 
-func (p place) isOutside() bool { return p.node == nil && p.folder == nil }
+func (p resolvedPath) isOutside() bool { return p.node == nil && p.folder == nil }
 
-func (p place) path() string {
+func (p resolvedPath) path() string {
 	if p.folder == nil {
 		return p.node.path()
 	}
@@ -66,7 +66,7 @@ func (p place) path() string {
 
 // resolve follows the path in argument i. If that passes through the disk and leaves it, as in
 // "/whitewater-disk/../etc", it changes the argument into one that the kernel can follow.
-func (d *Disk) resolve(c *Call, i int) (at place, err errno) {
+func (d *Disk) resolve(c *Call, i int) (at resolvedPath, err errno) {
 	name := c.text(i)
 	if file := d.fileOf(uintptr(c.folderOf(i))); file != nil && !path.IsAbs(name) {
 		at.node = file.node
@@ -95,18 +95,18 @@ func (d *Disk) resolve(c *Call, i int) (at place, err errno) {
 	return at, err
 }
 
-func (p place) enter(name string) (place, errno) {
+func (p resolvedPath) enter(name string) (resolvedPath, errno) {
 	switch {
 	case p.node == nil || p.node.links == 0:
 		return p, syscall.ENOENT
 	case !p.node.isFolder():
 		return p, syscall.ENOTDIR
 	case name == ".":
-		return place{node: p.node}, 0
+		return resolvedPath{node: p.node}, 0
 	case name == "..":
-		return place{node: p.node.parent}, 0
+		return resolvedPath{node: p.node.parent}, 0
 	}
-	return place{node: p.node.names[name], folder: p.node, name: name}, 0
+	return resolvedPath{node: p.node.names[name], folder: p.node, name: name}, 0
 }
 
 // folderOf returns the descriptor at which a relative path in argument i begins.

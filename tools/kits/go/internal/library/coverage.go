@@ -18,13 +18,13 @@ import (
 // PrintCoverage prints FILE, LINE, NAME, STATEMENTS, and EXECUTED for each function that has
 // statements. out is the folder of a build with coverage, whose program has saved the counters.
 func PrintCoverage(to io.Writer, out, counters string) error {
-	text, err := os.ReadFile(filepath.Join(out, outlineFile))
+	text, err := os.ReadFile(filepath.Join(out, functionListFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%s holds no adapter that was built with --coverage", out)
 	} else if err != nil {
 		return err
 	}
-	var library outline
+	var library functionList
 	if err := json.Unmarshal(text, &library); err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func mergeCounters(folder string) (profile string, err error) {
 
 // count adds each block of the library to its function. The line for a block of 3 statements that
 // ran 7 times is "example.com/raft/log.go:10.2,12.16 3 7".
-func (o outline) count(profile string) error {
+func (o functionList) count(profile string) error {
 	for _, line := range strings.Split(profile, "\n") {
 		if !strings.HasPrefix(line, o.Library+"/") {
 			continue
@@ -83,7 +83,7 @@ func (o outline) count(profile string) error {
 	return nil
 }
 
-func (o outline) table() string {
+func (o functionList) table() string {
 	var table strings.Builder
 	for _, f := range o.Functions {
 		if f.statements > 0 {

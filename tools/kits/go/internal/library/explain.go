@@ -24,11 +24,11 @@ var (
 )
 
 // A misfit holds the compiler's errors in an adapter whose library compiles.
-type misfit string
+type adapterErrors string
 
-func (m misfit) Error() string { return string(m) }
+func (m adapterErrors) Error() string { return string(m) }
 
-func (m misfit) count() int { return strings.Count(string(m), ".go:") }
+func (m adapterErrors) count() int { return strings.Count(string(m), ".go:") }
 
 // subject names the library as the user has chosen it.
 func (j *job) subject() string {
@@ -96,10 +96,10 @@ func (j *job) explainBuild(build *builder.Build, err error) error {
 			return j.explainBrokenLibrary(err)
 		}
 	}
-	return misfit(err.Error())
+	return adapterErrors(err.Error())
 }
 
-func (j *job) explainMisfit(errors misfit) error {
+func (j *job) explainAdapterErrors(errors adapterErrors) error {
 	if j.Source == "" && (j.Version == "" || j.Version == j.manifest.Version) {
 		return j.explain("the adapter doesn't compile", errors, "Mend it in "+j.folder+".")
 	}

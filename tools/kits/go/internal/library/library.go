@@ -99,7 +99,7 @@ func newJob(request Request) (*job, error) {
 // compileSomeVariant stops at the first variant that fits. If none does, it shows the errors of the
 // one that has the fewest, because that is the best start for adapting.
 func (j *job) compileSomeVariant() error {
-	var first, closest misfit
+	var first, closest adapterErrors
 	for _, tag := range append([]string{""}, j.manifest.Variants...) {
 		err := j.compile(tag)
 		if err == nil && tag != "" && j.Version == "" && j.Source == "" {
@@ -108,8 +108,8 @@ func (j *job) compileSomeVariant() error {
 			fmt.Fprintf(os.Stderr, "warning: the adapter compiles only as its variant %s:\n%s\n",
 				tag, builder.Indent(first.Error()))
 		}
-		errors, isMisfit := err.(misfit)
-		if !isMisfit {
+		errors, isInAdapter := err.(adapterErrors)
+		if !isInAdapter {
 			return err
 		}
 		if tag == "" {
@@ -118,7 +118,7 @@ func (j *job) compileSomeVariant() error {
 			closest = errors
 		}
 	}
-	return j.explainMisfit(closest)
+	return j.explainAdapterErrors(closest)
 }
 
 func (j *job) compile(tags string) error {

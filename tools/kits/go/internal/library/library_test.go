@@ -32,7 +32,7 @@ example.com/raft-store/log/q.go:2.27,3.21 1 9
 	if err := os.WriteFile(path, []byte(source), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	library := outline{Library: "example.com/raft"}
+	library := functionList{Library: "example.com/raft"}
 	if err := library.add("log/q.go", path); err != nil {
 		t.Fatal(err)
 	}

@@ -16,9 +16,9 @@ import (
 	"whitewater/internal/builder"
 )
 
-const outlineFile = "functions.json"
+const functionListFile = "functions.json"
 
-type outline struct {
+type functionList struct {
 	Library   string
 	Functions []*function // by file, then by position
 }
@@ -38,7 +38,7 @@ func (p position) isBefore(other position) bool {
 	return p.Line < other.Line || p.Line == other.Line && p.Column < other.Column
 }
 
-func (o outline) functionAt(file string, place position) *function {
+func (o functionList) functionAt(file string, place position) *function {
 	for _, f := range o.Functions {
 		if f.File == file && !place.isBefore(f.Begin) && place.isBefore(f.End) {
 			return f
@@ -48,7 +48,7 @@ func (o outline) functionAt(file string, place position) *function {
 }
 
 func (j *job) saveFunctions(packages []builder.Package) error {
-	o := outline{Library: j.manifest.Library}
+	o := functionList{Library: j.manifest.Library}
 	for _, each := range packages {
 		for _, name := range each.GoFiles {
 			file := strings.TrimPrefix(each.ImportPath+"/"+name, o.Library+"/")
@@ -63,11 +63,11 @@ func (j *job) saveFunctions(packages []builder.Package) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(j.Out, outlineFile), text, 0o644)
+	return os.WriteFile(filepath.Join(j.Out, functionListFile), text, 0o644)
 }
 
 // add appends the functions of the library's file that lies at path.
-func (o *outline) add(file, path string) error {
+func (o *functionList) add(file, path string) error {
 	files := token.NewFileSet()
 	tree, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
 	if err != nil {

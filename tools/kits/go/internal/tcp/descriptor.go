@@ -26,7 +26,7 @@ type waiter struct {
 	sync.Cond
 	deadline instant
 	timer    *time.Timer // runs only during a wait, because most deadlines pass unused
-	hasNews  bool        // since the last Check or Wait
+	wasWoken bool        // since the last Check or Wait
 }
 
 type noLock struct{}
@@ -55,11 +55,11 @@ func (d *descriptor) close(number int) {
 func (k *socket) wake() {
 	for _, d := range k.descriptors {
 		if k.stream == nil || k.stream.isReadable() {
-			d.reader.hasNews = true
+			d.reader.wasWoken = true
 			d.reader.Broadcast()
 		}
 		if k.stream != nil && k.stream.isWritable() {
-			d.writer.hasNews = true
+			d.writer.wasWoken = true
 			d.writer.Broadcast()
 		}
 	}
@@ -75,7 +75,7 @@ func (d *descriptor) waiterFor(mode int) *waiter {
 // Check begins an operation. It returns EBADF after Evict, and ETIMEDOUT after the deadline.
 func (d *descriptor) Check(mode int) errno {
 	w := d.waiterFor(mode)
-	if w.hasNews = false; d.isEvicted {
+	if w.wasWoken = false; d.isEvicted {
 		return syscall.EBADF
 	} else if w.deadline != never && w.deadline <= clock() {
 		return syscall.ETIMEDOUT
@@ -87,8 +87,8 @@ func (d *descriptor) Check(mode int) errno {
 // a change. A caller that peeks until a header is complete would never block otherwise.
 func (d *descriptor) Wait(mode int) errno {
 	for w := d.waiterFor(mode); ; w.sleep() {
-		hasNews := w.hasNews
-		if err := d.Check(mode); err != 0 || hasNews {
+		wasWoken := w.wasWoken
+		if err := d.Check(mode); err != 0 || wasWoken {
 			return err
 		}
 	}

@@ -40,7 +40,7 @@ type options struct {
 	// These follow from the settings. Each event reads them for each stream.
 	keepsAlive, resetsOnClose   bool
 	idle, interval, userTimeout time.Duration
-	probes                      int32
+	probeCount                  int32
 }
 
 func (o options) clone() options {
@@ -69,7 +69,7 @@ func (o *options) set(name option, value setting) errno {
 		return syscall.EINVAL
 	}
 	o.settings[name] = value
-	o.keepsAlive, o.probes = o.get(keepAlive) != 0, o.get(keepCount)
+	o.keepsAlive, o.probeCount = o.get(keepAlive) != 0, o.get(keepCount)
 	o.resetsOnClose = o.get(linger) != 0 && o.setting(linger)[1] == 0
 	o.idle = time.Duration(o.get(keepIdle)) * time.Second
 	o.interval = time.Duration(o.get(keepInterval)) * time.Second

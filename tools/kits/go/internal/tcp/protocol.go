@@ -9,7 +9,7 @@ import "sort"
 const probeSize = 4 << 10
 
 // final returns the position up to which the peer must acknowledge.
-func (t *stream) final() uint64 {
+func (t *stream) finalPosition() uint64 {
 	if t.hasShutWrite {
 		return t.written + 1
 	}
@@ -21,12 +21,14 @@ func (t *stream) sendable() uint64 {
 	if t.written > t.peerLimit {
 		return t.peerLimit
 	}
-	return t.final()
+	return t.finalPosition()
 }
 
 func (t *stream) limit() uint64 { return t.received - uint64(t.input.Len()) + window }
 
-func (t *stream) isWaiting() bool { return t.phase != established || t.acknowledged < t.final() }
+func (t *stream) isWaiting() bool {
+	return t.phase != established || t.acknowledged < t.finalPosition()
+}
 
 func (t *stream) beginWaiting() {
 	if !t.isWaiting() {
@@ -51,9 +53,9 @@ func (t *stream) transmit(now instant) {
 			t.waitsSince = now
 		}
 		t.triedAt, t.retries = now, t.retries+1
-		t.emit(probes, t.acknowledged, least(t.sent, t.acknowledged+probeSize))
+		t.emit(flagProbe, t.acknowledged, least(t.sent, t.acknowledged+probeSize))
 	}
-	if from, to := t.next, t.sendable(); from < to || t.isUrgent || t.owesSince != never {
+	if from, to := t.next, t.sendable(); from < to || t.mustSendNow || t.ackOwedSince != never {
 		t.next, t.sent = to, to
 		t.emit(0, from, to)
 	}
@@ -63,7 +65,7 @@ func (t *stream) transmit(now instant) {
 // endIfDone needs no TIME-WAIT. If the last acknowledgment is lost, the peer's next try gets a
 // reset, which does no harm, because both ends have all data.
 func (t *stream) endIfDone() {
-	if t.hasPeerClosed && t.hasShutWrite && !t.isWaiting() && t.owesSince == never {
+	if t.hasPeerClosed && t.hasShutWrite && !t.isWaiting() && t.ackOwedSince == never {
 		t.phase = ended
 	}
 }
@@ -73,15 +75,15 @@ func (t *stream) emit(flags, from, to uint64) {
 	if g.position = from; from < to {
 		g.data = t.output[from-t.acknowledged : least(to, t.written)-t.acknowledged]
 		if to > t.written {
-			g.flags |= closes
+			g.flags |= flagFIN
 		}
 	}
 	if t.phase != established {
-		g.flags |= opens
+		g.flags |= flagSYN
 	} else if t.received < t.peerSent {
-		g.flags |= lacks
+		g.flags |= flagGap
 	}
-	t.isUrgent, t.owesSince, t.toldLimit = false, never, g.limit
+	t.mustSendNow, t.ackOwedSince, t.advertisedLimit = false, never, g.limit
 	t.link.outbox = append(t.link.outbox, g)
 }
 
@@ -93,15 +95,15 @@ func (t *stream) isTargetOf(g *segment) bool {
 }
 
 func (t *stream) receive(g *segment, now instant) {
-	if g.has(resets) {
+	if g.has(flagRST) {
 		t.wasReset()
 		return
 	}
 	t.heardAt = now
-	t.isUrgent = t.isUrgent || g.has(opens|probes)
+	t.mustSendNow = t.mustSendNow || g.has(flagSYN|flagProbe)
 	if t.phase == dialing {
 		t.phase, t.peerID = established, g.from
-	} else if t.phase == accepting && !g.has(opens) {
+	} else if t.phase == accepting && !g.has(flagSYN) {
 		t.phase = established
 		t.listener.offer(t)
 	}
@@ -109,8 +111,8 @@ func (t *stream) receive(g *segment, now instant) {
 		return
 	}
 	t.takeAcknowledgment(g, now)
-	if len(g.data) > 0 || g.has(closes) {
-		t.owesSince = least(t.owesSince, now)
+	if len(g.data) > 0 || g.has(flagFIN) {
+		t.ackOwedSince = least(t.ackOwedSince, now)
 		t.takeInOrder(g)
 	}
 	if t.isOrphan && t.input.Len() > 0 {
@@ -128,7 +130,7 @@ func (t *stream) takeAcknowledgment(g *segment, now instant) {
 		t.triedAt, t.retries, t.rewoundAt = now, 0, 0
 	}
 	// Each segment of the peer reports the gap until it is filled, and one repair is enough.
-	if g.has(lacks) && g.received == t.acknowledged && now >= t.rewoundAt+t.stack.heartbeat/2 {
+	if g.has(flagGap) && g.received == t.acknowledged && now >= t.rewoundAt+t.stack.heartbeat/2 {
 		t.next, t.rewoundAt = t.acknowledged, now
 	}
 }
@@ -143,16 +145,16 @@ func (t *stream) takeInOrder(g *segment) {
 		t.early[i] = kept
 		return
 	}
-	for t.take(g); len(t.early) > 0 && t.early[0].position <= t.received; t.early = t.early[1:] {
-		t.take(&t.early[0])
+	for t.takeData(g); len(t.early) > 0 && t.early[0].position <= t.received; t.early = t.early[1:] {
+		t.takeData(&t.early[0])
 	}
 }
 
 // take skips the part that has arrived before. REQUIRES: g.position <= t.received.
-func (t *stream) take(g *segment) {
+func (t *stream) takeData(g *segment) {
 	if end := g.position + uint64(len(g.data)); end >= t.received {
 		t.input.Write(g.data[t.received-g.position:])
-		if t.received = end; g.has(closes) {
+		if t.received = end; g.has(flagFIN) {
 			t.received, t.hasPeerClosed = end+1, true
 		}
 	}

@@ -11,11 +11,11 @@ import (
 
 // The flags of a segment
 const (
-	opens  = 1 << iota // SYN
-	closes             // FIN, which takes up the position after the data
-	resets             // RST
-	probes             // the sender wants an answer at once
-	lacks              // the sender has missed the data at `received`
+	flagSYN   = 1 << iota // SYN
+	flagFIN               // FIN, which takes up the position after the data
+	flagRST               // RST
+	flagProbe             // the sender wants an answer at once
+	flagGap               // the sender has missed the data at `received`
 )
 
 // A segment has data for one stream, and the state of its sender. Positions count from 0.
@@ -36,8 +36,8 @@ type segment struct {
 func (g *segment) has(flags uint64) bool { return g.flags&flags != 0 }
 
 // refusal returns the answer of a machine that doesn't know the stream.
-func (g *segment) refusal() segment {
-	return segment{flags: resets, from: g.to, to: g.from, source: g.target, target: g.source}
+func (g *segment) resetReply() segment {
+	return segment{flags: flagRST, from: g.to, to: g.from, source: g.target, target: g.source}
 }
 
 func encode(segments []segment) []byte {
@@ -78,8 +78,8 @@ func describe(message []byte) string {
 	var parts []string
 	for len(message) > 0 {
 		var g segment
-		if g, message = decode(message, 0, 0); g.news() != "" {
-			parts = append(parts, fmt.Sprint(g.source.Port(), ">", g.target.Port(), " ", g.news()))
+		if g, message = decode(message, 0, 0); g.label() != "" {
+			parts = append(parts, fmt.Sprint(g.source.Port(), ">", g.target.Port(), " ", g.label()))
 		}
 	}
 	if len(parts) == 0 {
@@ -91,30 +91,30 @@ func describe(message []byte) string {
 }
 
 // news returns "" for a mere acknowledgment.
-func (g *segment) news() (text string) {
+func (g *segment) label() (text string) {
 	if text = fmt.Sprint(len(g.data), " bytes"); len(g.data) == 1 {
 		text = "1 byte"
 	}
 	switch {
-	case g.has(resets):
+	case g.has(flagRST):
 		return "reset"
-	case g.has(opens) && g.to == 0:
+	case g.has(flagSYN) && g.to == 0:
 		text = "connect"
-	case g.has(opens):
+	case g.has(flagSYN):
 		text = "accept"
-	case g.has(closes) && len(g.data) > 0:
+	case g.has(flagFIN) && len(g.data) > 0:
 		text += " and close"
-	case g.has(closes):
+	case g.has(flagFIN):
 		text = "close"
 	case len(g.data) > 0:
-	case g.has(probes):
+	case g.has(flagProbe):
 		return "probe"
-	case g.has(lacks):
+	case g.has(flagGap):
 		return "gap"
 	default:
 		return ""
 	}
-	if g.has(probes) {
+	if g.has(flagProbe) {
 		text += " again"
 	}
 	return text

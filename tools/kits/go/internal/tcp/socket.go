@@ -31,14 +31,14 @@ func (k *socket) bind(address netip.AddrPort) errno {
 	case address.Port() == 0:
 		address = netip.AddrPortFrom(address.Addr(), k.stack.freePort())
 	}
-	if address.Port() == 0 || k.hasRivalAt(address) {
+	if address.Port() == 0 || k.hasConflictAt(address) {
 		return syscall.EADDRINUSE
 	}
 	k.local, k.stack.bound = address, append(k.stack.bound, k)
 	return 0
 }
 
-func (k *socket) hasRivalAt(address netip.AddrPort) bool {
+func (k *socket) hasConflictAt(address netip.AddrPort) bool {
 	for _, other := range k.stack.bound {
 		if other == k || !overlap(other.local, address) {
 			continue
@@ -78,7 +78,7 @@ func (k *socket) listen() (err errno) {
 		err = syscall.EINVAL
 	case k.local.Port() == 0:
 		err = k.bind(k.local)
-	case k.hasRivalAt(k.local):
+	case k.hasConflictAt(k.local):
 		err = syscall.EADDRINUSE
 	}
 	k.isListening = err == 0

@@ -132,12 +132,12 @@ func (s *Stack) dispatch(l *link, g *segment, now instant) {
 			return
 		}
 	}
-	if g.has(resets) {
+	if g.has(flagRST) {
 		return
 	}
 	listener := s.listenerAt(g.target)
 	if g.to != 0 || listener == nil {
-		l.outbox = append(l.outbox, g.refusal())
+		l.outbox = append(l.outbox, g.resetReply())
 		return
 	}
 	accepted := &socket{stack: s, local: g.target, options: listener.options.clone()}

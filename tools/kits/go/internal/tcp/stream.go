@@ -41,25 +41,25 @@ type stream struct {
 	input              bytes.Buffer
 	early              []segment // that came after a gap, by position
 	received, peerSent uint64
-	toldLimit          uint64
+	advertisedLimit    uint64
 	hasShutRead        bool
 	hasPeerClosed      bool
 
 	// Timing
-	isUrgent   bool    // a segment must leave in this event
-	owesSince  instant // an acknowledgment; or never
-	waitsSince instant // for an answer
-	heardAt    instant
-	triedAt    instant // the start of the delay before the next probe
-	rewoundAt  instant // after the peer has reported a gap
-	retries    int
+	mustSendNow  bool    // a segment must leave in this event
+	ackOwedSince instant // an acknowledgment; or never
+	waitsSince   instant // for an answer
+	heardAt      instant
+	triedAt      instant // the start of the delay before the next probe
+	rewoundAt    instant // after the peer has reported a gap
+	retries      int
 }
 
 func (k *socket) newStream(l *link, remote netip.AddrPort) *stream {
 	k.stack.lastID++
 	now := clock()
 	k.stream = &stream{socket: k, link: l, remote: remote, id: k.stack.lastID,
-		isUrgent: true, owesSince: never, waitsSince: now, triedAt: now}
+		mustSendNow: true, ackOwedSince: never, waitsSince: now, triedAt: now}
 	l.streams = append(l.streams, k.stream)
 	return k.stream
 }
@@ -80,8 +80,8 @@ func (t *stream) peek(buffer []byte) (int, errno) {
 func (t *stream) read(buffer []byte) (int, errno) {
 	count, err := t.peek(buffer)
 	t.input.Next(count)
-	if count > 0 && t.limit() >= t.toldLimit+window/2 {
-		t.isUrgent = true
+	if count > 0 && t.limit() >= t.advertisedLimit+window/2 {
+		t.mustSendNow = true
 	}
 	return count, err
 }
@@ -148,7 +148,7 @@ func (t *stream) abandon() {
 func (t *stream) abort() {
 	if t.phase == established {
 		t.transmit(clock())
-		t.link.outbox = append(t.link.outbox, t.header(resets))
+		t.link.outbox = append(t.link.outbox, t.header(flagRST))
 	}
 	t.end(0)
 }

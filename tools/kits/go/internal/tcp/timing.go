@@ -40,7 +40,7 @@ func (t *stream) nextSegment() instant {
 	switch {
 	case t.phase == ended:
 		return never
-	case t.isUrgent || t.next < t.sendable():
+	case t.mustSendNow || t.next < t.sendable():
 		return atOnce
 	}
 	return least(t.nextAcknowledgment(), t.nextProbe())
@@ -50,14 +50,14 @@ func (t *stream) nextSegment() instant {
 // the acknowledgment of the last answer. A gap waits only for a message that was overtaken.
 func (t *stream) nextAcknowledgment() instant {
 	switch {
-	case t.owesSince == never:
+	case t.ackOwedSince == never:
 		return never
 	case t.isLocal():
 		return atOnce
 	case t.received < t.peerSent:
-		return t.owesSince + t.stack.heartbeat/8
+		return t.ackOwedSince + t.stack.heartbeat/8
 	}
-	return t.owesSince + t.stack.heartbeat*5/4
+	return t.ackOwedSince + t.stack.heartbeat*5/4
 }
 
 // nextProbe returns the time for a retransmission, or for a probe of a full window or an idle peer.
@@ -90,7 +90,7 @@ func (t *stream) expiry() instant {
 	case o.userTimeout > 0:
 		return greatest(t.heardAt+o.userTimeout, since+o.interval)
 	default:
-		return since + o.interval*time.Duration(o.probes)
+		return since + o.interval*time.Duration(o.probeCount)
 	}
 	return never
 }
