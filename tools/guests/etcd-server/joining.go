@@ -1,4 +1,4 @@
-// Starts a founder of the cluster, or a member that joins it, as an operator does.
+// Starts etcd as one of the cluster's first members, or as a member that joins later.
 
 package main
 
@@ -22,11 +22,13 @@ import (
 // peerTimeout is how long we wait for another member. etcd's first start waits as long.
 const peerTimeout = time.Second
 
-// A new member gives up if it reaches no other, or one that knows other members than it was told.
+// failedToJoin matches the errors with which a new member gives up: it has reached no other member,
+// or that one lists other members than the new one expected.
 var failedToJoin = regexp.MustCompile(`^(cannot fetch cluster info|error validating peerURLs|` +
 	`incompatible with current running cluster)`)
 
-// startOrJoin starts etcd. On a spare machine, it first waits until that has been added.
+// startOrJoin starts etcd. If this machine has no log and isn't one of the first voters, it waits
+// until the cluster has added it as a member.
 func startOrJoin(m *whole.Machine) (*embed.Etcd, error) {
 	founders := slices.DeleteFunc(slices.Clone(m.Members), isLearner)
 	if hasLog(sim.Folder + "/member/wal") {
@@ -51,8 +53,9 @@ func startOrJoin(m *whole.Machine) (*embed.Etcd, error) {
 	}
 }
 
-// awaitPredecessor lets the founders start in turn. Each asks all others whether it has been a
-// member before, and answers nobody meanwhile. So five that start together wait for four seconds.
+// awaitPredecessor waits, for up to peerTimeout, until the server with the next lower ID answers.
+// At its first start, etcd asks each peer whether it has been a member before, and answers nobody
+// meanwhile. Five servers that started together would wait for each other for four seconds.
 func awaitPredecessor(m *whole.Machine) {
 	for began := time.Now(); m.ID > 1 && time.Since(began) < peerTimeout; {
 		if _, err := askForMembers(whole.Host(m.ID - 1)); err == nil {
@@ -62,8 +65,8 @@ func awaitPredecessor(m *whole.Machine) {
 	}
 }
 
-// awaitCaller returns the host of the first member that connects. All do once they have added this
-// machine, so a spare needn't poll, nor know who the members are by now.
+// awaitCaller returns the host of the first member that connects to this machine. Members connect
+// once they have added it, so a waiting machine needn't poll, nor know who the members are by now.
 func awaitCaller(id uint64) string {
 	listener, err := net.Listen("tcp", urlOf(id, peerPort).Host)
 	check(err)

@@ -25,7 +25,8 @@ import (
 	"whitewater/ww"
 )
 
-// Stalls hit the server and these packages. One within raft would let Status see half of a step.
+// stalledPackages are those in which a goroutine may yield or stall, besides etcd's server. The
+// Raft library isn't one of them, because Status would then see half of a step.
 var stalledPackages = []string{"go.etcd.io/etcd/pkg", "go.etcd.io/etcd/client/pkg",
 	"go.etcd.io/bbolt"}
 
@@ -54,13 +55,14 @@ type server struct {
 	*statusReader
 	etcd *embed.Etcd
 
-	admin   *clientv3.Client // always within the process
+	// a client that calls the server directly, whatever the option `api` says
+	admin   *clientv3.Client
 	kv      clientv3.KV
 	watches watchStream
 
 	isServing bool
 	calls     sync.WaitGroup
-	lifetime  context.Context // of all calls
+	lifetime  context.Context // the parent context of all calls; Shutdown cancels it
 	endCalls  context.CancelFunc
 
 	highestRevision int64 // the highest revision in any answer so far
@@ -112,14 +114,15 @@ func (s *server) call(use func(context.Context) error) error {
 	return use(ctx)
 }
 
-// attempt is like call, for work whose error nobody waits for.
+// attempt is like call, but only logs an error, with `name` as the subject.
 func (s *server) attempt(name string, use func(context.Context) error) {
 	if err := s.call(use); err != nil {
 		s.Logf("adapter: %s failed: %v", name, err)
 	}
 }
 
-// Shutdown first ends our calls, because etcd only waits for those that came through gRPC.
+// Shutdown cancels the adapter's calls and waits for them before it closes etcd, because etcd
+// itself only waits for calls that came through gRPC.
 func (s *server) Shutdown() {
 	s.isServing = false
 	s.endCalls()

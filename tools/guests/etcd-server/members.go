@@ -24,7 +24,8 @@ func init() {
 	}
 }
 
-// machineOf goes by the address, because a member has no name until it has started.
+// machineOf returns Whitewater's ID for a member. It uses the member's address, because a member
+// has no name until it has started.
 func machineOf(member *membership.Member) uint64 { return machineByURL[member.PeerURLs[0]] }
 
 func membersOf(all []*membership.Member) (members []ww.Member) {
@@ -80,8 +81,8 @@ func (s *server) Transfer(to uint64) {
 
 func isLearner(member ww.Member) bool { return member.Voter == 0 }
 
-// firstLearners returns the learners of the scenario's setup. Their IDs are the same on all
-// servers, so each can tell one that hasn't been added yet from one that was removed.
+// firstLearners returns the learners that the scenario starts with. All servers compute the same
+// etcd IDs for them, so each can tell a learner that hasn't been added yet from a removed one.
 func firstLearners(initial []ww.Member) (learners []*membership.Member) {
 	for _, each := range initial {
 		if isLearner(each) {
@@ -92,7 +93,8 @@ func firstLearners(initial []ww.Member) (learners []*membership.Member) {
 	return learners
 }
 
-// addFirstLearners completes the scenario's setup, because only voters can found a cluster of etcd.
+// addFirstLearners adds the scenario's initial learners whenever this server leads, and returns
+// once all have been added. etcd can't start a new cluster with learners in it.
 func (s *server) addFirstLearners() {
 	for missing := s.missingLearners(); len(missing) > 0; missing = s.missingLearners() {
 		if s.latest.Role == ww.Leader {

@@ -23,7 +23,7 @@ import (
 
 const sequenceOfChanges = "revision"
 
-// changes are those of one revision, in their order.
+// changes lists the puts and deletes of one revision as text, in their order.
 type changes []string
 
 func (c *changes) put(key, value []byte) { *c = append(*c, fmt.Sprintf("put %s %s", key, value)) }
@@ -81,7 +81,7 @@ func resultsOf(op clientv3.Op, r clientv3.OpResponse) (*pb.ResponseHeader, []res
 	return r.Txn().Header, results
 }
 
-// observeResponse returns the response's revision.
+// observeResponse reports the keys and changes that a response shows, and returns its revision.
 //
 // REQUIRES: writes ask for previous values. A get has one key, and no write of it follows in op.
 func (s *server) observeResponse(op clientv3.Op, response clientv3.OpResponse) int64 {
@@ -112,7 +112,8 @@ func (s *server) observeEvent(event *mvccpb.Event) {
 	if event.Type == clientv3.EventTypeDelete {
 		after = nil
 	}
-	// A missing previous value says nothing, because it may have been compacted.
+	// If an event has no previous value, that value may have been compacted. So the key is only
+	// known to have been absent if this event creates it.
 	if event.PrevKv != nil || event.Kv.CreateRevision == revision {
 		s.observeKey(key, revision-1, event.PrevKv)
 	}

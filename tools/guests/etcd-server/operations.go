@@ -1,4 +1,5 @@
-// The work that a scenario asks for with `do NAME on A`, and that the swarm draws.
+// Operations other than client requests, such as a compaction. A scenario asks for one with `do
+// NAME on A`, and random scenarios (the swarm) include them, too.
 
 package main
 
@@ -29,7 +30,7 @@ var operations = map[string]func(*operation) error{
 
 func namesOfOperations() []string { return slices.Sorted(maps.Keys(operations)) }
 
-// An operation is one call of Operate.
+// An operation holds the context and the random numbers of one call of Operate.
 type operation struct {
 	*server
 	ctx      context.Context
@@ -37,7 +38,7 @@ type operation struct {
 	revision int64 // the latest one that this server had applied at the beginning
 }
 
-// ownKeyPrefix begins the keys that operations write. No client of a scenario can name them.
+// ownKeyPrefix starts each key that an operation writes. A scenario's clients can't use such keys.
 const ownKeyPrefix = "own key "
 
 func (s *server) Operate(name string, random uint64) {
@@ -51,7 +52,8 @@ func (s *server) Operate(name string, random uint64) {
 	})
 }
 
-// Compact is for the step `snapshot`. etcd 3.6 takes it with the next entry, and 3.5 has no way.
+// Compact handles a scenario's step `snapshot`. etcd 3.6 takes the snapshot when it applies the
+// next entry. In 3.5, which has no ForceSnapshot, nothing happens.
 func (s *server) Compact(uint64, []byte) {
 	if core, ok := any(s.core).(interface{ ForceSnapshot() }); ok {
 		core.ForceSnapshot()
@@ -63,8 +65,9 @@ func (o *operation) tossCoin() bool { return o.random.IntN(2) == 0 }
 // distance returns a number of revisions below 64. Small ones are the most frequent.
 func (o *operation) distance() int64 { return o.random.Int64N(1 << o.random.IntN(7)) }
 
-// roundRevisions returns 77, 76, and 64 at revision 77. Other servers are asked at other times, so
-// only round numbers are likely to be compared.
+// roundRevisions rounds the current revision down to multiples of 1, 4, 16, and so on: 77 gives 77,
+// 76, and 64. A server that is asked later, at revision 79, also reports 76 and 64, so the two
+// servers' answers can be compared.
 func (o *operation) roundRevisions() (revisions []int64) {
 	for step := int64(1); step <= o.revision; step *= 4 {
 		revisions = append(revisions, o.revision-o.revision%step)
@@ -100,8 +103,8 @@ func (o *operation) compactAt(revision int64) error {
 	return err
 }
 
-// defragment calls what the gRPC service of this version calls. Package v3client builds that
-// service without a health notifier, so its Defragment panics.
+// defragment calls the server directly, as its gRPC service does. The client of package v3client
+// can't be used, because it has no health notifier, so its Defragment panics.
 func (o *operation) defragment() error {
 	if core, ok := any(o.core).(interface{ Defragment() error }); ok {
 		return core.Defragment()

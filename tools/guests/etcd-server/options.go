@@ -46,10 +46,10 @@ func urlOf(id uint64, port int) *url.URL {
 	return &url.URL{Scheme: "http", Host: fmt.Sprint(whole.Host(id), ":", port)}
 }
 
-// versioned holds the settings whose names depend on the version.
+// versioned holds the settings whose fields in embed.Config differ between versions of etcd.
 type versioned struct {
 	peerURLs, clientURLs []url.URL
-	openClientURLs       []url.URL // those that it listens on
+	openClientURLs       []url.URL // the client URLs that etcd listens on; none without `api grpc`
 	segmentBytes         int
 	compactionBatch      int
 	progressInterval     time.Duration
@@ -72,7 +72,7 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 	c.PreVote = m.PreVote
 	c.TickMs = uint(m.HeartbeatInterval.Milliseconds())
 	c.ElectionMs = uint(m.ElectionTimeoutMin.Milliseconds())
-	// For both, etcd would take 0 for its default.
+	// In both fields, etcd would replace 0 by its default.
 	c.SnapshotCount, c.SnapshotCatchUpEntries = m.SnapshotEvery, max(m.Keep, 1)
 	if m.SnapshotEvery == 0 {
 		c.SnapshotCount = math.MaxInt64
@@ -99,7 +99,8 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 	return c
 }
 
-// newLogger writes to the trace, which has its own times. Without one, only last words matter.
+// newLogger returns a logger that writes to the trace, without timestamps. If the run isn't
+// recorded, it only writes the lines of a panic or a fatal error, which explain the exit.
 func newLogger(m *whole.Machine) *zap.Logger {
 	level := zap.PanicLevel
 	if m.IsRecorded {

@@ -60,7 +60,7 @@ func remove(key string, more ...clientv3.OpOption) clientv3.Op {
 	return clientv3.OpDelete(key, append(more, clientv3.WithPrevKV())...)
 }
 
-// get returns nil if there is no such key.
+// get reads a key linearizably, and returns nil if it doesn't exist.
 func (s *server) get(ctx context.Context, key string) (*mvccpb.KeyValue, error) {
 	response, err := s.do(ctx, clientv3.OpGet(key))
 	if err != nil {
@@ -95,7 +95,7 @@ func (s *server) appendTo(ctx context.Context, key, suffix string) error {
 // do performs a linearizable operation, and observes all that its response tells.
 func (s *server) do(ctx context.Context, op clientv3.Op) (clientv3.OpResponse, error) {
 	kv, earlier := s.kv, s.highestRevision
-	if *s.isLearner { // its port refuses nearly everything
+	if *s.isLearner { // a learner's gRPC port refuses nearly all requests
 		kv = s.admin
 	}
 	response, err := kv.Do(ctx, op)

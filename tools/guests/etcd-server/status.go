@@ -45,14 +45,16 @@ func newStatusReader(core *etcdserver.EtcdServer, initial []ww.Member) *statusRe
 	}
 }
 
-// missingLearners returns those that addFirstLearners has yet to add. They count as members.
+// missingLearners returns the initial learners that addFirstLearners has yet to add. Status already
+// lists them as members.
 func (r *statusReader) missingLearners() []*membership.Member {
 	return slices.DeleteFunc(slices.Clone(r.firstLearners), func(each *membership.Member) bool {
 		return (*r.members)[each.ID] != nil || (*r.removed)[each.ID]
 	})
 }
 
-// Status runs after each turn of a goroutine, so it looks at the members only if it has a reason.
+// Status returns the server's state. It runs each time a goroutine blocks or yields, so it rebuilds
+// the list of members only if the applied index or the leader has changed.
 func (r *statusReader) Status() ww.Status {
 	now, applied := &r.latest, r.core.AppliedIndex()
 	if applied != now.AppliedIndex || *r.leader != r.latestLeader {

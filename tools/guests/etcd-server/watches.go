@@ -34,8 +34,8 @@ type watchStream struct {
 type watch struct {
 	request    *pb.WatchCreateRequest
 	isActive   bool
-	createdAt  int64           // a revision
-	subscriber *sim.Subscriber // nil until it has got something
+	createdAt  int64           // the revision in the response that confirmed the watch
+	subscriber *sim.Subscriber // nil until the first event or progress notification
 }
 
 func (o *operation) watchPresent() error { return o.watchFrom(0) }
@@ -119,7 +119,8 @@ func (w *watchStream) receive(to *watch, response *pb.WatchResponse) {
 	case response.Canceled:
 		to.isActive = false
 		if oldest := response.CompactRevision; oldest != 0 {
-			// The server may take no request until we have read on.
+			// Create the new watch in a goroutine, because the server may accept no request until
+			// this goroutine has read more responses.
 			go w.create(&pb.WatchCreateRequest{StartRevision: oldest,
 				PrevKv: to.request.PrevKv, ProgressNotify: to.request.ProgressNotify})
 		}
@@ -130,9 +131,9 @@ func (w *watchStream) receive(to *watch, response *pb.WatchResponse) {
 	}
 }
 
-// hasBegunBy returns false if a progress notification for this revision says nothing about the
-// watch. One without a start revision is created at revision 52, and then gets an older
-// notification for the whole stream, for 46. It is owed nothing before 53 all the same.
+// hasBegunBy returns false if a progress notification for this revision predates the watch. Say a
+// watch without a start revision is created at revision 52, and then gets a late notification for
+// the whole stream, for 46. That doesn't mean that it must deliver 47 to 52.
 func (w *watch) hasBegunBy(revision int64) bool {
 	return w.subscriber != nil || w.request.StartRevision != 0 || revision >= w.createdAt
 }
@@ -154,10 +155,11 @@ func (w *watchStream) deliver(to *watch, events []*mvccpb.Event) {
 	}
 }
 
-// subscriberOf subscribes at the first response, which goes on with the revision next.
+// subscriberOf returns the watch's Subscriber, and creates it at the first response. `next` is the
+// first revision that this response delivers or leaves to later ones.
 //
-// A watch without a start revision is owed all after the one in the response that created it. It
-// may get more: etcd registers it at revision 7, applies a put, and then responds with 8.
+// A watch without a start revision must deliver all revisions after createdAt. It may deliver more:
+// etcd registers it at revision 7, applies a put, and then confirms the watch with revision 8.
 func (w *watchStream) subscriberOf(of *watch, next int64) *sim.Subscriber {
 	if of.subscriber == nil {
 		from := of.request.StartRevision

@@ -14,10 +14,11 @@ import (
 type batch struct {
 	entries   []entry
 	due       time.Duration
-	endsReady bool      // by Advance
-	responses []message // by these, with AsyncStorageWrites
+	endsReady bool      // call Advance once the entries are applied
+	responses []message // with AsyncStorageWrites: deliver these once the entries are applied
 }
 
+// applySoon queues a batch, which is due after the state machine's current delay.
 func (s *server) applySoon(b batch) {
 	b.due = s.now + s.ApplyDelay()
 	s.batches = append(s.batches, b)

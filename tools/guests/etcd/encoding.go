@@ -19,7 +19,8 @@ const (
 	byNumbers
 )
 
-// knowsAllFields is false for a version of the library with further fields, which must not be lost.
+// knowsAllFields is false if this version's Message or Entry has fields that encode would lose. All
+// messages then go through package proto.
 var knowsAllFields = new(pb.Message).ProtoReflect().Descriptor().Fields().Len() == 14 &&
 	new(pb.Entry).ProtoReflect().Descriptor().Fields().Len() == 4
 

@@ -27,8 +27,8 @@ func (s *server) logger() raft.Logger {
 	return logger
 }
 
-// logReady shows what the library has handed out together, if part of it must wait for the disk.
-// The trace alone doesn't tell which later message belongs to which save.
+// logReady writes a Ready into the trace if part of it must wait for a background save. Without
+// that line, a reader couldn't tell which later message waited for which save.
 func (s *server) logReady(ready *raft.Ready) {
 	if s.isRecorded && !s.disk.blocks && (ready.MustSync || !raft.IsEmptySnap(ready.Snapshot)) {
 		fmt.Fprint(s.Harness, oneLine(raft.DescribeReady(*ready, withoutCommand)))

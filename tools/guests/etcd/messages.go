@@ -41,7 +41,7 @@ func (s *server) receive(from uint64, data []byte) {
 	s.node.Step(m) // an error only says that the message was ignored
 }
 
-// label fills in the fields for the checks.
+// label fills in the fields of `sent` that Whitewater's checks read, from the library's message.
 func label(sent *ww.Message, m message) {
 	sent.Kind = messageKind(get(m.Type))
 	sent.Answer = ww.AcceptedIf(!get(m.Reject))
@@ -64,7 +64,8 @@ func label(sent *ww.Message, m message) {
 	}
 }
 
-// messageKind takes a heartbeat for an append without entries, whose reply accepts none.
+// messageKind returns Whitewater's kind for a type of message. A heartbeat counts as an
+// AppendEntries without entries, and its response as a reply that acknowledges no entry.
 func messageKind(kind pb.MessageType) ww.MessageKind {
 	switch kind {
 	case pb.MsgVote:

@@ -9,10 +9,11 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// stranger is never a member.
+// nonMember is an ID that no server of a scenario has.
 const nonMember = maxID + 1
 
-// callNeedlessly follows some of Whitewater's requests, so an idle cluster stays idle.
+// callNeedlessly makes, one time in three, a random call that the library must ignore or survive.
+// It isn't called after ticks, messages, or saves, so an idle cluster stays idle.
 func (s *server) callNeedlessly() {
 	random := rand.New(s.random)
 	if len(s.status.Members) == 0 || random.IntN(3) != 0 {
@@ -49,7 +50,8 @@ func (s *server) callNeedlessly() {
 	}
 }
 
-// isVoterNow asks the library, which takes a snapshot's members before the adapter does.
+// isVoterNow returns true if the server votes in the library's current configuration. That can be
+// ahead of s.members, because the library adopts a snapshot's members before the snapshot is saved.
 func (s *server) isVoterNow(id uint64) bool {
 	_, isVoter := s.inner.tracker.Voters.IDs()[id]
 	return isVoter
@@ -63,7 +65,8 @@ func (s *server) expectNoEffect(name string, call func()) {
 		after.LeadTransferee == before.LeadTransferee, "a needless "+name+" has an effect")
 }
 
-// stepMisdirected passes on a local message from the network, and the response of a stranger.
+// stepMisdirected checks that the library ignores two messages from a non-member: MsgHup, which
+// must never come from the network, and a MsgAppResp with a higher term.
 func (s *server) stepMisdirected() {
 	for _, kind := range []pb.MessageType{pb.MsgHup, pb.MsgAppResp} {
 		m := &pb.Message{Type: set(kind), From: set[uint64](nonMember), Term: set(s.disk.term + 1)}
@@ -71,13 +74,14 @@ func (s *server) stepMisdirected() {
 	}
 }
 
-// needlessChange returns one that leaves the members as they are, or ends a joint configuration.
+// needlessChange returns a change that leaves the members as they are, or that ends a joint
+// configuration.
 func (s *server) needlessChange(id uint64, random *rand.Rand) pb.ConfChangeI {
 	switch choice := random.IntN(4); {
 	case choice == 0:
 		return &pb.ConfChangeV2{}
 	case choice == 1:
-		return confChange(pb.ConfChangeAddNode, raft.None) // so etcd cancels a change
+		return confChange(pb.ConfChangeAddNode, raft.None) // this is how etcd cancels a change
 	case id == nonMember:
 		return confChange(pb.ConfChangeRemoveNode, id)
 	case s.voterField(id) == 0:

@@ -55,7 +55,7 @@ func (s *server) Crash() {
 // So the goroutine's select never has two cases to choose from, and Go's scheduler decides nothing.
 type steppedNode struct {
 	node    raft.Node
-	raw     *raft.RawNode // the goroutine's own, which we only read
+	raw     *raft.RawNode // the RawNode inside node, which the adapter only reads
 	tracker *tracker.ProgressTracker
 	ticks   chan struct{}
 	status  raft.Status
@@ -140,7 +140,8 @@ func (n *steppedNode) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
 
 func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.status.BasicStatus }
 
-// HasReady can't ask the channel, because the goroutine may not have reached its select yet.
+// HasReady asks the RawNode. Polling the Ready channel wouldn't be repeatable, because the
+// goroutine may not have reached its select yet.
 func (n *steppedNode) HasReady() bool { return n.raw.HasReady() }
 
 func (n *steppedNode) Ready() raft.Ready {

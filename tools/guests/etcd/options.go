@@ -14,8 +14,8 @@ import (
 // Two switches are missing, because the library warns of them: ReadOnlyLeaseBased is unsafe if a
 // clock pauses, and DisableConfChangeValidation needs a validation of the user's own.
 var options = []ww.Option{
-	// RawNode; or one that gets the proposals that arrive during a save as one message; or Node,
-	// which runs it in a goroutine.
+	// How the adapter drives the library: through a RawNode; through a RawNode that gets all
+	// proposals that arrived during a save as one message; or through a Node, with its goroutine.
 	{Name: "interface", Values: "raw-node batching-raw-node node"},
 	// With blocking, the whole server waits for a save. With background, the library takes events
 	// meanwhile, but returns no new Ready. With async, saves overlap (AsyncStorageWrites).
@@ -49,11 +49,12 @@ var options = []ww.Option{
 	{Name: "step-down", Values: "off on"},
 	// When a server takes the snapshot that has the new members.
 	{Name: "snapshot-after-change", Values: "on-demand at-once"},
-	// Where the entries of `raft keep` stay. If they survive a restart, the library needs Applied.
+	// Where the entries stay that the setting `raft keep` retains behind a snapshot. If they
+	// survive a restart, the library needs Config.Applied.
 	{Name: "keep-in", Values: "memory disk"},
 }
 
-// settings holds what the adapter itself acts on.
+// settings holds the options that change the adapter's behavior. configOf reads the library's.
 type settings struct {
 	id, incarnation                          uint64
 	tickInterval, heartbeat, electionTimeout time.Duration

@@ -1,5 +1,6 @@
-// Overwrites the memory that belongs to the caller of a MemoryStorage. If the storage still uses
-// that memory, its log or its snapshot goes wrong.
+// Checks that MemoryStorage shares no memory with its caller. After each call, the adapter
+// overwrites the arguments or results that it owns. If the storage still uses them, its log or its
+// snapshot is corrupted, which other checks notice.
 
 package main
 
@@ -9,7 +10,8 @@ import (
 	"whitewater/ww"
 )
 
-// Entries relies on the promise that its caller "owns the returned slice, and may append to it".
+// Entries returns the stored entries, and appends a dummy to the slice. The library promises that
+// the caller "owns the returned slice, and may append to it", so that must not change the log.
 func (d *disk) Entries(low, high, maxSize uint64) ([]entry, error) {
 	entries, err := d.MemoryStorage.Entries(low, high, maxSize)
 	if len(entries) < cap(entries) { // or appending would only make a copy
@@ -18,7 +20,8 @@ func (d *disk) Entries(low, high, maxSize uint64) ([]entry, error) {
 	return entries, err
 }
 
-// createSnapshot returns the new snapshot for the disk.
+// createSnapshot creates a snapshot in the MemoryStorage, and returns it in the form for Save. It
+// then clears the members that it passed in, and the metadata that it got back.
 func (d *disk) createSnapshot(index uint64, members confState, state []byte) ww.Snapshot {
 	lent := &pb.ConfState{}
 	unmarshal(marshal(pointerTo(members)), lent)
@@ -36,7 +39,8 @@ func (d *disk) applySnapshot(received *pb.Snapshot) {
 	lent.Metadata.Reset()
 }
 
-// storedSnapshot asks twice, as for two followers, whose transport reuses the first message.
+// storedSnapshot fetches the snapshot, clears its metadata, and fetches it again. That happens if
+// two followers need it, and the transport reuses the memory of the first message.
 func (d *disk) storedSnapshot() (snapshot, error) {
 	first, err := d.MemoryStorage.Snapshot()
 	check(err)

@@ -16,7 +16,7 @@ import (
 type peer struct {
 	lastHeard       time.Duration
 	answerDeadline  time.Duration
-	receiptDeadline time.Duration // for a snapshot
+	receiptDeadline time.Duration // by which the peer must confirm that a snapshot has arrived
 	match           uint64
 	hasVoted        bool
 }
@@ -26,7 +26,8 @@ func (s *server) heardFrom(id uint64) {
 	s.peers[id].answerDeadline = 0
 }
 
-// awaitAnswer follows each message that has left.
+// awaitAnswer sets the deadline for the answer to a message that has just been sent. If an earlier
+// append has missed its deadline, it reports the peer as unreachable.
 func (s *server) awaitAnswer(id uint64, kind ww.MessageKind) {
 	peer := &s.peers[id]
 	switch {
@@ -72,7 +73,8 @@ func (s *server) forgetSilentLeader() {
 	}
 }
 
-// replaceRemovedLeader lets the first voter campaign without a timeout, and the others vote.
+// replaceRemovedLeader starts an election early after the leader has lost its vote, if the option
+// failure-detector is on. Each server forgets the leader, and the first voter campaigns at once.
 func (s *server) replaceRemovedLeader() {
 	if !s.detectsFailures {
 		return

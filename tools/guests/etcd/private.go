@@ -11,9 +11,9 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// innerState points to fields of the struct raft.
+// innerState points to private fields of the library's struct `raft`.
 type innerState struct {
-	tracker *tracker.ProgressTracker // Status would copy the match indexes, and lacks the votes
+	tracker *tracker.ProgressTracker // for match indexes and votes, without a copy
 	state   *raft.StateType
 	lead    *uint64
 
@@ -38,7 +38,7 @@ func rawNodeOf(node raft.Node) *raft.RawNode { return *private[*raft.RawNode](no
 
 func ticksOf(node raft.Node) chan struct{} { return *private[chan struct{}](node, "tickc") }
 
-// missingField is the panic of private.
+// missingField is the value with which the function `private` panics if a field doesn't exist.
 type missingField struct{ error }
 
 // private returns the address of the field that `path` leads to.
@@ -56,7 +56,8 @@ func private[T any](owner any, path ...string) *T {
 	return (*T)(value.Addr().UnsafePointer())
 }
 
-// checkPrivateFields tries them all, so that a renamed field never looks like a crash in a run.
+// checkPrivateFields returns an error if the library lacks a field that the adapter reads. It runs
+// at startup, so that a renamed field doesn't look like a crash of the library in a run.
 func checkPrivateFields() (err error) {
 	defer func() {
 		// Any other panic is a bug of the library, which the first run will report.

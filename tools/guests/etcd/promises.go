@@ -1,4 +1,4 @@
-// Holds the library to promises of its interface that no check of Raft can see.
+// Checks promises of the library's API that Whitewater's checks of Raft can't see.
 
 package main
 
@@ -19,9 +19,10 @@ func (s *server) require(isKept bool, reason string) {
 	}
 }
 
-// checkReady expects each committed entry once and in order. Whitewater only sees the commands.
+// checkReady checks that each committed entry is handed out once and in order, that new entries
+// have no gap, and that Readys don't repeat forever. Whitewater itself only sees applied commands.
 func (s *server) checkReady(ready *raft.Ready) {
-	// Without input, a few are enough even for the only voter to win and to commit.
+	// Without new input, even a single voter needs only a few Readys to win and to commit.
 	const mostIdleReadys = 1000
 	s.idleReadys++
 	s.require(s.idleReadys < mostIdleReadys, "Ready repeats without end")
@@ -39,7 +40,8 @@ func (s *server) checkReady(ready *raft.Ready) {
 	}
 }
 
-// checkAnnounced expects that a library without a Ready has told all changes of its state.
+// checkAnnounced checks that earlier Readys have reported the library's current SoftState and
+// HardState. Call it only when no Ready is pending.
 func (s *server) checkAnnounced() {
 	status := s.node.BasicStatus()
 	s.require(status.SoftState == s.soft, "no Ready has the latest SoftState")
@@ -47,8 +49,8 @@ func (s *server) checkAnnounced() {
 		get(status.Commit) == s.disk.commit, "no Ready has the latest HardState")
 }
 
-// checkInvalidChanges tries them on a Changer, as an application does that validates a change
-// before it proposes it. ApplyConfChange would panic.
+// checkInvalidChanges checks that a confchange.Changer refuses invalid changes of members. An
+// application can validate a change that way before it proposes it; ApplyConfChange would panic.
 func (s *server) checkInvalidChanges() {
 	changer := confchange.Changer{Tracker: *s.inner.tracker}
 	refuses := func(_ tracker.Config, _ tracker.ProgressMap, err error) {

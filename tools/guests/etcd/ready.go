@@ -9,7 +9,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// work goes on until the library, the disk, and the state machine all have to wait.
+// work handles Readys, finished writes, and batches that are due, until none is left.
 func (s *server) work() {
 	for !s.hasFailed {
 		switch {
@@ -29,7 +29,7 @@ func (s *server) work() {
 func takeFirst[T any](queue *[]T) T {
 	first := (*queue)[0]
 	if len(*queue) == 1 {
-		*queue = (*queue)[:0] // the usual case, in which the next item needs no allocation
+		*queue = (*queue)[:0] // keeps the memory, so the next append doesn't allocate
 	} else {
 		*queue = (*queue)[1:]
 	}

@@ -15,7 +15,7 @@ import (
 // proposals are entries that wait for the end of a save, or for the next tick.
 type proposals struct {
 	entries []entry
-	ids     []uint64 // of the commands among them
+	ids     []uint64 // Whitewater's IDs for the commands among them
 }
 
 func (s *server) propose(id uint64, command []byte) {
@@ -40,7 +40,8 @@ func (s *server) proposeBatch() {
 	s.proposals = proposals{}
 }
 
-// read gives the library a context that is unique in the cluster, as it demands.
+// read starts a ReadIndex. The library demands a context that is unique in the cluster, so that
+// holds the read's ID, the incarnation, and the server's ID.
 func (s *server) read(id uint64) {
 	// Without a leader, the library would drop it without a word. The latest Ready can't tell:
 	// while that is being saved, a timeout or ForgetLeader may have taken the leader away.
@@ -70,7 +71,8 @@ func (s *server) retryReads() {
 	}
 }
 
-// serveReads ignores the leader's answers to reads from before a crash.
+// serveReads passes the index of each confirmed read to Whitewater. It skips reads that this server
+// began before its last crash.
 func (s *server) serveReads(reads []raft.ReadState) {
 	for _, read := range reads {
 		asker := binary.LittleEndian.Uint64(read.RequestCtx[16:])

@@ -54,7 +54,7 @@ func (s *server) Status() ww.Status {
 	return *status
 }
 
-// noteProgress copies what a Ready lacks: the match indexes and the votes.
+// noteProgress copies a leader's match indexes or a candidate's votes, which no Ready contains.
 func (s *server) noteProgress() {
 	switch s.soft.RaftState {
 	case raft.StateLeader:

@@ -1,8 +1,9 @@
 // The library's clock.
 //
-// Most ticks only count. As events of their own, they would be most of a run. So the server sets
-// its alarm to the first tick that can do more, and makes up for the others at its next event. The
-// library gets every tick, and in the same order with its messages.
+// Most ticks only increase a counter in the library. If each were a simulated event, they would
+// make up most of a run. So the server sets its alarm to the first tick that can cause a timeout,
+// and delivers the skipped ticks at its next event. The library still gets every tick, in the same
+// order relative to its messages.
 
 package main
 
@@ -40,14 +41,15 @@ func (s *server) tick() {
 	s.forgetSilentLeader()
 }
 
-// setAlarm finds the library's next timeout.
+// setAlarm sets s.alarm to the tick of the library's next heartbeat, quorum check, or election.
 func (s *server) setAlarm() {
 	inner := &s.inner
 	left := *inner.randomizedElectionTimeout - *inner.electionElapsed
 	if *inner.state == raft.StateLeader {
 		untilQuorumCheck := *inner.electionTimeout - *inner.electionElapsed
 		left = min(untilQuorumCheck, ticksPerHeartbeat-*inner.heartbeatElapsed)
-	} else if left <= 0 && s.voterField(s.id) == 0 { // its timeout has passed without an election
+		// a non-voter's timeout passes without an election
+	} else if left <= 0 && s.voterField(s.id) == 0 {
 		left = *inner.electionTimeout
 	}
 	idleTicks := time.Duration(max(left-1, 0))

@@ -23,7 +23,7 @@ type (
 // smallestEntry is the encoded size of an entry without data.
 const smallestEntry = 4
 
-// get returns the number or flag in a field.
+// get returns the value of a protobuf field, or zero if the field isn't set.
 func get[T any](field *T) (value T) {
 	if field != nil {
 		value = *field
@@ -31,10 +31,11 @@ func get[T any](field *T) (value T) {
 	return value
 }
 
-// set returns a field with this number or flag.
+// set converts a number or flag into the type of a protobuf field, which is a pointer in 3.7.
 func set[T any](value T) *T { return &value }
 
-// field returns a struct in the form that the library takes, and pointerTo does the opposite.
+// field converts a pointer to a protobuf struct into the form that the library uses: a pointer in
+// 3.7, and a value in 3.6. pointerTo converts it back.
 func field[T any](pointer *T) *T   { return pointer }
 func pointerTo[T any](field *T) *T { return field }
 

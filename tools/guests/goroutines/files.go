@@ -64,7 +64,7 @@ func startWithFiles(n *sim.Node) *serverWithFiles {
 	return s
 }
 
-// Save relies on the Raft to change either its log, or its term and vote.
+// Save writes either the new entries, or the term and the vote. The Raft never changes both.
 func (s *serverWithFiles) Save(state raft.State, first int) {
 	s.retry(func() error {
 		if first <= len(state.Log) {

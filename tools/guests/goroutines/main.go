@@ -51,7 +51,7 @@ func (s *server) Status() ww.Status {
 
 func (s *server) Propose(command []byte) (isRefused bool) { return !s.raft.Propose(command) }
 
-// Apply has a goroutine of its own, so the server goes on while its state machine is slow.
+// Apply waits for a slow state machine and applies the command. The Raft's other goroutines go on.
 func (s *server) Apply(index int, command []byte) {
 	s.node.AwaitStateMachine()
 	s.node.Apply(uint64(index), command)
@@ -92,7 +92,7 @@ func lastIndexOf(request raft.AppendRequest) uint64 {
 	return uint64(request.PrevLogIndex + len(request.Entries))
 }
 
-// call waits for long, so that a reply can arrive in a later term.
+// call sends a request and decodes the reply. Its timeout is long, so a reply can be terms late.
 func (s *server) call(to int, request ww.Message, reply any) error {
 	timeout := 4 * s.node.ElectionTimeoutMin
 	answer, err := s.node.Call(context.Background(), uint64(to), request, timeout)

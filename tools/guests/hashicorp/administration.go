@@ -10,7 +10,7 @@ import (
 	"whitewater/ww"
 )
 
-// firstEntry returns what BootstrapCluster writes.
+// firstEntry returns the configuration entry that BootstrapCluster writes at index 1.
 func firstEntry(members []ww.Member) ww.Entry {
 	config := raft.DefaultConfig()
 	config.LocalID = serverOf(members[0]).ID
@@ -21,14 +21,16 @@ func firstEntry(members []ww.Member) ww.Entry {
 	return entryOf(&entry)
 }
 
-// bootstrapAgain relies on the library's promise that a second attempt fails, and does no harm.
+// bootstrapAgain calls BootstrapCluster on a server that has been bootstrapped. The library
+// promises to refuse that, so a success fails the run.
 func (s *server) bootstrapAgain() {
 	if s.raft.BootstrapCluster(configurationOf(s.Members)).Error() == nil {
 		s.Fail("broken promise: a second bootstrap has succeeded")
 	}
 }
 
-// Compact ignores the state, because the library asks for it when it is ready.
+// Compact asks the library to take a snapshot. It ignores the offered state, because the library
+// fetches the state itself, through machine.Snapshot.
 func (s *server) Compact(uint64, []byte) { s.raft.Snapshot() }
 
 func (s *server) Transfer(to uint64) { s.transferTo(serverOf(ww.Member{ID: to})) }
@@ -49,7 +51,8 @@ func (s *server) transferToAnybody() error {
 	return s.transfer(s.raft.LeadershipTransfer)
 }
 
-// transfer trusts a success as an operator does, who then shuts the server down.
+// transfer runs a leadership transfer, and checks that the server no longer leads its term if the
+// call succeeds. An operator relies on that, and shuts the server down next.
 func (s *server) transfer(call func() raft.Future) error {
 	term := *termOf(s.raft)
 	err := s.await("LeadershipTransfer", call)
@@ -60,8 +63,8 @@ func (s *server) transfer(call func() raft.Future) error {
 
 const changeOfMembers = "a change of members"
 
-// Change ignores errors, because Whitewater asks again. The library refuses the step if the
-// members from which it was planned have changed meanwhile.
+// Change performs one change of members. It ignores errors, because Whitewater asks again. The
+// library refuses the change if the configuration from which it was planned has been replaced.
 func (s *server) Change(step []ww.Change) {
 	change, plannedFrom := step[0], *serversIndexOf(s.raft)
 	if change.ID == s.ID && s.Options["handover"] == "on" {
@@ -94,7 +97,7 @@ func (s *server) beginChange(change ww.Change, plannedFrom uint64) raft.IndexFut
 	return s.raft.RemoveServer(target.ID, plannedFrom, timeout)
 }
 
-// hasVote looks at the latest configuration.
+// hasVote returns true if the server is a voter in the latest configuration, committed or not.
 func (s *server) hasVote(id uint64) bool {
 	return slices.ContainsFunc(*serversOf(s.raft), func(each raft.Server) bool {
 		return memberOf(each) == ww.Member{ID: id, Voter: 1}

@@ -10,7 +10,8 @@ import (
 	"whitewater/ww"
 )
 
-// hasCaughtUp asks a learner for its Stats, as Consul's autopilot does.
+// hasCaughtUp returns true if a learner is at most 16 entries behind this server. It asks the
+// learner for its Stats, as Consul's autopilot does.
 func (s *server) hasCaughtUp(learner uint64) bool {
 	const allowedLag = 16 // entries
 	wanted := s.raft.LastIndex()
@@ -26,7 +27,8 @@ func (s *server) hasCaughtUp(learner uint64) bool {
 	return max(inLog, inSnapshot)+allowedLag >= wanted
 }
 
-// Handle answers that question, which is the only empty message. The transport gets the others.
+// Handle answers the request of hasCaughtUp, which is the only message without data. It passes all
+// other messages to the transport.
 func (s *server) Handle(from uint64, request ww.Message) (reply ww.Message, ok bool) {
 	if len(request.Data) == 0 {
 		return ww.Message{Kind: ww.PlainMessage, Data: sim.Encode(s.raft.Stats())}, true

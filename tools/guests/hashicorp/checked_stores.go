@@ -23,6 +23,7 @@ type store interface {
 	io.Closer
 }
 
+// checkedLog wraps a real LogStore, and reports each write and read to Whitewater.
 type checkedLog struct {
 	raft.LogStore
 	memory *logStore
@@ -73,10 +74,11 @@ func (c checkedLog) DeleteRange(from, to uint64) error {
 	return nil
 }
 
+// checkedStable wraps a real StableStore, and reports each write to Whitewater.
 type checkedStable struct {
 	raft.StableStore
 	memory   *stableStore
-	voteTerm uint64 // of the vote whose candidate comes next
+	voteTerm uint64 // the latest LastVoteTerm; the library writes LastVoteCand next
 
 	// A heartbeat can write term 6 while the main goroutine writes term 5. Without this lock, we
 	// couldn't tell which of the two the store has taken last.
@@ -99,8 +101,9 @@ func (c *checkedStable) SetUint64(key []byte, value uint64) error {
 	return m.node.Persist(change, func() error { return c.StableStore.SetUint64(key, value) })
 }
 
-// Set gets the candidate, which completes a vote. A store can't write two keys at once, so `votes
-// atomic` writes the vote's term last. That is as safe, because a vote of an old term never counts.
+// Set writes a key, usually LastVoteCand, which completes a vote. A real store can't write two keys
+// at once, so with the option `votes atomic`, LastVoteTerm is held back and written after it. A
+// crash in between is harmless, because the vote then still has an old term, and doesn't count.
 func (c *checkedStable) Set(key, value []byte) error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
@@ -130,6 +133,7 @@ func numberKey(name string, value uint64) ww.Key {
 	return ww.Key{Name: name, Value: binary.BigEndian.AppendUint64(nil, value)}
 }
 
+// checkedSnapshots wraps a real SnapshotStore, and reports each completed snapshot to Whitewater.
 type checkedSnapshots struct {
 	raft.SnapshotStore
 	memory *snapshotStore

@@ -1,8 +1,9 @@
 // Calls that behave as over TCP: each is handled once, a lost message is sent again, and a restart
 // of the receiver ends them with an error.
 //
-// A caller first asks what has become of its call, in plain messages. Only a message that is
-// missing leaves again, as a retransmission. It keeps its kind, so `drop append_entries` hits it.
+// If a reply is overdue, the caller asks the receiver whether the request has arrived. Only the
+// message that was really lost is then sent again, marked as a retransmission. It keeps its kind,
+// so a scenario's `drop append_entries` drops it, too.
 
 package main
 
@@ -21,7 +22,8 @@ import (
 // firstPause is Linux's shortest retransmission timeout. It doubles with each attempt.
 const firstPause = 200 * time.Millisecond
 
-// keptReplies is far more than a server gives within a timeout while a caller is held up.
+// keptReplies is how many replies a server keeps for retransmission. That is far more than it sends
+// during one call's timeout.
 const keptReplies = 1024
 
 var errReset = errors.New("connection reset by peer")
@@ -30,7 +32,7 @@ var errReset = errors.New("connection reset by peer")
 const (
 	isRequest = iota
 	isReply
-	asksForStatus // about a call without a reply. While that is being handled, nothing answers
+	asksForStatus // sent if a reply is overdue; ignored while the request is handled
 	lacksRequest
 	hasReplied
 	lacksReply
@@ -43,7 +45,7 @@ var purposeTexts = [...]string{
 	lacksReply:    "TCP: the reply is missing",
 }
 
-// callID has the server at the other end, and the caller's incarnation and count of calls.
+// callID identifies a call by the other server, and by the caller's incarnation and call count.
 type callID struct{ peer, incarnation, number uint64 }
 
 // standing is the term and the role of a server.
@@ -65,18 +67,20 @@ type sentMessage struct {
 	standing standing
 }
 
+// A call is a request that waits for its reply.
 type call struct {
 	id       callID
 	request  sentMessage
-	receiver uint64 // its incarnation, as far as that was known
+	receiver uint64 // the receiver's latest known incarnation when the call began
 	pause    time.Duration
-	nextAsk  time.Time
+	nextAsk  time.Time // when to send asksForStatus next
 	deadline time.Time
 	ended    chan struct{} // closed when the fields below are set
 	reply    []byte
 	err      error
 }
 
+// connections holds a server's open calls, and the replies that it may have to send again.
 type connections struct {
 	node     *sim.Node
 	timeout  time.Duration
@@ -86,7 +90,7 @@ type connections struct {
 	calls        uint64
 	open         []*call
 	isPolling    bool
-	replies      map[callID]*sentMessage // for each request that has arrived; nil: none is kept
+	replies      map[callID]*sentMessage // by request that has arrived; nil if no reply is kept
 	replied      []callID                // those whose replies are kept, the oldest first
 	incarnations map[uint64]uint64       // of the other servers, as far as they are known
 }
@@ -135,7 +139,8 @@ func (c *connections) end(k *call, reply []byte, err error) {
 	close(k.ended)
 }
 
-// tend runs while calls are open. It is cheaper than a timer for each, and less exact.
+// tend times out open calls, and asks about overdue replies, until no call is open. One polling
+// goroutine is cheaper than a timer for each call, but less exact.
 func (c *connections) tend() {
 	for len(c.open) > 0 {
 		time.Sleep(firstPause / 2)
@@ -163,12 +168,14 @@ func (c *connections) send(purpose uint64, id callID, message ww.Message) sentMe
 	return sentMessage{message, c.standing()}
 }
 
+// tell sends a control message about a call, such as lacksRequest.
 func (c *connections) tell(purpose uint64, id callID) {
 	c.send(purpose, id, ww.Message{Kind: ww.PlainMessage, Text: purposeTexts[purpose]})
 }
 
-// sendAgain repeats a lost message. With `resends always`, n2's acknowledgement of entry 5 in
-// term 2 may leave when n2 has replaced that entry in term 3. Saved failures rely on the default.
+// sendAgain retransmits a lost message, by default only if the sender still has the same term and
+// role. With the option `resends always`, n2's acknowledgement of entry 5 in term 2 may leave after
+// n2 has replaced that entry in term 3. Saved failures only reproduce if the default stays.
 func (c *connections) sendAgain(to uint64, sent *sentMessage) {
 	if sent != nil && (c.node.Options["resends"] == "always" || sent.standing == c.standing()) {
 		sent.IsRetransmission = true
@@ -212,7 +219,7 @@ func (c *connections) receive(from uint64, message ww.Message) {
 	}
 }
 
-// find returns nil unless the call is open.
+// find returns the open call with this ID, or nil.
 func (c *connections) find(id callID) *call {
 	for _, k := range c.open {
 		if k.id == id {

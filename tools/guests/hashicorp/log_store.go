@@ -68,6 +68,7 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	return nil
 }
 
+// appending returns the Save that writes these entries to the log.
 func appending(entries []*raft.Log) ww.Save {
 	save := ww.Save{FirstIndex: entries[0].Index, Entries: make([]ww.Entry, len(entries))}
 	for i, entry := range entries {
@@ -86,7 +87,8 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	return nil
 }
 
-// removing tells a compaction from a truncation, for a log that begins at `first`.
+// removing returns the Save for a DeleteRange in a log that begins at `first`. That is a compaction
+// if the range is a prefix that the snapshot covers, and otherwise a truncation.
 func (s *logStore) removing(from, to, first uint64) ww.Save {
 	if from <= first && to <= s.snapshots.saved {
 		return ww.Save{CompactIndex: to}

@@ -1,4 +1,4 @@
-// The state machine, whose state Whitewater has.
+// The library's FSM. It passes each command to Whitewater, which keeps the actual state.
 
 package main
 
@@ -12,10 +12,11 @@ import (
 	"whitewater/sim"
 )
 
+// machine implements raft.FSM.
 type machine struct {
 	server    *server
 	applied   uint64
-	isWaiting bool // for a slow state machine
+	isWaiting bool // true while a scenario's slow state machine delays it
 }
 
 // Apply responds with the entry, so the caller can tell whether it got its own response.
@@ -54,7 +55,7 @@ func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
 	return responses
 }
 
-// image is what the state machine writes into a snapshot.
+// savedState is the content of a snapshot: Whitewater's state, and the index that it belongs to.
 type savedState struct {
 	Index uint64
 	State []byte

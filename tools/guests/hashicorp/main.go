@@ -52,7 +52,7 @@ type server struct {
 	stable    *stableStore
 	log       *logStore
 	snapshots *snapshotStore
-	files     store // nil with `store save`
+	files     store // the real store; nil with the option `store save`
 	machine   *machine
 	roster    roster
 	promises  promises
@@ -132,10 +132,11 @@ func (s *server) leaveAfterShutdown() {
 // nameOf returns the ID that the library has for a server.
 func nameOf(id uint64) string { return strconv.Itoa(int(id)) }
 
-// addressOf differs from the ID, so that the library can't take one for the other unnoticed.
+// addressOf returns a server's address. It differs from the ID, so that a bug that confuses the two
+// shows.
 func addressOf(id uint64) string { return nameOf(id) + ".host" }
 
-// idOf takes an ID or an address, and returns 0 for an empty one.
+// idOf returns Whitewater's ID for the library's ID or address of a server, or 0 if that is empty.
 func idOf[Name ~string | ~[]byte](name Name) (id uint64) {
 	for i := 0; i < len(name) && name[i] != '.'; i++ {
 		id = id*10 + uint64(name[i]-'0')

@@ -13,7 +13,8 @@ import (
 	"whitewater/ww"
 )
 
-// encodeRequest ends with the place, if there is one. A snapshot's data may follow instead.
+// encodeRequest returns the bytes of a request, followed by its place in a pipeline, if it has one.
+// For an InstallSnapshot, the caller appends the snapshot's data instead.
 func encodeRequest(at place, request any) []byte {
 	data := sim.Encode(request)
 	if at != (place{}) {

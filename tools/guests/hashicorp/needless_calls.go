@@ -13,10 +13,11 @@ import (
 	"whitewater/ww"
 )
 
-// stranger is never a member.
+// nonMember is a server that no scenario has.
 var nonMember = serverOf(ww.Member{ID: 64, Voter: 1})
 
-// callNeedlessly names the present members in each change, so none takes effect on later ones.
+// callNeedlessly makes a random call that the library must refuse or survive. No change passes 0 as
+// its prevIndex, so a delayed one can't take effect on a later configuration.
 func (s *server) callNeedlessly() {
 	servers, index := *serversOf(s.raft), *serversIndexOf(s.raft)
 	if len(servers) == 0 {
@@ -51,7 +52,8 @@ func (s *server) callNeedlessly() {
 	}
 }
 
-// move gives a member its second address. For a voter, AddNonvoter promises to do only that, too.
+// move changes a member's address, once, and checks the resulting configuration. For a voter, it
+// may use AddNonvoter, which promises to update the address and to leave the vote alone.
 func (s *server) move(member raft.Server, index uint64) {
 	const domain = ".moved"
 	if strings.HasSuffix(string(member.Address), domain) {

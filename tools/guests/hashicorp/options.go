@@ -15,15 +15,16 @@ import (
 // The first value of each option is what DefaultConfig, NetworkTransport, and BoltDB do. Durations
 // are on the library's clock, where the scenario's shortest election timeout takes 1s.
 var options = []ww.Option{
-	// A connection handles heartbeats itself, or passes them to the main goroutine.
+	// Whether the transport's goroutine handles heartbeats, or queues them for the main goroutine.
 	{Name: "heartbeats", Values: "beside queued"},
-	// MaxRPCsInFlight is the default, 1, or 130.
+	// Whether MaxRPCsInFlight is the default, 1, or 130.
 	{Name: "pipeline", Values: "on off deep"},
 	// The term and the candidate of a vote are saved apart, or together.
 	{Name: "votes", Values: "two-writes atomic"},
 	// How long the transport waits for a reply. The library has no default, and 10s is usual.
 	{Name: "timeout", Values: "10s 1s"},
-	// A lost message stays lost once its sender has another term or role, or TCP repeats it anyway.
+	// Whether a lost message is retransmitted only while its sender keeps its term and role, or
+	// always, as TCP would do.
 	{Name: "resends", Values: "same-role always"},
 	// LeaderLeaseTimeout.
 	{Name: "lease", Values: "500ms 1s"},
@@ -45,7 +46,7 @@ var options = []ww.Option{
 	{Name: "bootstrap", Values: "once always"},
 	// A learner is promoted only once it has caught up.
 	{Name: "autopilot", Values: "off on"},
-	// The application also makes needless calls, and checks answers and notifications.
+	// Whether the adapter makes calls that must fail, and checks the API's results (promises.go).
 	{Name: "promises", Values: "trusted checked"},
 	// With `store save`, the stores sometimes return an error. Real ones get those of the disk.
 	{Name: "store-errors", Values: "off on"},

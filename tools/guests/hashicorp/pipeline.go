@@ -18,7 +18,7 @@ const greatestDepth = 130
 // pipelineID is unique in a run. Requests outside of pipelines have the zero value.
 type pipelineID struct{ From, Incarnation, Number uint64 }
 
-// place says where a request stands in which pipeline.
+// place identifies a request's pipeline, and its position in that pipeline.
 type place struct {
 	Pipeline pipelineID
 	Position uint64
@@ -29,8 +29,9 @@ func (at *place) numbers() [4]*uint64 {
 		&at.Position}
 }
 
-// pipeline blocks where that of NetworkTransport does. The sender holds one request that has left,
-// and passAnswersOn another, so the channels have no room at the default depth of 2.
+// pipeline implements raft.AppendPipeline, and blocks at the same depth as NetworkTransport's. A
+// blocked AppendEntries holds one sent request, and passAnswersOn holds another. So the channels
+// have room for depth-2 requests, which is none at the default depth of 2.
 type pipeline struct {
 	transport *transport
 	to        uint64
@@ -65,7 +66,8 @@ func (t *transport) AppendEntriesPipeline(to raft.ServerID,
 
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.answers }
 
-// Close relies on the library calling it from the goroutine that sends.
+// Close ends the pipeline. Closing inFlight is safe because the library calls Close and
+// AppendEntries from the same goroutine.
 func (p *pipeline) Close() error {
 	close(p.inFlight)
 	close(p.closed)
@@ -85,7 +87,8 @@ func (p *pipeline) AppendEntries(request *raft.AppendEntriesRequest,
 	return f, nil
 }
 
-// passAnswersOn also passes on a call that has failed. The library sees a reply without success.
+// passAnswersOn waits for each reply in order, and hands it to the library's Consumer. A call that
+// has failed is handed over, too, and looks like a reply with Success false.
 func (p *pipeline) passAnswersOn() {
 	for f := range p.inFlight {
 		f.err = sim.ErrTimeout
@@ -135,7 +138,8 @@ func (t *transport) inboxOf(id pipelineID) *inbox {
 	return in
 }
 
-// awaitTurn returns false if an earlier request stays lost, which breaks the connection.
+// awaitTurn blocks until all earlier requests of the pipeline have been handled. It returns false
+// if that takes longer than the timeout, which breaks the connection.
 func (in *inbox) awaitTurn(position uint64, timeout time.Duration) bool {
 	if position == in.next {
 		return true

@@ -1,5 +1,5 @@
-// Holds the library to promises of its interface that no check of Raft can see: calls return, and
-// notifications are true. This needs the option `promises checked`.
+// Checks promises of the library's API that Whitewater's checks of Raft can't see: calls return,
+// and notifications are true. This needs the option `promises checked`.
 
 package main
 
@@ -10,20 +10,23 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// No timeout could tell a broken promise from a slow disk or a paused process. So the adapter looks
-// regularly, and counts only the looks at which the library has nothing to do.
+// The adapter polls the library at this interval, and a promise counts as broken after this many
+// polls. Only polls at which the library is idle count, because a plain timeout would also expire
+// for a slow disk or a paused process.
 const pollInterval, mostIdlePolls = 400 * time.Millisecond, 4
 
+// promises holds the state of the checks of the library's API.
 type promises struct {
 	areChecked  bool
 	calls       []*openCall
-	failedPolls map[string]int // in a row, by reason
+	failedPolls map[string]int // by promise: the consecutive polls that found it broken
 
-	// The latest notifications.
+	// Whether the server leads according to each channel, and the state last seen by an Observer.
 	byLeaderCh, byNotifyCh bool
 	observedState          raft.RaftState
 }
 
+// An openCall is a call of the library whose future hasn't completed yet.
 type openCall struct {
 	name      string
 	idlePolls int
@@ -37,7 +40,8 @@ func (s *server) require(isKept bool, reason string) {
 	}
 }
 
-// await makes a call that must return once this server doesn't lead. A leader may take any time.
+// await makes a call and waits for its future. Meanwhile, checkCalls fails the run if the call
+// hangs on a server that doesn't lead. On a leader, it may take any time.
 func (s *server) await(name string, call func() raft.Future) error {
 	p, open := &s.promises, &openCall{name: name}
 	p.calls = append(p.calls, open)
@@ -68,7 +72,8 @@ func (s *server) checkPromises() {
 	}()
 }
 
-// observe is a filter, so it runs in the goroutine that has made the change.
+// observe records each change of state, and checks that a non-voter campaigns only after a
+// TimeoutNow. It is an Observer's filter, so it runs in the goroutine that has made the change.
 func (s *server) observe(o *raft.Observation) bool {
 	if state, ok := o.Data.(raft.RaftState); ok {
 		s.promises.observedState = state
@@ -78,7 +83,8 @@ func (s *server) observe(o *raft.Observation) bool {
 	return false
 }
 
-// answersAtOnce asks the main goroutine for something that it refuses in each state.
+// answersAtOnce returns true if the library's main goroutine is idle. To find out, it asks for an
+// invalid bootstrap, which every state refuses, and checks that no simulated time has passed.
 func (s *server) answersAtOnce() bool {
 	asked := time.Now()
 	err := s.raft.BootstrapCluster(raft.Configuration{}).Error()
@@ -100,7 +106,8 @@ func (s *server) checkNotifications() {
 	}
 }
 
-// requireSoon allows for a change that is under way.
+// requireSoon is like require, but fails only after mostIdlePolls failures in a row, because a
+// notification may still be on its way.
 func (s *server) requireSoon(isKept bool, reason string) {
 	polls := s.promises.failedPolls
 	if polls[reason]++; isKept {
@@ -109,7 +116,8 @@ func (s *server) requireSoon(isKept bool, reason string) {
 	s.require(polls[reason] < mostIdlePolls, reason)
 }
 
-// checkCalls waits for the state machine, which answers the calls whose entries are committed.
+// checkCalls fails the run if a call stays open for mostIdlePolls on a server that doesn't lead.
+// Polls don't count while the state machine is busy, because it may yet answer the call.
 func (s *server) checkCalls(isApplying bool) {
 	if isApplying || s.raft.State() == raft.Leader {
 		return

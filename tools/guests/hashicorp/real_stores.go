@@ -17,7 +17,7 @@ import (
 // storeNames are the values of the option `store`.
 const storeNames = "save bolt wal bolt-nosync"
 
-// storeCode has a function of each package whose goroutines may yield and stall.
+// storeCode names the stores' packages by one function each, so that they can yield and stall.
 var storeCode = []any{raftboltdb.New, bbolt.Open, wal.Open}
 
 // segmentSize holds about 50 entries. With the default of 64 MiB, no run would fill a segment.

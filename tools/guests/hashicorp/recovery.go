@@ -34,8 +34,9 @@ func (s *server) openFiles() (raft.LogStore, raft.StableStore, raft.SnapshotStor
 		checkedSnapshots{snapshots, s.snapshots}
 }
 
-// bootstrapFiles writes what BootstrapCluster writes. That function would refuse to finish an
-// attempt that a crash has interrupted, and the entry of such an attempt may not be durable.
+// bootstrapFiles writes the first term and entry, as BootstrapCluster does. If a crash interrupts
+// the first attempt, BootstrapCluster would refuse a second one, although the entry may not be
+// durable. So this function deletes the entry and writes it again.
 func (s *server) bootstrapFiles() error {
 	last, err := s.files.LastIndex()
 	if err == nil && last != 0 {
@@ -72,7 +73,8 @@ func (s *server) readKeys(found *ww.Save) error {
 	return nil
 }
 
-// readLog goes backward, and stops at a gap, which an installed snapshot may have left.
+// readLog reads the log backward into `found`. It stops at a gap, which an installed snapshot may
+// have left.
 func (s *server) readLog(found *ww.Save) error {
 	first, firstErr := s.files.FirstIndex()
 	last, lastErr := s.files.LastIndex()

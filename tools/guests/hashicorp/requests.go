@@ -9,7 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Propose doesn't count ErrLeadershipLost as a refusal, because that entry may still be committed.
+// Propose applies a command, and returns true if it certainly wasn't appended. ErrLeadershipLost is
+// no such refusal, because the entry may still be committed.
 func (s *server) Propose(command []byte) (isRefused bool) {
 	if s.raft.State() != raft.Leader {
 		return true
@@ -28,8 +29,8 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 		isStoreError(err)
 }
 
-// Read follows §6.4 with the library's VerifyLeader. It compares the term afterwards, because a
-// server that leads again in a later term proves nothing about its earlier commit index.
+// Read returns the commit index once VerifyLeader has confirmed the leadership (§6.4). It fails if
+// the term has changed: if n1 loses term 2 and wins term 4, its commit index of term 2 is stale.
 func (s *server) Read() (index uint64, ok bool) {
 	index, term := *commitIndexOf(s.raft), *termOf(s.raft)
 	if s.raft.State() != raft.Leader || !s.hasCommittedIn(term) {
@@ -41,7 +42,8 @@ func (s *server) Read() (index uint64, ok bool) {
 
 func (s *server) verifyLeader() error { return s.await("VerifyLeader", s.raft.VerifyLeader) }
 
-// barrier expects the state machine to get at least the last command that is committed now.
+// barrier calls Barrier, and checks that it succeeds only after the state machine has applied the
+// last command that was committed before the call.
 func (s *server) barrier() error {
 	last := s.log.entries[*commitIndexOf(s.raft)]
 	for last != nil && last.Type != raft.LogCommand {
@@ -65,7 +67,8 @@ func (s *server) hasCommittedIn(term uint64) bool {
 	return len(all) > 0 && all[0].Index == index && all[0].Term == term
 }
 
-// followLeadership never blocks, because the library waits until its notification is taken.
+// followLeadership records each notification of NotifyCh, and starts a new leader's barrier. It
+// must never block, because the library waits until its notification is received.
 func (s *server) followLeadership(leadership <-chan bool) {
 	for isLeader := range leadership {
 		s.promises.byNotifyCh = isLeader
@@ -75,7 +78,8 @@ func (s *server) followLeadership(leadership <-chan bool) {
 	}
 }
 
-// passBarrier tries again, because a leader refuses barriers during a transfer, which may fail.
+// passBarrier repeats Barrier until it succeeds, or the server no longer leads this term. One try
+// isn't enough, because a leader refuses barriers during a transfer, and the transfer may fail.
 func (s *server) passBarrier(term uint64) {
 	for s.raft.State() == raft.Leader && *termOf(s.raft) == term {
 		if s.barrier() == nil {

@@ -86,7 +86,7 @@ func (k *snapshot) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-// ReadFrom saves io.Copy a buffer of 32 KiB for each snapshot.
+// ReadFrom writes all of source into the snapshot. Without it, io.Copy would allocate 32 KiB.
 func (k *snapshot) ReadFrom(source io.Reader) (int64, error) {
 	data, err := io.ReadAll(source)
 	if err != nil {
@@ -96,7 +96,8 @@ func (k *snapshot) ReadFrom(source io.Reader) (int64, error) {
 	return int64(size), err
 }
 
-// Close leaves the log as it is, because the library compacts that in a write of its own.
+// Close saves the snapshot. It leaves the log as it is, because the library compacts that in a
+// separate write.
 func (k *snapshot) Close() error {
 	if err := k.store.faults.oneIn(oddsForOthers); err != nil {
 		return err

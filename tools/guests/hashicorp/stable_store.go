@@ -17,13 +17,13 @@ type stableStore struct {
 	faults   *storeErrors
 	durable  map[string][]byte
 	term     uint64   // of the latest write, which may not be durable yet
-	votedFor uint64   // in that term
-	heldBack []ww.Key // by the option `votes atomic`
+	votedFor uint64   // the candidate voted for in `term`, or 0
+	heldBack []ww.Key // with `votes atomic`: LastVoteTerm, until its candidate is written
 }
 
 func newStableStore(n *sim.Node, faults *storeErrors) *stableStore {
 	s := &stableStore{node: n, faults: faults, durable: n.Keys, term: n.Term, votedFor: n.VotedFor}
-	s.durable[termKey] = binary.BigEndian.AppendUint64(nil, n.Term) // 1 after the first entry
+	s.durable[termKey] = binary.BigEndian.AppendUint64(nil, n.Term) // 1 at the first start
 	return s
 }
 
@@ -45,7 +45,8 @@ func (s *stableStore) SetUint64(key []byte, value uint64) error {
 	return s.Set(key, binary.BigEndian.AppendUint64(nil, value))
 }
 
-// Set tells Whitewater of a vote when its candidate is written, which is the second of two writes.
+// Set saves a key. The library writes a vote as LastVoteTerm and then LastVoteCand, so Whitewater
+// is told of the vote with the second write.
 func (s *stableStore) Set(name, value []byte) error {
 	if string(name) != termKey { // the library panics on purpose if it can't save its term
 		if err := s.faults.oneIn(oddsForOthers); err != nil {

@@ -25,7 +25,8 @@ func (s *server) Status() ww.Status {
 	}
 }
 
-// role tells candidates from pre-candidates, for which the library has only one state.
+// role returns the server's role. The library has one state for candidates and pre-candidates, so a
+// candidate is recognized by its saved vote for itself.
 func (s *server) role() ww.Role {
 	state, term := s.raft.State(), *termOf(s.raft)
 	hasBegunPreVote := s.transport.preVoteTerm > term
@@ -42,14 +43,15 @@ func (s *server) role() ww.Role {
 	return ww.Follower
 }
 
-// matchIndexes remembers those of demoted voters, because the library has none for learners.
+// matchIndexes returns a leader's match index for each member, and nil for other roles. The library
+// only tracks voters, so a demoted voter keeps its last known index.
 func (s *server) matchIndexes(role ww.Role) []uint64 {
 	matches := s.roster.matches
 	if role != ww.Leader {
 		clear(matches)
 		return nil
 	}
-	if ofVoters := matchIndexesOf(s.raft); ofVoters != nil { // or it is still about to lead
+	if ofVoters := matchIndexesOf(s.raft); ofVoters != nil { // nil just after the election
 		for i, each := range s.roster.servers {
 			matches[i] = max(matches[i], (*ofVoters)[each.ID])
 		}
@@ -57,14 +59,16 @@ func (s *server) matchIndexes(role ww.Role) []uint64 {
 	return matches
 }
 
-// roster keeps the lists of a status, because Status is called after each turn of a goroutine.
+// roster caches the member lists of a status, because Status is called each time a goroutine blocks
+// or yields.
 type roster struct {
 	servers []raft.Server
-	members []ww.Member // the same ones
-	matches []uint64    // one for each
+	members []ww.Member // the same servers, in Whitewater's form
+	matches []uint64    // the match index of each
 }
 
-// follow relies on the library making a new list for each change.
+// follow updates the roster if the configuration has changed. Comparing the slices' addresses is
+// enough, because the library makes a new slice for each change.
 func (r *roster) follow(servers []raft.Server) {
 	if len(servers) != len(r.servers) || len(servers) > 0 && &servers[0] != &r.servers[0] {
 		r.replace(servers)

@@ -12,7 +12,8 @@ import (
 
 var errStore = errors.New("the store has failed, and nothing has changed")
 
-// isStoreError compares texts, because LogCache quotes the error instead of wrapping it.
+// isStoreError returns true if err comes from errStore. It compares the texts, because LogCache
+// quotes the error instead of wrapping it.
 func isStoreError(err error) bool {
 	return err != nil && strings.Contains(err.Error(), errStore.Error())
 }
@@ -20,7 +21,8 @@ func isStoreError(err error) bool {
 // One in this many calls fails. A server writes its log far more often than anything else.
 const oddsForLog, oddsForOthers = 100, 20
 
-// storeErrors end some time after each start, so that the cluster can recover.
+// storeErrors makes random calls of the stores fail during the first 20 s after a start. Then the
+// errors stop, so that the cluster can recover.
 type storeErrors struct{ end time.Time }
 
 func (e *storeErrors) begin() { e.end = time.Now().Add(20 * time.Second) }

@@ -9,12 +9,13 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+// traffic holds what the checks of the library's API need to know about a server's messages.
 type traffic struct {
 	openTimeoutNows int // TimeoutNow requests that are being handled
 	contacts        int // requests that are being handled, and may count for LastContact
 	lastContact     time.Time
-	successors      map[raft.ServerID]bool // that some call of a transfer has allowed
-	misaddressed    map[raft.ServerID]int  // heartbeats in a row
+	successors      map[raft.ServerID]bool // the servers that a transfer was allowed to choose
+	misaddressed    map[raft.ServerID]int  // consecutive heartbeats to an outdated address
 }
 
 func newTraffic() traffic {
@@ -23,9 +24,10 @@ func newTraffic() traffic {
 
 func (t *traffic) noteContact() { t.lastContact = time.Now() }
 
-// checkHandling holds LastContact to be "the time of last contact by a leader", by which
-// applications bound stale reads. On purpose, the library also counts a vote, and its own
-// leadership. The caller runs the result once the library has handled the request.
+// checkHandling notes that a request is being handled, and returns a function to call afterwards.
+// It checks that a request such as a pre-vote doesn't advance LastContact, "the time of last
+// contact by a leader", by which applications bound stale reads. The library deliberately also
+// counts a vote, and its own leadership.
 func (s *server) checkHandling(request any) (end func()) {
 	t := &s.traffic
 	switch request.(type) {
@@ -43,13 +45,15 @@ func (s *server) checkHandling(request any) (end func()) {
 	}
 }
 
-// checkSuccessor expects the library to choose a voter. It may have lost its vote since.
+// checkSuccessor checks that the target of a TimeoutNow is a voter, was one when a transfer began,
+// or was named by the caller.
 func (s *server) checkSuccessor(id raft.ServerID) {
 	s.require(s.traffic.successors[id] || s.hasVote(idOf(id)),
 		"LeadershipTransfer has chosen a server without a vote")
 }
 
-// checkAddress allows for heartbeats that the library has prepared before a change of address.
+// checkAddress fails the run if ten heartbeats in a row go to a server's old address. A few may,
+// because the library has prepared them before the address changed.
 func (s *server) checkAddress(id raft.ServerID, address raft.ServerAddress) {
 	const mostInARow = 10
 	isWrong := func(each raft.Server) bool { return each.ID == id && each.Address != address }

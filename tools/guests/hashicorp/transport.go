@@ -18,11 +18,11 @@ type transport struct {
 	address        []byte
 	connections    *connections
 	requests       chan raft.RPC
-	spareResponses chan raft.RPCResponse // of an earlier request, or nil
+	spareResponses chan raft.RPCResponse // an earlier request's channel for reuse, or nil
 	heartbeat      func(raft.RPC)        // nil: heartbeats are requests like all others
-	pipelines      uint64                // that it has opened
+	pipelines      uint64                // how many this server has opened
 	inboxes        map[pipelineID]*inbox
-	preVoteTerm    uint64 // the last one for which it has asked
+	preVoteTerm    uint64 // the latest term for which this server has asked for pre-votes
 }
 
 func newTransport(s *server) *transport {

@@ -26,7 +26,7 @@ var (
 	matchIndexesOf = private[map[raft.ServerID]uint64]("leaderState.commitment.matchIndexes")
 )
 
-// misfits says which of them are missing, or have another type.
+// fieldErrors describes each of the fields above that this version lacks, or has with another type.
 var fieldErrors []string
 
 func private[T any](path string) func(*raft.Raft) *T {

@@ -29,7 +29,7 @@ var (
 
 var consensus *raft.Raft
 
-// host is all that the Raft needs.
+// host implements raft.Host with the disk, the peers, and the state machine.
 type host struct {
 	disk
 	peers
@@ -60,7 +60,7 @@ func main() {
 
 type disk struct{ store *store.Store }
 
-// Save relies on the Raft to change either its log, or its term and vote.
+// Save writes either the new entries, or the term and the vote. The Raft never changes both.
 func (d disk) Save(state raft.State, first int) {
 	if first > len(state.Log) {
 		check(d.store.SaveVote(state.Term, state.VotedFor))

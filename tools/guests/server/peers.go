@@ -53,7 +53,7 @@ type peer struct {
 	isDialing bool
 }
 
-// call gives up a connection that stays silent, because its other end may have lost power.
+// call makes an RPC. It drops a silent connection, because the peer may have lost power.
 func (p *peer) call(method string, request, reply any) error {
 	client, err := p.connect()
 	if err != nil {
@@ -67,7 +67,7 @@ func (p *peer) call(method string, request, reply any) error {
 	return err
 }
 
-// connect fails while another call is dialing, or calls would pile up during a partition.
+// connect returns the client. It fails during another dial, so calls don't pile up in a partition.
 func (p *peer) connect() (*rpc.Client, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

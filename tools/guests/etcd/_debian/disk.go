@@ -24,7 +24,8 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 	return d.state, d.initial, nil
 }
 
-// load restores the commit index, too, because the package finds its members by applying entries.
+// load fills a disk with what has survived a crash. That includes the commit index, because the
+// package learns its members by applying entries.
 func load(harness *ww.Harness, from *ww.Start) disk {
 	d := disk{MemoryStorage: raft.NewMemoryStorage(), harness: harness, keep: from.Keep,
 		initial: confStateOf(from.Members), state: raftpb.HardState{Term: from.Term, Vote: from.VotedFor}}
@@ -48,7 +49,8 @@ func load(harness *ww.Harness, from *ww.Start) disk {
 	return d
 }
 
-// save blocks unless only the commit index is new, which a crash may lose.
+// save writes a Ready, and waits for the disk. If only the commit index is new, it doesn't wait,
+// because a crash may safely lose that.
 func (d *disk) save(ready raft.Ready) {
 	if !raft.IsEmptyHardState(ready.HardState) {
 		d.state = ready.HardState
@@ -76,7 +78,7 @@ func (d *disk) compact(index uint64, state []byte, members raftpb.ConfState) {
 	}
 }
 
-// write blocks if `id` is 0.
+// write saves the hard state, the entries, and the snapshot. It waits for the disk if `id` is 0.
 func (d *disk) write(id uint64, entries []raftpb.Entry, snapshot raftpb.Snapshot) {
 	var commit [8]byte
 	binary.LittleEndian.PutUint64(commit[:], d.state.Commit)

@@ -26,12 +26,12 @@ type server struct {
 	disk
 	random                 *rand.Rand
 	nextTick, tickInterval time.Duration
-	life                   []byte // ends the context of each read, which must be unique
+	life                   []byte // the ID and the incarnation, which make a read's context unique
 	isRecorded             bool
 	applied                uint64
 	members                raftpb.ConfState // as applied
 	tracker                *tracker.ProgressTracker
-	told                   ww.Status // the latest one, whose lists are used again
+	told                   ww.Status // the latest status, whose slices are reused
 }
 
 func main() {
@@ -134,7 +134,7 @@ func (s *server) apply(ready raft.Ready) {
 		s.applied = entry.Index
 	}
 	for _, read := range ready.ReadStates {
-		if bytes.HasSuffix(read.RequestCtx, s.life) { // not an earlier one
+		if bytes.HasSuffix(read.RequestCtx, s.life) { // skip reads from before a crash
 			s.ServeRead(numberIn(read.RequestCtx), read.Index)
 		}
 	}

@@ -30,7 +30,7 @@ func confStateOf(members []ww.Member) (state raftpb.ConfState) {
 	return state
 }
 
-// voterField returns the field `voter` of a member.
+// voterField returns the value of ww.Member.Voter for a server, and whether it is a member.
 func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember bool) {
 	if contains(members.Voters, id) {
 		voter = 1
@@ -44,7 +44,7 @@ func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember boo
 	return voter, voter > 0 || contains(members.Learners, id)
 }
 
-// setMembers takes the index of their entry, or 0 if they are from a snapshot.
+// setMembers adopts a configuration. `index` is that of its entry, or 0 if it has no entry.
 func (s *server) setMembers(members raftpb.ConfState, index uint64) {
 	s.members, s.told.Members, s.told.MembersIndex = members, nil, index
 	for id := uint64(1); id <= maxID; id++ {
@@ -79,7 +79,8 @@ func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 	}
 }
 
-// stepsBetween returns the new voters first, so that no step leaves the cluster without one.
+// stepsBetween returns the single changes that lead from one configuration to another. New voters
+// come first, so that no step leaves the cluster without a voter.
 func stepsBetween(from, to raftpb.ConfState) []raftpb.ConfChangeSingle {
 	var gains, others []raftpb.ConfChangeSingle
 	for id := uint64(1); id <= maxID; id++ {
@@ -100,7 +101,8 @@ func stepsBetween(from, to raftpb.ConfState) []raftpb.ConfChangeSingle {
 	return append(gains, others...)
 }
 
-// retireIfRemoved is for a leader that has inherited its own removal.
+// retireIfRemoved transfers the leadership if this server leads but is no longer a voter. That
+// happens if n1 proposes to remove n2, and n2 becomes leader before the change is applied.
 func (s *server) retireIfRemoved() {
 	status := s.node.BasicStatus()
 	if voter, _ := voterField(s.members, status.ID); voter == 0 && status.Lead == status.ID {
@@ -108,7 +110,8 @@ func (s *server) retireIfRemoved() {
 	}
 }
 
-// applyChange also asks for a snapshot, because a new server refuses one that doesn't name it.
+// applyChange applies a change of members, and asks for a new snapshot, because a new server
+// refuses a snapshot that doesn't list it.
 func (s *server) applyChange(entry raftpb.Entry) {
 	var change raftpb.ConfChangeV2
 	check(change.Unmarshal(entry.Data))

@@ -23,7 +23,8 @@ type Solution[R any] struct {
 	ElectionTimeout time.Duration // the shortest one that it draws
 	HasSnapshots    bool          // it has part 3D
 
-	// Status must read the fields without their lock, because everything stands still meanwhile.
+	// Status returns the solution's state. It must not take the lock, because all goroutines are
+	// paused during the call, and one of them may hold it.
 	Status func(R) Status
 }
 
@@ -55,7 +56,8 @@ func LogOf[E any](entries []E, fields func(E) (term int, command any)) Log {
 	return Log{len(entries), func(position int) (int, any) { return fields(entries[position]) }}
 }
 
-// entry takes anything but a string for an entry of the solution's own, such as a no-op.
+// entry returns the entry at a position. Whitewater's commands are strings that aren't empty, so
+// any other command counts as a no-op of the solution.
 func (l Log) entry(position int) ww.Entry {
 	term, command := l.at(position)
 	if text, ok := command.(string); ok && text != "" {

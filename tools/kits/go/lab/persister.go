@@ -20,7 +20,7 @@ type Persister struct {
 	saved  diskContents
 }
 
-// contents are what Whitewater's disk holds.
+// diskContents is a copy of what Whitewater's disk holds, from which the next save is computed.
 type diskContents struct {
 	term, votedFor uint64
 	snapshotIndex  uint64
@@ -28,7 +28,7 @@ type diskContents struct {
 	state          []byte
 }
 
-// The state is kept in blocks, so that a save writes only those that have changed.
+// The solution's bytes are saved in blocks of this size, so that a save writes only changed blocks.
 const blockSize = 512
 
 func (p *Persister) load(s *server) *Persister {
@@ -44,7 +44,8 @@ func (p *Persister) load(s *server) *Persister {
 	return p
 }
 
-// Save writes both at once, and the whole server waits for that. In the course, it takes no time.
+// Save writes the state and the snapshot atomically. The whole server waits for the disk, because a
+// solution expects a save to take no time.
 func (p *Persister) Save(state, snapshot []byte) {
 	p.state, p.snapshot = clone(state), clone(snapshot)
 	if p.server != nil && p.server.status != nil {
@@ -65,7 +66,8 @@ func (p *Persister) Checkpoint() *Persister { return p.Copy() }
 
 func clone(data []byte) []byte { return append([]byte(nil), data...) }
 
-// checkRecovery finds what a solution leaves out of its bytes, or doesn't read back.
+// checkRecovery fails the run if a restarted solution has lost its term, its vote, or entries that
+// it had at its last save.
 func (p *Persister) checkRecovery() {
 	status, saved := p.server.status(), p.saved
 	if term := uint64(status.Term); term < saved.term {
@@ -118,7 +120,7 @@ func (c *diskContents) update(status Status, snapshot labSnapshot, state []byte)
 	return save, hasChanged
 }
 
-// at returns an entry of term 0 if the log lacks the index.
+// at returns the saved entry at an index, or an entry of term 0 if there is none.
 func (c *diskContents) at(index uint64) ww.Entry {
 	if offset := index - c.snapshotIndex - 1; offset < uint64(len(c.entries)) {
 		return c.entries[offset]
@@ -128,7 +130,8 @@ func (c *diskContents) at(index uint64) ww.Entry {
 
 func (c *diskContents) isNoop(index uint64) bool { return c.at(index).Kind == ww.Noop }
 
-// holds tells if a heartbeat confirms an entry. Some solutions accept one without checking the log.
+// holds returns true if the saved log or snapshot has this entry. Some solutions accept a heartbeat
+// without checking their log, so their reply alone doesn't acknowledge the entry.
 func (c *diskContents) holds(index, term uint64) bool {
 	return index <= c.snapshotIndex || c.at(index).Term == term
 }

@@ -20,7 +20,7 @@ type End struct {
 
 func (e *End) connect(s *server, to uint64) { e.server, e.to = s, to }
 
-// A late reply must be able to arrive in a later term, as it can in the course.
+// callTimeout is long, so that a reply can arrive in a later term, as it can in the course.
 const callTimeout = 4 // election timeouts
 
 // Call calls a method such as "Raft.RequestVote" on the peer, and returns false if no reply came.
@@ -46,7 +46,8 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	}
 	arguments, reply := reflect.New(method.Type().In(0)), reflect.New(method.Type().In(1).Elem())
 	codec.LikeGob.Decode(data, arguments.Interface())
-	asked, isClear := s.describeRequest(name, fieldsOf(arguments.Interface())) // before they change
+	// the handler may change them
+	asked, isClear := s.describeRequest(name, fieldsOf(arguments.Interface()))
 	method.Call([]reflect.Value{arguments.Elem(), reply})
 	answer := s.describeReply(asked, fieldsOf(reply.Interface()))
 	if !isClear && answer.Answer == ww.Accepted {
@@ -56,10 +57,10 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	return answer, true
 }
 
-// fields are those of a request, a reply, an entry, or an ApplyMsg.
+// fields reads the fields of a solution's request, reply, entry, or ApplyMsg by their names.
 type fields struct {
 	reflect.Value
-	missing []string // all that was asked for in vain
+	missing []string // the fields that were looked for and not found, for warnOf
 }
 
 func fieldsOf(message any) *fields {
@@ -70,7 +71,7 @@ func fieldsOf(message any) *fields {
 	return &fields{Value: value}
 }
 
-// named is for a field that may well be missing.
+// named returns a field, or the zero Value if there is none.
 func (f *fields) named(name string) reflect.Value {
 	if f.Kind() != reflect.Struct {
 		return reflect.Value{}
@@ -78,7 +79,7 @@ func (f *fields) named(name string) reflect.Value {
 	return f.FieldByName(name)
 }
 
-// required is for a field without which the service can't go on.
+// required returns a field, and panics if there is none.
 func (f *fields) required(name string) reflect.Value {
 	if !f.named(name).IsValid() {
 		panic(fmt.Sprintf("lab: %v has no field %s", f.Type(), name))
@@ -94,7 +95,7 @@ func (f *fields) ofKind(name string, kind reflect.Kind) reflect.Value {
 	return field
 }
 
-// number returns 0 if there is no such field.
+// number returns an integer field. It returns 0 if the field is negative or missing.
 func (f *fields) number(name string) uint64 {
 	if field := f.named(name); field.CanUint() {
 		return field.Uint()
@@ -113,7 +114,8 @@ func (f *fields) answer(name string) ww.Answer {
 	return ww.NotTold
 }
 
-// warnOf ends with the type, because a summary has one warning for each remedy.
+// warnOf warns of the fields that a message lacks. The type follows the semicolon, because a
+// summary merges warnings whose text after the semicolon is the same.
 func (s *server) warnOf(f *fields) {
 	if len(f.missing) > 0 && f.IsValid() {
 		s.AddWarning(fmt.Sprintf("checks are lost, because a message lacks %s; for %v, use the "+
@@ -121,7 +123,8 @@ func (s *server) warnOf(f *fields) {
 	}
 }
 
-// describeRequest returns false if it can't tell what a reply would promise.
+// describeRequest fills in the fields that Whitewater's checks read. isClear is false if the
+// request lacks fields without which it is unknown what a successful reply acknowledges.
 func (s *server) describeRequest(method string, f *fields) (m ww.Message, isClear bool) {
 	defer s.warnOf(f)
 	m.Term = f.number("Term")
@@ -154,7 +157,7 @@ func (s *server) describeRequest(method string, f *fields) (m ww.Message, isClea
 	return m, m.Term != 0
 }
 
-// describeReply leaves out what it can't know.
+// describeReply fills in the fields that Whitewater's checks read, as far as the reply has them.
 func (s *server) describeReply(request ww.Message, f *fields) ww.Message {
 	if request.Kind == ww.OtherMessage {
 		return ww.Message{}

@@ -1,4 +1,5 @@
-// Plays the service that the course puts on top of a Raft.
+// The service that uses a solution's Raft, as in the course: it proposes commands, reads applyCh,
+// and calls Snapshot.
 
 package lab
 
@@ -14,7 +15,7 @@ type solutionRaft interface {
 	Snapshot(index int, snapshot []byte)
 }
 
-// image is the snapshot that the service gives to its Raft.
+// labSnapshot is the snapshot that the service gives to its Raft.
 type labSnapshot struct {
 	position
 	State []byte
@@ -32,7 +33,7 @@ type server struct {
 	status  func() Status // nil until Make has returned
 	disk    *Persister
 	applied position
-	offers  chan labSnapshot // from Whitewater
+	offers  chan labSnapshot // the states that Whitewater asks to have compacted
 }
 
 func (s *server) Propose(command []byte) (isRefused bool) {
@@ -44,8 +45,9 @@ func (s *server) Compact(index uint64, state []byte) {
 	s.offers <- labSnapshot{position{Index: index}, state}
 }
 
-// serve reads no ApplyMsg while it calls Snapshot, like the service of the course's tests. It reads
-// none while its state machine is slow, either.
+// serve applies each ApplyMsg, and calls Snapshot when Whitewater has offered a state. Like the
+// service of the course's tests, it doesn't read applyCh during that call, nor while its state
+// machine is slow.
 func serve[M any](s *server, messages chan M) {
 	for offer := (labSnapshot{}); ; {
 		select {
@@ -62,8 +64,10 @@ func serve[M any](s *server, messages chan M) {
 	}
 }
 
-// canSnapshotAt returns false for a command next to a hidden no-op, because a solution may end its
-// snapshot at either of them. So one that hides no-ops must first have applied another command.
+// canSnapshotAt returns true if index is applied, is newer than the snapshot, and is unambiguous.
+// Say a solution hides no-ops from its service, and entry 5 is a command and 6 a no-op. Its
+// snapshot of that command may end at 5 or at 6. So such a solution must have applied a later
+// command, with no no-op in between.
 func (s *server) canSnapshotAt(index uint64) bool {
 	if index <= s.disk.saved.snapshotIndex || index > s.applied.Index {
 		return false
@@ -89,7 +93,7 @@ func (s *server) apply(f *fields) {
 	s.warnOf(f)
 }
 
-// execute gets an empty command for a no-op.
+// execute applies the command of an ApplyMsg, after checking its index. "" stands for a no-op.
 func (s *server) execute(commandIndex uint64, command string) {
 	if last := s.applied.CommandIndex; commandIndex <= last {
 		s.Fail(fmt.Sprintf("it applied index %d again, after %d", commandIndex, last))
@@ -107,7 +111,8 @@ func (s *server) execute(commandIndex uint64, command string) {
 }
 
 func (s *server) install(term, index int, snapshot []byte) {
-	older, ok := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }) // until 2022
+	// in the course until 2022
+	older, ok := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
 	if ok && !older.CondInstallSnapshot(term, index, snapshot) || index == 0 && len(snapshot) == 0 {
 		return
 	}

@@ -47,12 +47,12 @@ type Adapter struct {
 	// Its clock then runs faster or slower, so that this timeout is that of the scenario.
 	FixedElectionTimeout time.Duration
 
-	// Stores has a function of each further package that yields and stalls interrupt in a run with
-	// files, such as the constructor of a log store.
+	// Stores names further packages by one function each, such as the constructor of a log store.
+	// In a run with files, goroutines may also yield and stall in those.
 	Stores []any
 
-	// Packages has further import paths that yields and stalls interrupt, each with all below it,
-	// such as "go.etcd.io".
+	// Packages lists further import paths, such as "go.etcd.io". Goroutines may also yield and
+	// stall in those packages, and in all below them.
 	Packages []string
 }
 
@@ -62,14 +62,15 @@ type Server interface {
 	Handle(from uint64, request ww.Message) (reply ww.Message, ok bool)
 	// Propose returns true only if the command will never be applied, as on a follower.
 	Propose(command []byte) (isRefused bool)
-	// Status is called while all goroutines stand still, perhaps with their locks. So it needs no
-	// lock, and must take none. NextTick is ignored.
+	// Status returns the server's state. All goroutines are paused during the call, and may hold
+	// their locks. So it needs no lock, and must take none. NextTick is ignored.
 	Status() ww.Status
 }
 
 // Reader is a Server with ww.SupportsReads.
 type Reader interface {
-	// Read returns an index at which a read that has begun before is linearizable, or false.
+	// Read returns an index, so that the read is linearizable once the server has applied that
+	// index. It returns false if the server can't serve the read.
 	Read() (index uint64, ok bool)
 }
 

@@ -18,15 +18,16 @@ var ErrTimeout = errors.New("timed out")
 type header struct {
 	isReply     bool
 	incarnation uint64 // of the caller
-	call        uint64 // counts its calls; 0: it wants no reply
+	call        uint64 // the caller's number for the call; 0: no reply is wanted
 }
 
+// calls holds a server's open calls, and remembers the requests that it has handled.
 type calls struct {
 	lastCall uint64
 	waiting  map[uint64]*Pending
-	awaited  []*Pending           // by deadline; the first one is open
+	awaited  []*Pending           // sorted by deadline; the first one is still open
 	handled  map[[3]uint64]uint64 // by caller, incarnation, and call/64: one bit for each call
-	outgoing []byte               // room for the next message
+	outgoing []byte               // a buffer that each message reuses
 }
 
 // Call sends a request, and waits for its reply. As with TCP, a request is handled at most once,
@@ -79,7 +80,8 @@ func (p *Pending) Await(ctx context.Context, timeout time.Duration) (ww.Message,
 
 func (p *Pending) isOpen() bool { return p.data == nil && p.err == nil }
 
-// watch takes the place of a timer, which is slow to make and to stop.
+// setDeadline makes a call end with ErrTimeout after the timeout. It uses a sorted list, because a
+// timer for each call would be slow to make and to stop.
 func (n *Node) setDeadline(p *Pending, timeout time.Duration) {
 	if timeout <= 0 {
 		n.end(p, ErrTimeout)
@@ -138,7 +140,8 @@ func (n *Node) transmit(to uint64, h header, message ww.Message) {
 	}
 }
 
-// receive doesn't block, so the driver can call it.
+// receive completes the call that a reply belongs to, or starts a goroutine for a new request. For
+// a whole server, it passes the data to TCP. It doesn't block, so the driver can call it.
 func (n *Node) receive(from uint64, data []byte) {
 	in := decoder(data[2:])
 	h := header{data[1] == 1, in.number(), in.number()}

@@ -1,4 +1,4 @@
-// The clock of a world, and how it relates to Whitewater's.
+// The clock that a server's code sees, and how it relates to Whitewater's.
 
 package sim
 
@@ -9,13 +9,15 @@ import (
 	"whitewater/ww"
 )
 
+// A clock converts between Whitewater's time and that of the server's world.
 type clock struct {
 	epoch          int64  // the world's time when Whitewater's is 0
-	inside, actual uint64 // two durations that are equally long
+	inside, actual uint64 // a duration of `inside` in the world takes `actual` for Whitewater
 }
 
-// newClock gives each start another epoch within a millisecond. So seeds from the clock differ,
-// and servers still agree about the time of day.
+// newClock returns the clock for one start. Each start gets a different offset below a millisecond,
+// so that servers that seed a generator from the clock get different seeds, but still agree about
+// the time of day.
 func newClock(from *ww.Start, fixedTimeout time.Duration) clock {
 	const year2000, servers = 946684800e9, 64
 	c := clock{year2000 + int64(from.Seed%(1e6/servers)*servers+from.ID), 1, 1}
@@ -29,7 +31,8 @@ func (c clock) toWorld(d time.Duration) time.Duration { return scale(d, c.inside
 
 func (c clock) fromWorld(d time.Duration) time.Duration { return scale(d, c.actual, c.inside) }
 
-// scale rounds up, so a timer is due at the tick that was asked for it.
+// scale returns d * numerator / denominator. It rounds up, so that a timer is really due when the
+// tick for it arrives.
 func scale(d time.Duration, numerator, denominator uint64) time.Duration {
 	high, low := bits.Mul64(uint64(d), numerator)
 	if high >= denominator/2 && high > 0 {

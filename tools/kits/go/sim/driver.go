@@ -9,16 +9,16 @@ import (
 	"whitewater/ww"
 )
 
-// current is the server whose event is running, and events counts them.
+// current is the server whose event is running, or nil. events counts the events of all servers.
 var (
 	current atomic.Pointer[Node]
 	events  atomic.Uint64
 )
 
-// driver is a server as package ww sees it.
+// driver implements ww.Server: it passes each event to a server's goroutines, and runs them.
 type driver struct {
 	*Node
-	status ww.Status // after the latest turn
+	status ww.Status // as read after the latest goroutine ran
 }
 
 func boot(n *Node, start func() anyServer) *driver {
@@ -111,7 +111,8 @@ func (d *driver) enter(now time.Duration) {
 	previous := d.now
 	d.now, d.places = d.clock.epoch+int64(d.clock.toWorld(now)), 0
 	reading := d.now
-	// A clock that has crept ahead goes back only if the scenario sets it back.
+	// A whole server's clock advances a little within an event, so it may be ahead of this event's
+	// time. Keep that reading, unless the scenario has set the clock back.
 	if d.library.isWhole && d.now >= previous && d.world.Spend(0) > d.now {
 		reading = d.world.Spend(0)
 	}
@@ -120,8 +121,9 @@ func (d *driver) enter(now time.Duration) {
 	d.world.Enter(reading)
 }
 
-// runAndLeave reports each change between two turns, because one event can hold many steps of the
-// algorithm, and the checks need their order.
+// runAndLeave runs the server's goroutines, one at a time, until all are blocked, and then leaves
+// its world. It reports each change of status in between, because one event can hold many steps of
+// the algorithm, and the checks need their order.
 func (d *driver) runAndLeave() {
 	for hasWork := !d.hasEnded && d.world.HasWork(); hasWork; {
 		d.world.RunOne()
@@ -144,7 +146,8 @@ func (d *driver) runAndLeave() {
 	current.Store(nil)
 }
 
-// observe reads the status, and returns true if it has changed in a way whose order matters.
+// observe reads the status, and returns true if the role, the term, the commit index, or the
+// configuration has changed.
 func (d *driver) observe() bool {
 	now := &d.status
 	role, term, commitIndex, membersIndex := now.Role, now.Term, now.CommitIndex, now.MembersIndex

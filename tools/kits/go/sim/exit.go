@@ -1,5 +1,6 @@
-// Says why the program ends within an event. A panic becomes fields. For any other end, it prints
-// what a panic would, so that Whitewater names the reason and the function.
+// Explains why the program ends within an event. A panic is reported as a ww.Crash. For log.Fatal
+// or an endless loop, it prints a stack like that of a panic, from which Whitewater takes the
+// reason and the function.
 
 package sim
 
@@ -43,8 +44,9 @@ func (n *Node) explainEndlessLoop() {
 	n.printEnd(reason, places)
 }
 
-// haltIfDiskHasFailed ends only the server if its library gives up on purpose after an error of the
-// disk. A nil pointer on the path that handles the error is no such purpose.
+// haltIfDiskHasFailed turns a panic or an exit into a Halt of this server if its disk has returned
+// an error, because a library may give up on purpose then. A runtime error, such as a nil pointer
+// in the code that handles the error, remains a crash.
 func (n *Node) haltIfDiskHasFailed(panicked any) {
 	switch {
 	case !n.HasFiles() || !n.disk.HasFailed || is[runtime.Error](panicked):
@@ -61,7 +63,8 @@ func (n *Node) exit(code int) {
 	if n.isStopping && code == 0 {
 		n.Leave()
 	}
-	// Only a fatal line is sure to be written in a run that isn't recorded, too.
+	// Use the last line of the log as the reason only after a call such as log.Fatal. Other lines
+	// may be written only while the run is recorded, and the reason must not depend on that.
 	stack := make([]uintptr, 32)
 	for _, place := range placesOf(stack[:runtime.Callers(0, stack)]) {
 		if strings.Contains(place, ".Fatal") && len(n.lastLine) > 0 {
@@ -72,7 +75,8 @@ func (n *Node) exit(code int) {
 	n.Halt(fmt.Errorf("exit code %d in %s", code, placeOfCall()))
 }
 
-// beforeExit keeps the actions so far, and a panic or the words of a call such as log.Fatal.
+// beforeExit sends Whitewater the actions so far, and reports the panic, or the message of a call
+// such as log.Fatal.
 func (n *Node) beforeExit(panicked any) {
 	counters.SaveAgain()
 	if panicked != nil {

@@ -12,13 +12,14 @@ import (
 	"time"
 )
 
-// library knows which code may be interrupted. Other packages initialize themselves lazily, or run
-// only if the log is on, so their places would differ between two runs of a seed.
+// library knows the code under test, which is the only code in which goroutines yield and stall.
+// Other packages initialize themselves lazily, or run only if logging is on, so interrupting them
+// would make two runs of a seed differ.
 type library struct {
 	isWhole bool             // it is a whole server
 	paths   []string         // of its packages, as the names of functions have them
-	places  map[uintptr]bool // true for those in the library
-	recent  [1024]struct {   // a cache for places, because each lock and channel asks
+	places  map[uintptr]bool // by code address: whether it is in the library
+	recent  [1024]struct {   // caches `places`, which each lock and channel consults
 		pc       uintptr
 		isInside bool
 	}
@@ -81,18 +82,20 @@ func placeOf(frame runtime.Frame) string {
 	return fmt.Sprintf("%s %s:%d", path.Base(frame.Function), path.Base(frame.File), frame.Line)
 }
 
+// An interrupter holds the state that decides when a server's goroutines yield or stall.
 type interrupter struct {
 	library *library
 	random  uint64
-	places  int         // that the goroutines have passed in this event
-	sites   *siteStalls // of a whole server
+	places  int         // the library's lock and channel operations in this event
+	sites   *siteStalls // nil unless the server runs under package whole
 }
 
-// Simulated work takes no time, so a loop that polls without a pause would never end. It pays for
-// each of these batches of places with a stall.
+// Computing takes no simulated time, so a loop that polls without sleeping would never let time
+// advance. After every busyPlaces operations on locks and channels in one event, a goroutine
+// therefore sleeps for busyStall.
 const busyPlaces, busyStall = 2000, 2 * time.Millisecond
 
-// interrupt is called by a goroutine before it uses a lock or a channel.
+// interrupt may make the calling goroutine yield or stall, before it uses a lock or channel at pc.
 func (n *Node) interrupt(pc uintptr) {
 	if !n.library.has(pc) {
 		return

@@ -24,20 +24,20 @@ type Node struct {
 	store
 
 	server  anyServer     // nil until it has started
-	started chan struct{} // closed then
+	started chan struct{} // closed once server is set
 	network network       // nil unless the server is whole
 
 	isInStatus bool
 	isStopping bool   // it was told to shut down
 	hasEnded   bool   // none of its goroutines may run again
-	hasWarned  bool   // of a real file
-	lastLine   []byte // of the log
+	hasWarned  bool   // a warning about a change to a real file has been given
+	lastLine   []byte // the latest line of the server's log
 
 	lastSubscriber uint64
 
 	term, votedFor uint64          // as last saved
-	lastSave       uint64          // its ID
-	unsynced       []chan struct{} // one for each of the last saves
+	lastSave       uint64          // the ID of the latest save
+	unsynced       []chan struct{} // one for each save that isn't durable yet; closed when it is
 }
 
 func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout time.Duration) *Node {
@@ -64,7 +64,8 @@ func (n *Node) awaitStart() {
 	}
 }
 
-// endProcess ends the last turn of this server. The crash that follows removes its goroutines.
+// endProcess stops all goroutines of this server, and doesn't return. The crash that follows
+// removes them.
 func (n *Node) endProcess() {
 	n.hasEnded = true
 	select {}
@@ -85,7 +86,7 @@ func (n *Node) Save(save ww.Save) {
 }
 
 // SaveAtOnce is like Save, but the whole server stands still meanwhile. Use it for a library that
-// takes its storage for instant.
+// assumes that saving takes no time.
 func (n *Node) SaveAtOnce(save ww.Save) { n.write(save, 0) }
 
 func (n *Node) write(save ww.Save, id uint64) {
@@ -140,7 +141,7 @@ func (n *Node) Formed() { n.harness.Formed() }
 func (n *Node) Leave() {
 	n.flushStreams()
 	if n.harness.Leave(); n.library.isWhole {
-		n.endProcess() // or the os.Exit that follows would be a halt
+		n.endProcess() // otherwise, the server's os.Exit would count as a Halt
 	}
 }
 

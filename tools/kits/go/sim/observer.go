@@ -20,11 +20,13 @@ func (n *Node) openDisk() {
 	}
 	n.disk.IsWhole = n.library.isWhole
 	n.world.UseFiles(n.disk.Refuse)
-	// An adapter that takes n.Folder for sim.Folder is right, and the real path doesn't repeat.
+	// Hide the real path, which differs between runs. An adapter may then use n.Folder and
+	// sim.Folder interchangeably.
 	n.Folder = Folder
 }
 
-// answerCall gets each system call that a goroutine of a world makes.
+// answerCall handles each system call of a server's goroutines. With files, the simulated disk
+// answers it. Otherwise, the kernel does, and the first change to a real file causes a warning.
 func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
 	call, n := files.Call{Number: number, Arguments: arguments}, current.Load()
 	if n != nil && n.HasFiles() {
@@ -43,7 +45,7 @@ func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.E
 	return call.Pass()
 }
 
-// diskOwner is a server as package files sees it.
+// diskOwner implements files.Server for a Node.
 type diskOwner struct{ node *Node }
 
 func (o diskOwner) HasStarted() bool { return o.node.server != nil }

@@ -10,15 +10,16 @@ import (
 	"time"
 )
 
-// waiters are goroutines with the same state and stack.
+// A goroutineGroup holds the blocked goroutines that have the same state and stack.
 type goroutineGroup struct {
 	state  string
 	places []string
 	count  int
-	since  int64 // of the first one
+	since  int64 // when the longest wait among them began
 }
 
-// isSuspect returns true for a wait that an idle server doesn't have.
+// isSuspect returns true if the goroutines wait for something that those of an idle server don't,
+// such as a lock, or room in a channel.
 func (w *goroutineGroup) isSuspect() bool {
 	return !strings.HasPrefix(w.state, "select") && !strings.HasPrefix(w.state, "chan receive") &&
 		w.state != "sleep" && w.state != "sync.Cond.Wait"
@@ -43,7 +44,8 @@ func (w *goroutineGroup) describe(waited time.Duration) string {
 // Stacks lists the goroutines that have waited for longer than any election timeout. The holder of
 // a lock is among them, because it has waited at least as long as those who want the lock.
 func (d *driver) Stacks() string {
-	// Only events tell the time. So if no timer is due soon, any wait may have been long.
+	// d.now is the time of the server's last event. If no timer is due soon, that may be long ago,
+	// and any wait may have been long.
 	nextTick := d.clock.epoch + int64(d.clock.toWorld(d.status.NextTick))
 	knowsTime := d.status.NextTick != 0 && time.Duration(nextTick-d.now) <= 2*d.ElectionTimeoutMax
 	groups := map[string]*goroutineGroup{}
@@ -76,7 +78,7 @@ func (d *driver) Stacks() string {
 	return text
 }
 
-// placesOf leaves out the frames of Go's runtime and of this module.
+// placesOf describes each frame of a stack, except for those of Go's runtime and of this kit.
 func placesOf(stack []uintptr) (places []string) {
 	for frames, hasMore := runtime.CallersFrames(stack), len(stack) > 0; hasMore; {
 		var frame runtime.Frame

@@ -38,7 +38,8 @@ func (d *driver) execute(event ww.Event) {
 	case errors.Is(err, ww.ErrNeverHappened):
 		d.harness.Refuse(event.ID, d.status.Leader)
 	default:
-		// Error is the server's code, so it runs even if nobody reads the log.
+		// err.Error is the server's code, and may yield or stall. So it is called even if the run
+		// isn't recorded, or recording would change the run.
 		d.Logf("the outcome of a request is unknown: %s", err.Error())
 		d.harness.AnswerUnknown(event.ID)
 	}

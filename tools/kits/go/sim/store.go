@@ -13,12 +13,13 @@ import (
 // its own simulated disk there, and can't write anywhere else. tools/docs/storage.md is the guide.
 const Folder = files.Folder
 
+// store holds the state of a server whose library writes its own files.
 type store struct {
 	disk          *files.Disk // nil without files
 	hasRecovered  bool
 	snapshotIndex uint64 // as recovered
-	lastIntent    uint64 // its ID
-	openIntents   int
+	lastIntent    uint64 // the ID of the latest call of Persist
+	openIntents   int    // the calls of Persist that haven't returned
 }
 
 // HasFiles returns true if the server must keep its state in [Folder] during this run. That needs
@@ -102,7 +103,7 @@ func (n *Node) requireFiles(method string) {
 	}
 }
 
-// misused ends the run because of a mistake in the adapter, so the library gets no blame.
+// abortRun ends the run because of a mistake in the adapter, so the library gets no blame.
 func (n *Node) abortRun(sentence string) {
 	n.harness.Unobservable(sentence)
 	n.endProcess()

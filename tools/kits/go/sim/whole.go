@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// network is a server of package whole. Its methods don't block, so the driver calls them.
+// network is the TCP stack of a whole server. Its methods don't block, so the driver calls them.
 type network interface {
 	Receive(from uint64, segment []byte)
 	PeerEnded(peer, incarnation uint64)
@@ -22,21 +22,22 @@ func (n *Node) flushStreams() {
 	}
 }
 
-// A whole server's clock creeps within an event. Otherwise, two Raft groups that seed their names
-// from the clock would get the same name. Reading the clock and writing the log cost nothing,
-// because a logger may do both only while the run is recorded.
+// A whole server's clock advances by these amounts within an event. Otherwise, two Raft groups that
+// seed their names from the clock would get the same name. Reading the clock and writing the log
+// take no time, because a logger may do both only while the run is recorded.
 const (
 	timeOfStep     = int64(time.Nanosecond) // a turn, or a lock or channel of the server
 	timeOfFileCall = int64(time.Microsecond)
 )
 
-// A site is a place with its nearest callers. etcd takes one lock, in one helper, for each put and
-// for each compaction, so the place alone doesn't say what is rare.
+// A callSite is a code address with its three nearest callers. etcd takes the same lock in the same
+// helper for each put and for each compaction, so only the callers tell the rare use from the
+// frequent one.
 type callSite [4]uintptr
 
-// siteStalls stand in for failpoints. With one chance for each visit, nearly all stalls would hit
-// the locks of heartbeats, and a lock that a compaction takes once would get none. So the chance is
-// for each site and period, however often the server comes by.
+// siteStalls records when each callSite was last reached, so that stalls favor rare code, as
+// failpoints do. If each visit had the same chance, nearly all stalls would hit the locks of
+// heartbeats, and a lock that a compaction takes once would get none.
 type siteStalls struct {
 	lastVisit map[callSite]*int64 // on the world's clock
 	stack     [32]uintptr         // room for return addresses
@@ -50,7 +51,8 @@ func (n *Node) interruptWhole() {
 	}
 }
 
-// beforeFileCall may stall, too. So other goroutines can act between a write and a rename.
+// beforeFileCall advances the clock, and may stall the goroutine before a system call. So other
+// goroutines can act between a write and a rename.
 func (n *Node) beforeFileCall() {
 	n.world.Spend(timeOfFileCall)
 	n.mayStall()
@@ -67,7 +69,8 @@ func (n *Node) mayStall() {
 	}
 }
 
-// stallWeightOf returns the thousandths of a period that have passed since the last visit, up to 1,000.
+// stallWeightOf records a visit, and returns its chance of a stall, in thousandths of the full
+// chance. That grows with the time since the last visit, and is full after two election timeouts.
 func (n *Node) stallWeightOf(here callSite) uint64 {
 	period := 2 * int64(n.ElectionTimeoutMin)
 	last := n.sites.lastVisit[here]
@@ -82,7 +85,8 @@ func (n *Node) stallWeightOf(here callSite) uint64 {
 	return uint64(passed * 1e3 / period)
 }
 
-// currentSite begins at the innermost place in the server's code.
+// currentSite returns the callSite of the innermost frame in the server's own code, if there is
+// one.
 func (n *Node) currentSite() (here callSite, ok bool) {
 	stack := n.sites.stack[:n.world.Callers(n.sites.stack[:])]
 	for i, pc := range stack {

@@ -2,6 +2,8 @@
 
 package sim
 
+// A world runs the goroutines of one server, one at a time, with their own clock and random
+// numbers.
 type world interface {
 	Enter(now int64)
 	HasWork() bool

@@ -10,14 +10,14 @@ import (
 )
 
 func init() {
-	runtime.GOMAXPROCS(1) // or the runtime would keep trying to follow the machine
+	runtime.GOMAXPROCS(1) // also stops Go from adjusting it to the machine later
 	newWorld = func(seed uint64, interrupt func(pc uintptr)) world {
 		return runtime.NewWorld(seed, interrupt)
 	}
 	syscall.Observer = answerCall
 	runtime.BeforeExit = func(panicked any) {
 		if n := current.Load(); n != nil {
-			if runtime.IsObserved() { // so it is neither Status nor the kit that gives up
+			if runtime.IsObserved() { // a goroutine of the server is exiting, not Status or the kit
 				if n.library.isWhole && panicked == nil {
 					n.exit(runtime.ExitCode)
 				}

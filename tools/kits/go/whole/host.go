@@ -11,7 +11,8 @@ import (
 	"whitewater/ww"
 )
 
-// host drops what it is asked before the server has started, because Whitewater asks again.
+// host implements sim.StateServer for a whole server. Until that has started, it refuses clients'
+// requests, and drops others, such as a change of members, which Whitewater repeats.
 type host struct {
 	*tcp.Stack
 	node   *sim.Node
@@ -21,7 +22,7 @@ type host struct {
 	isStopping bool
 }
 
-// current is nil while packages are initialized.
+// current is the host of this process's server. It is nil while packages are initialized.
 var current *host
 
 func newHost(n *sim.Node) *host {
@@ -88,14 +89,16 @@ func (h *host) Transfer(to uint64) {
 	}
 }
 
-// Compact is optional, because most servers take snapshots only by Start.SnapshotEvery.
+// Compact asks for a snapshot if the server is a sim.Compacter. Most servers aren't, and take
+// snapshots only after Start.SnapshotEvery entries.
 func (h *host) Compact(index uint64, state []byte) {
 	if server, ok := h.server.(sim.Compacter); ok {
 		server.Compact(index, state)
 	}
 }
 
-// Shutdown sends SIGTERM unless the server has its own method. Without a handler, that ends it.
+// Shutdown calls the server's own Shutdown if it has one, and otherwise sends it SIGTERM. If the
+// server doesn't handle that signal, the process ends at once.
 func (h *host) Shutdown() {
 	h.isStopping = true
 	if server, ok := h.server.(sim.Stopper); ok {

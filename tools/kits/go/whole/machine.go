@@ -9,7 +9,7 @@ import (
 	"syscall"
 )
 
-// machine is the current host as package files sees it.
+// machine implements files.Machine for the current host.
 type machine struct{}
 
 func (machine) Name() string {
@@ -19,7 +19,8 @@ func (machine) Name() string {
 	return fmt.Sprint("n", current.node.ID)
 }
 
-// Print keeps away from the real standard output, which is the pipe to Whitewater.
+// Print writes the server's output to the trace, or before the start, to standard error. It never
+// uses the real standard output, which is the pipe to Whitewater.
 func (machine) Print(text []byte) {
 	if current == nil {
 		_, _ = syscall.Write(syscall.Stderr, text)
@@ -34,7 +35,7 @@ func (machine) Signal(signal syscall.Signal) {
 	}
 }
 
-// output holds the beginning of a line.
+// output buffers the server's printed text until its line is complete.
 type output []byte
 
 func (o *output) print(log io.Writer, text []byte) {

@@ -34,7 +34,7 @@ var process struct {
 	world     *runtime.World
 	now       int64 // on its clock
 	isInMain  bool
-	isWaiting bool   // the driver, for the function that runInWorld has started
+	isWaiting bool   // runInWorld waits for its function to return
 	serve     func() // nil until Main is called
 }
 
@@ -49,10 +49,10 @@ func initializePackages(initialize func(), environment []string) {
 	const year2000, lowestID = 946684800e9, 5e6
 	syscall.ProcessID = lowestID + int(seed%1e6)
 	process.now = year2000 - int64(seed%1e9)
-	// The seed differs from the server's, or that would draw the same numbers again.
+	// The seed is one more than the server's, which would otherwise draw the same numbers again.
 	process.world = runtime.NewWorld(seed+1, func(uintptr) {})
 	process.world.UseFiles(func(call string) { giveUp("a whole server can't use " + call) })
-	runtime.GOMAXPROCS(1)             // or the runtime would keep trying to follow the machine
+	runtime.GOMAXPROCS(1)             // also stops Go from adjusting it later
 	percent := debug.SetGCPercent(-1) // nearly all that packages allocate stays
 	runInWorld(initialize)
 	debug.SetGCPercent(percent)
@@ -68,7 +68,8 @@ func runMain(main func()) {
 	}
 }
 
-// takeOver lets the main goroutine, which is outside of the world, call serve.
+// takeOver makes the main goroutine, which is outside of the world, call serve. It blocks forever
+// if it is called from main, and returns if it is called from an init function.
 func takeOver(serve func()) {
 	if process.serve = serve; process.isInMain {
 		process.isWaiting = false
@@ -76,7 +77,8 @@ func takeOver(serve func()) {
 	}
 }
 
-// runInWorld returns when function has. Any goroutine that is left goes on in the first event.
+// runInWorld runs a function under the simulated scheduler until it returns. Goroutines that it
+// leaves behind go on in the server's first event.
 func runInWorld(function func()) {
 	world := process.world
 	world.Enter(process.now)
@@ -105,7 +107,8 @@ func giveUp(sentence string) {
 
 func deliver(s os.Signal) bool { return signal.Deliver(s) }
 
-// answerCall gets each system call of the world.
+// answerCall handles each system call of the server, and first those that would reveal the real
+// machine.
 func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
 	call := files.Call{Number: number, Arguments: arguments}
 	if result, err, ok := call.AnswerForMachine(machine{}); ok {

@@ -6,7 +6,7 @@ package whole
 
 import "os"
 
-// takeOver lets package sim explain that the simulation is missing.
+// takeOver just calls serve, in which package sim reports that this build lacks the simulation.
 func takeOver(serve func()) { serve() }
 
 func deliver(os.Signal) bool { return false }

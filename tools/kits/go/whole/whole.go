@@ -68,7 +68,7 @@ func Main[S Server](adapter sim.Adapter, start func(*Machine) S) {
 	adapter.Supports |= ww.OwnState | ww.HiddenLog | ww.SupportsFiles | ww.SupportsStreams
 	adapter.Needs |= ww.NeedsNewProcess
 	required := adapter.Raft
-	required.Supports &^= ww.SupportsShutdown | ww.SupportsSnapshots // see host
+	required.Supports &^= ww.SupportsShutdown | ww.SupportsSnapshots // host has defaults for these
 	if err := methods.Check[S](required); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(2)

@@ -19,11 +19,11 @@ type Save struct {
 	CompactIndex   uint64 // first removes the entries up to here
 }
 
-// MessageKind tells the checks what a message promises. Each reply follows its request.
+// MessageKind tells the checks what a message is. A reply's kind is that of its request plus 1.
 type MessageKind uint64
 
 const (
-	OtherMessage MessageKind = iota // it might be a vote or an acknowledgement
+	OtherMessage MessageKind = iota // unknown, so it might be a vote or an acknowledgement
 	RequestVote
 	RequestVoteReply
 	PreVote
@@ -33,7 +33,7 @@ const (
 	InstallSnapshot
 	InstallSnapshotReply
 	TimeoutNow
-	PlainMessage // it promises nothing
+	PlainMessage // neither a vote nor an acknowledgement
 	// Fetch asks for the entries after the sender's entry Index. If the leader has that entry, too,
 	// this acknowledges it. The leader answers with AppendEntries.
 	Fetch
@@ -65,7 +65,8 @@ type Message struct {
 	Index     uint64 // the last entry that it carries; if accepted, the match index
 	AfterSave uint64 // it leaves once the save with this ID is on disk
 
-	// Traces and budgets read these. Only CommitIndex matters to the checks.
+	// These fields appear in traces, and in the checks of efficiency, such as for needless resends.
+	// Of them, only CommitIndex matters to the checks of safety.
 	Text                                       string
 	LastTerm, PrevIndex, PrevTerm, CommitIndex uint64
 	ChunkOffset, ChunkEnd, SnapshotSize        uint64
@@ -107,8 +108,8 @@ type Harness struct {
 	applyDelay time.Duration
 	diskFaults DiskFaults
 
-	headerVersion uint64 // of Whitewater
-	reportsPanics bool   // the current answer may have a crash as fields
+	headerVersion uint64 // the version of whitewater.h that Whitewater has
+	reportsPanics bool   // a panic in this step can be sent as a Crash
 }
 
 // Save writes to disk.
@@ -155,7 +156,8 @@ func (h *Harness) Restore(index uint64, state []byte) {
 	h.out.begin('L').numbers(index).bytes(state).end()
 }
 
-// Report tells a status between two steps of the library that belong to one event, or to the start.
+// Report reports an intermediate status, if the library takes several steps within one event or
+// within its start. The checks then see each step in its order.
 func (h *Harness) Report(status Status) { h.out.begin('P').status(status).end() }
 
 // State returns the state for a snapshot. Apply must have got exactly the commands up to index.

@@ -1,4 +1,4 @@
-// Reports a crash as fields.
+// Reports a panic to Whitewater as a message and a list of frames.
 
 package ww
 
@@ -38,8 +38,9 @@ func CrashOf(value any) Crash {
 }
 
 // beganInKit returns true if a panic began in the kit, or in a part of Go's runtime that it called.
-// But the codec only notices a bug of n1's library if that cuts its snapshot short, passes labrpc a
-// reply that is no pointer, or refuses in UnmarshalBinary what its own MarshalBinary has written.
+// It returns false for three panics of the codec that reveal a bug of the library: it has cut a
+// snapshot short, has passed labrpc a reply that is no pointer, or refuses in UnmarshalBinary what
+// its own MarshalBinary has written.
 func beganInKit(frames []string) (hasKit bool) {
 	for _, frame := range frames {
 		if frame == "whitewater/sim.DecodeFromLibrary" || frame == "whitewater/lab.(*End).Call" ||
@@ -57,8 +58,8 @@ func beganInKit(frames []string) (hasKit bool) {
 	return hasKit
 }
 
-// reportPanic is deferred by Serve, which never returns. The panic goes on, so Go prints the stack,
-// and no later run meets the state of this program.
+// reportPanic reports a panic as a Crash. Serve defers it, and ends only by a panic. The panic then
+// continues, so that Go prints the stack, and no later run uses this program's broken state.
 func (h *Harness) reportPanic() {
 	if h.reportsPanics {
 		value := recover() // before Go 1.21, a panic may have the value nil
@@ -67,7 +68,7 @@ func (h *Harness) reportPanic() {
 	}
 }
 
-// Crashed is like Fail, for a panic that the adapter has recovered. The kit reports any other.
+// Crashed is like Fail, for a panic that the adapter has recovered. The kit reports all others.
 func (h *Harness) Crashed(crash Crash) {
 	h.out.begin('F').text(crash.Message).text(crash.Kind).numbers(uint64(len(crash.Frames)))
 	for _, frame := range crash.Frames {

@@ -136,7 +136,8 @@ func (e Event) Changes() []Change {
 	return changes
 }
 
-// Go evaluates the calls in a literal or an assignment from left to right.
+// The readers below rely on Go evaluating the calls in a literal or an assignment from left to
+// right.
 func (in *reader) event() Event {
 	return Event{EventKind(in.number()), in.number(), in.time(), in.number(), in.bytes()}
 }

@@ -23,7 +23,7 @@ const (
 	Write                                  // File, Offset, Data
 	Resize                                 // File; Offset is the new size
 	Sync                                   // File, ID: fsync. Don't make the real call
-	SyncData                               // the same for fdatasync
+	SyncData                               // File, ID: fdatasync. Don't make the real call
 	ReadFile                               // File, Offset: only if it has failed
 )
 
@@ -73,8 +73,8 @@ func (h *Harness) Recovered(all Save) { h.out.begin('Y').save(&all).end() }
 // greater than the one before. If Term is 0, term and vote stay as they are. Intents may overlap.
 func (h *Harness) Intend(change Save) { h.out.begin('J').save(&change).end() }
 
-// Settle ends an intent. If err is nil, the store promises that the change is durable. Otherwise,
-// the server goes on without the change, although any part of it may show later.
+// Settle ends the change that Intend has begun. If err is nil, the store promises that the change
+// is durable. Otherwise, the server goes on without it, although any part of it may show later.
 func (h *Harness) Settle(id uint64, err error) { h.out.begin('K').numbers(id).failure(err).end() }
 
 // Loaded says what the store has read at an index. entry is nil if it has found none.
@@ -89,7 +89,8 @@ func (h *Harness) Loaded(index uint64, entry *Entry, err error) {
 // Halt says that the process ends on purpose. That is a finding unless its disk has failed.
 func (h *Harness) Halt(reason string) { h.out.begin('B').text(reason).end() }
 
-// Unobservable ends the run without blame, because the adapter can't report a call of the library.
+// Unobservable ends the run without a finding against the library, because the adapter can't report
+// one of its calls to the simulation.
 func (h *Harness) Unobservable(sentence string) {
 	if h.headerVersion < 6 {
 		h.Fail(sentence)
@@ -105,7 +106,7 @@ func (h *Harness) Warn(sentence string) {
 	}
 }
 
-// failure writes an empty text only for success.
+// failure writes the text of an error. Only nil gives an empty text, which means success.
 func (out *writer) failure(err error) *writer {
 	if err == nil {
 		return out.text("")

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// sizeOfFrame includes the four bytes that start the frame.
+// sizeOfFrame returns the size of the frame that begins here, including its four bytes of length.
 func sizeOfFrame(start []byte) uint32 { return 4 + binary.LittleEndian.Uint32(start) }
 
 // reader holds the fields of a frame that are still to be read. Missing ones are 0 or empty.
@@ -81,7 +81,7 @@ func (out *writer) flag(isSet bool) *writer {
 	return out.numbers(0)
 }
 
-// time rounds up, so that a tick never comes too early.
+// time writes a duration in microseconds. It rounds up, so that a tick never comes too early.
 func (out *writer) time(value time.Duration) *writer {
 	return out.numbers(uint64((value + time.Microsecond - 1) / time.Microsecond))
 }

@@ -1,4 +1,5 @@
-// A faster way for the frames, if Whitewater has loaded this program into its own memory.
+// Exchanges frames through shared memory, if Whitewater has loaded this program into its own
+// process. That is faster than the pipe.
 
 package ww
 
@@ -9,15 +10,15 @@ import (
 	"unsafe"
 )
 
-// mailbox has the layout of Whitewater's Mailbox. Before a side ends its turn, it names the bytes
-// that it has for the other one.
+// mailbox has the layout of Whitewater's struct Mailbox. The adapter and Whitewater take turns on
+// one thread. Each side sets data and size to its output before it lets the other side run.
 type mailbox struct {
-	endOfTurn uintptr // the address of Whitewater's code
+	endOfTurn uintptr // the address of the code that switches to Whitewater
 	data      uintptr
 	size      int
 }
 
-// offered is nil if the program was started in the usual way.
+// sharedMailbox is the mailbox that Whitewater has provided, or nil if the program uses the pipe.
 var sharedMailbox = findMailbox()
 
 func findMailbox() *mailbox {
@@ -27,7 +28,7 @@ func findMailbox() *mailbox {
 	return pointerTo[mailbox](uintptr(address))
 }
 
-// pointerTo is for memory that doesn't belong to Go.
+// pointerTo converts an address into a pointer. The memory must not belong to Go's heap or stacks.
 func pointerTo[T any](address uintptr) *T { return *(**T)(unsafe.Pointer(&address)) }
 
 // exchange lets Whitewater run on this thread, and returns a copy of the whole frames that it has
@@ -44,7 +45,7 @@ func (m *mailbox) exchange(frames []byte) []byte {
 	return kept
 }
 
-// sharedMemory is a transport.
+// sharedMemory is the transport that uses a mailbox.
 type sharedMemory struct {
 	mailbox *mailbox
 	unread  []byte
@@ -59,7 +60,8 @@ func (s *sharedMemory) read() (letter byte, fields reader) {
 	return frame[4], frame[5:]
 }
 
-// Only the last frame that Whitewater has written needs an answer, so nothing is unread.
+// write passes frames to Whitewater, and keeps its next ones. That overwrites no unread frame,
+// because only the last frame of each of Whitewater's batches needs an answer.
 func (s *sharedMemory) write(frames []byte) {
 	if len(frames) > 0 {
 		s.unread = s.mailbox.exchange(frames)

@@ -52,8 +52,9 @@ func (p *pipe) write(data []byte) {
 	}
 }
 
-// file is a descriptor whose calls Go's scheduler doesn't notice. It would hand the processor to
-// another thread during each call, which takes longer than most steps.
+// file is a descriptor that is read and written with raw system calls. With ordinary ones, Go's
+// scheduler would hand the processor to another thread each time, which takes longer than most
+// steps.
 type file uintptr
 
 func (f file) Read(data []byte) (int, error) {

@@ -66,12 +66,13 @@ const (
 	// PlannedChanges asks for the event ChangeStep instead of ChangeMembers.
 	PlannedChanges
 
-	// The next four are traits of the design. None of them switches off a property.
+	// The next four describe the library's design, so that the checks expect the right behavior.
+	// None of them switches off a property.
 
 	ResumesTerm        // a restarted leader may go on leading its term
 	PairedTerms        // a term is a round and a candidate: see Term
 	Priorities         // some voters never win while others run
-	LearnersNeverStand // a server stands only if it is a voter in its own log
+	LearnersNeverStand // a server campaigns only if its own log makes it a voter
 
 	// SupportsFiles says that the library's own storage code runs on the simulated disk. Package
 	// sim observes its calls. Any other adapter must report each one with Harness.ChangeFile.
@@ -92,14 +93,14 @@ const (
 	FormsCluster
 	// Retransmits says that the adapter sets Message.IsRetransmission.
 	Retransmits
-	// LimitsBytes is a trait: a leader also limits the bytes in flight to a follower.
+	// LimitsBytes says that a leader also limits the bytes in flight to a follower.
 	LimitsBytes
 )
 
 // Term returns the number that stands for a term with PairedTerms, also in entries.
 func Term(round, candidate uint64) uint64 { return round*64 + candidate }
 
-// Needs is a set of things that a Raft relies on, so Whitewater doesn't violate them.
+// Needs is a set of assumptions that a Raft makes, which Whitewater then doesn't violate.
 type Needs uint64
 
 const (

@@ -14,8 +14,8 @@ type Server interface {
 // Threaded is a Server that has threads of its own. Package sim provides one.
 type Threaded interface {
 	Server
-	Crash()         // ends them
-	Stacks() string // says where they have been waiting for long
+	Crash()         // ends the threads
+	Stacks() string // says where threads have been blocked for a long time
 }
 
 // A transport carries the frames.

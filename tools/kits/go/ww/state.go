@@ -23,7 +23,7 @@ type Request struct {
 
 // Result is the answer to a Request that the server has executed.
 type Result struct {
-	Value   string // that a Get has found
+	Value   string // the value that a Get has found
 	NoMatch bool   // a Get has found no such key, or a Cas has not found the expected value
 	Index   uint64 // of a write's entry, for the checks of durability; 0: unknown
 }

@@ -81,7 +81,8 @@ func build(search Search, adapter string) error {
 		return err
 	}
 	defer b.Close()
-	// `go test` repeats a cached result unless a file has changed that the test itself has seen.
+	// `go test` reuses a cached result unless a file that the test has looked at has changed. So
+	// list the folders of the adapter's packages and of the scenarios.
 	for _, each := range b.Packages {
 		if !each.Standard {
 			_, _ = os.ReadDir(each.Dir)

@@ -108,8 +108,8 @@ func (s *Store) recoverLog() ([]raft.Entry, error) {
 		end += int64(len(r))
 		entries, s.ends = append(entries, r.entry()), append(s.ends, end)
 	}
-	// Suppose that the sync of entry 7 failed, and the process ended. We have just read 7 from the
-	// page cache, and will acknowledge it. But no sync saves its page unless we write that again.
+	// Say the sync of entry 7 failed, and the process ended. We have just read 7 from the page
+	// cache, and will acknowledge it. Linux takes its page for clean, so we must write it again.
 	if s.mistake != TrustedCache {
 		if _, err := s.log.WriteAt(data[:end], 0); err != nil {
 			return nil, err

@@ -37,7 +37,7 @@ func main() {
 	switch {
 	case errors.Is(err, flag.ErrHelp):
 		fmt.Print(usage)
-	case errors.As(err, &ofGo): // it has said why
+	case errors.As(err, &ofGo): // the go command has already printed its error
 		os.Exit(ofGo.ExitCode())
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "whitewater-go:", err)

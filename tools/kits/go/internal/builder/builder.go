@@ -26,7 +26,7 @@ type Package struct {
 // Build holds the overlay for one adapter. Close it afterwards.
 type Build struct {
 	Packages       []Package // of the adapter and all that it imports
-	ProvidesModule bool      // only the overlay has its folders, so `go vet` can't enter them
+	ProvidesModule bool      // the kit exists only in the overlay, where `go vet` fails
 
 	toolchain toolchain
 	files     overlay
@@ -37,7 +37,8 @@ type Build struct {
 // Prepare makes the overlay for an adapter. The arguments are those of `go list`: a package, or its
 // files. tags are the user's own, separated by commas.
 func Prepare(adapter []string, tags string) (b *Build, err error) {
-	// With the C library, which net and os/user would bring, Whitewater needs the slower pipe.
+	// The tags netgo and osusergo avoid the C library. A program that links it can't share memory
+	// with Whitewater, and needs the slower pipe.
 	b = &Build{files: overlay{}, tags: "-tags=whitewater,netgo,osusergo," + tags}
 	if b.toolchain, err = findToolchain(); err != nil {
 		return nil, err
@@ -60,7 +61,8 @@ func (b *Build) Command(verb string, arguments ...string) (*exec.Cmd, error) {
 	overlayFlag, err := b.files.write(b.folder)
 	words := []string{verb, overlayFlag, b.tags}
 	if verb == "build" {
-		// The race detector would take the turns of the simulation for synchronization.
+		// The race detector would miss races, because each switch between simulated goroutines
+		// looks like synchronization to it.
 		words = append(words, "-race=false")
 		// Without paths, each folder gives the same program, and all share Go's build cache.
 		if !strings.Contains(b.toolchain.GOFLAGS, "-trimpath") {
@@ -133,7 +135,8 @@ func (b *Build) imports(path string) bool {
 	return false
 }
 
-// hasWeakPointers ignores Go's own packages, whose callers can't tell when an object is collected.
+// hasWeakPointers returns true if a package outside of the standard library imports "weak". Go's
+// own packages don't count, because their callers can't tell when an object is collected.
 func (b *Build) hasWeakPointers() bool {
 	for _, each := range b.Packages {
 		for _, path := range each.Imports {

@@ -1,4 +1,4 @@
-// Puts the stand-ins of package lab into the files of MIT's course.
+// Replaces labrpc.ClientEnd and Persister by those of package lab, in a solution of MIT's Raft lab.
 
 package builder
 
@@ -7,7 +7,8 @@ import (
 	"path/filepath"
 )
 
-// The course's tester stays in the build, so its ClientEnd keeps its fields.
+// rpcHooks embed lab.End in the course's ClientEnd, and rename the course's own Call. The old
+// fields stay, because the course's tester must still compile.
 var rpcHooks = []hook{
 	{"*.go", "type ClientEnd struct {", "@ standIn;"},
 	{"*.go", "*ClientEnd) Call(", "*ClientEnd) callOfCourse("},
@@ -20,7 +21,8 @@ const (
 		"func MakePersister() *Persister { return new(Persister) }\n"
 )
 
-// replaceCourse does nothing for a solution that uses the stand-ins directly.
+// replaceCourse overlays the course's persister.go and package labrpc. It does nothing for a
+// solution that imports neither, and uses package lab directly.
 func (b *Build) replaceCourse() error {
 	var rpcs, disks int
 	for _, each := range b.Packages {

@@ -4,8 +4,9 @@ package builder
 
 import "runtime"
 
-// A hook changes the one place that has the text `old`. In `new`, @ stands for that text. No hook
-// adds a line, so stacks and debuggers still agree with the installed source.
+// A hook is a patch to a source file: it replaces the only occurrence of `old` by `new`, in which @
+// stands for the old text. No hook adds a line, so stacks and debuggers still agree with the
+// installed source.
 type hook struct {
 	files    string // a pattern, because some files have another name in each version
 	old, new string // in `old`, … stands for any part of a line
@@ -23,7 +24,7 @@ const (
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
 )
 
-// hooks have paths relative to the source of the standard library.
+// hooks are the patches that package sim needs. Their paths are relative to GOROOT/src.
 var hooks = []hook{
 	// The scheduler
 	{"runtime/synctest.go", "type synctestBubble struct {", "@ world *World;"},
@@ -72,7 +73,7 @@ var hooks = []hook{
 	{"syscall/zsyscall_linux_" + runtime.GOARCH + ".go", "func Getppid(…{",
 		"@ if ProcessID != 0 { return 1 };"},
 
-	// Places of interruption
+	// Channels and locks, before which a goroutine may yield or stall
 	{channels, "func chansend1(…{", interrupts},
 	{channels, "func chanrecv1(…{", interrupts},
 	{channels, "func chanrecv2(…{", interrupts},
@@ -87,7 +88,8 @@ var hooks = []hook{
 
 	// Random numbers, and the real clock by which a mutex becomes fair
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "wwChoose(uint32(norder + 1))"},
-	// A select adds its timers in the order of their addresses, so each must have drawn before.
+	// A timer draws its tie-breaker when it is set, not when it joins the heap. A select adds its
+	// timers in the order of their addresses, which differs between runs.
 	{"runtime/time.go", "t.rand = cheaprand()", "_ = 0"},
 	{"runtime/time.go", "*timer) modify(…{", "@ if t.isFake { t.rand = wwChoose(1 << 31) };"},
 	{"runtime/sema.go", "func internal_sync_nanotime() int64 {",
@@ -116,7 +118,7 @@ var hooks = []hook{
 	{"sync/pool.go", ") Put(x any) {", "@ if p.wwPut(x) { return };"},
 }
 
-// hooksForSpeed change no run, so a Go that they don't fit goes without them.
+// hooksForSpeed only make runs faster, so the build skips any that don't apply to its Go.
 var hooksForSpeed = []hook{
 	// Most goroutines handle one message, and would spend much of their time on growing a stack.
 	{"runtime/stack.go", "var startingStackSize uint32 = fixedStack",
@@ -131,12 +133,13 @@ var hooksForSpeed = []hook{
 	{"os/file_unix.go", "clearNonBlock := false", "@; pollable = pollable && fd < 1<<30"},
 }
 
-// hookForWeakPointers keeps their objects alive. NATS holds its cache of blocks weakly, so the
-// moment of a collection would decide whether it reads a file again.
+// hookForWeakPointers keeps the target of each weak pointer alive. NATS holds its cache of blocks
+// weakly, so the timing of the garbage collector would decide whether it reads a file again.
 var hookForWeakPointers = hook{"weak/pointer.go", "func Make[…(ptr *T) …{",
 	"var wwAlive []any; @ wwAlive = append(wwAlive, ptr);"}
 
-// hookForCoverage removes a warning that would stand in each report of a panic. Package counters
-// needs no GOCOVERDIR. A Go that it doesn't fit goes without it.
+// hookForCoverage removes Go's warning that GOCOVERDIR isn't set, which would appear in each report
+// of a panic. Package counters doesn't need that variable. The build skips the hook if it doesn't
+// apply.
 var hookForCoverage = hook{"internal/coverage/cfile/emit.go",
 	`fmt.Fprintf(os.Stderr, "warning: GOCOVERDIR not set…)`, ""}

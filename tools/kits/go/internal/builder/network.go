@@ -25,10 +25,10 @@ var networkHooks = []hook{
 		"@ if pd.ww != nil { return wwError(pd.ww.Wait(mode), isFile) };"},
 	{poller, "if fd.pd.runtimeCtx == 0 {",
 		"if fd.pd.ww != nil { fd.pd.ww.SetDeadline(mode, d); return nil }; @"},
-	// The runtime would pass it straight to the kernel.
+	// Without this, fcntl on a simulated socket would go straight to the kernel.
 	{"internal/syscall/unix/fcntl_unix.go", "func Fcntl(…{",
 		"@ if syscall.PollerOf(fd) != nil { return syscall.ObservedFcntl(fd, cmd, arg) };"},
-	// It would open real pipes. Its callers fall back on read and write.
+	// Splice would open real pipes. Its callers fall back on read and write.
 	{"internal/poll/splice_linux.go", "func Splice(…{", "@ if true { return };"},
 
 	// Facts that would come from the real machine

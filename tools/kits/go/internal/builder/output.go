@@ -1,4 +1,4 @@
-// What other commands print.
+// Captures and formats the output of other commands.
 
 package builder
 

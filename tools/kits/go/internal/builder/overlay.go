@@ -93,8 +93,9 @@ func (o overlay) write(folder string) (flag string, err error) {
 		if err := os.WriteFile(replaced[path], []byte(text), 0o600); err != nil {
 			return "", err
 		}
-		// `go` sees a new standard package only through its index, which skips recent files. The
-		// index takes files of equal age and size for equal, so the age depends on the text.
+		// The go command finds a new standard package only through its module index, which skips
+		// recently changed files, so the file must look old. The index also assumes that files of
+		// equal age and size are equal, so the age is derived from the text.
 		age := time.Unix(int64(crc32.ChecksumIEEE([]byte(text))>>2), 0)
 		if err := os.Chtimes(replaced[path], age, age); err != nil {
 			return "", err

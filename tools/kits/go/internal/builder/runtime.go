@@ -1,4 +1,4 @@
-// Changes Go's runtime for package sim, and tries out a Go that we don't know.
+// Patches Go's runtime for package sim, and runs a self-test if the version of Go is untested.
 
 package builder
 
@@ -40,7 +40,8 @@ func (b *Build) changeRuntime() error {
 	return nil
 }
 
-// applyHooks names all hooks that don't fit, so that one attempt shows the work for a new Go.
+// applyHooks applies all patches. Its error lists every one that doesn't apply, so that a single
+// attempt shows all that a new version of Go needs.
 func (b *Build) applyHooks() error {
 	var failures []string
 	for _, each := range hooks {

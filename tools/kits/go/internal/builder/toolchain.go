@@ -20,7 +20,7 @@ const InstallGo = "Install Go from https://go.dev/dl, and put it first on the PA
 // last number. who is the subject of the message.
 func RequireGo(version, who string) error {
 	t, err := findToolchain()
-	if err != nil { // Go has tried to download that version
+	if err != nil { // the go command has probably failed to download that version
 		return fmt.Errorf("%s needs Go %s or later:\n%s\n%s",
 			who, version, Indent(err.Error()), InstallGo)
 	}
@@ -33,6 +33,7 @@ func GoCommand(arguments ...string) (*exec.Cmd, error) {
 	return t.command(arguments...), err
 }
 
+// toolchain holds the output of `go env` for one installation of Go.
 type toolchain struct {
 	GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string
 }

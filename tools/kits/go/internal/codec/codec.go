@@ -10,15 +10,16 @@ import (
 	"unsafe"
 )
 
-// A Codec remembers the types that it has met. All servers of a run share a process, so the
-// receiver knows each type that the sender has used. They take turns, so it has no lock.
+// A Codec encodes and decodes values, and remembers the types that it has met. All servers of a run
+// share one process, so the receiver knows each type that the sender has used. Only one server runs
+// at a time, so a Codec needs no lock.
 type Codec struct {
 	coders map[reflect.Type]*coder
 	byName map[string]*coder // for the types in interfaces
 }
 
 var (
-	// Exact carries all but functions and channels, or panics.
+	// Exact encodes everything except functions and channels, and panics if it can't.
 	Exact = newCodec()
 
 	// LikeGob leaves out private fields, functions, and channels, and makes empty slices nil. The
@@ -28,7 +29,7 @@ var (
 
 func newCodec() *Codec { return &Codec{map[reflect.Type]*coder{}, map[string]*coder{}} }
 
-// Encode returns the bytes of a value. It follows pointers until it finds one.
+// Encode returns the bytes of a value. For a pointer, it encodes the value that it leads to.
 func (c *Codec) Encode(value any) []byte {
 	v := reflect.ValueOf(value)
 	for v.Kind() == reflect.Pointer {
@@ -53,7 +54,7 @@ func (c *Codec) Decode(data []byte, target any) (rest []byte) {
 	return c.coderOf(v.Type()).decode(data, addressOf(v))
 }
 
-// addressOf copies a value that has no address.
+// addressOf returns the address of a value, or of a copy if the value isn't addressable.
 func addressOf(v reflect.Value) unsafe.Pointer {
 	if v.CanAddr() {
 		return unsafe.Pointer(v.UnsafeAddr())
@@ -122,7 +123,8 @@ func (c *Codec) choose(self *coder) (encoder, decoder) {
 	}
 }
 
-// forZeroOnly is for a type whose other values mean nothing to another server.
+// forZeroOnly returns functions that accept only the zero value of a type, and panic for any other.
+// It is for types such as unsafe.Pointer, whose values mean nothing to another server.
 func forZeroOnly(self *coder, place string) (encoder, decoder) {
 	encode := func(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 		if !self.at(value).IsZero() {

@@ -8,9 +8,9 @@ import (
 	"unsafe"
 )
 
-// A trail finds a cycle without allocating, by Brent's method. On the way down from the message, it
-// remembers reference 1, then 2, 4, 8, and so on. Once that one lies in the cycle, and the next is
-// more than a round away, it comes up again.
+// A cycleCheck detects a value that contains itself, by Brent's method, which allocates nothing.
+// While the encoder descends, it remembers the reference at depth 1, then at depth 2, 4, 8, and so
+// on. In a cycle, the remembered reference eventually comes up again.
 type cycleCheck struct {
 	depth int
 	mark  reference
@@ -58,7 +58,8 @@ func (c *Codec) forPointer(self *coder) (encoder, decoder) {
 	return encode, decode
 }
 
-// nameOfNil isn't empty, or Encode(0) would pass for a nil interface.
+// nameOfNil is the type name that encodes a nil interface. It isn't empty, because the bytes of
+// Encode(0) would then decode as a nil interface.
 const nameOfNil = "\x00"
 
 func (c *Codec) forInterface(self *coder) (encoder, decoder) {
@@ -90,8 +91,9 @@ func (c *Codec) forInterface(self *coder) (encoder, decoder) {
 	return encode, decode
 }
 
-// register refuses a second type of one name, as two functions can declare them. It can't number
-// them, because the numbers would depend on the earlier runs of the process.
+// register names a type that was found in an interface, so that the decoder can look it up. It
+// panics if two types have the same name, as when two functions each declare one. Numbering them
+// would make the bytes depend on the earlier runs in this process.
 func (c *Codec) register(actual *coder) {
 	named := actual.of
 	for named.Name() == "" && (named.Kind() == reflect.Pointer || named.Kind() == reflect.Slice) {

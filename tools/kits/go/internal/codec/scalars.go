@@ -55,8 +55,8 @@ func decodeString(in []byte, value unsafe.Pointer) []byte {
 	return in
 }
 
-// forNumber sends the bits of a bool, an integer, or a float. The sign has a code of its own only
-// in 64 bits, where -1 would otherwise take ten bytes.
+// forNumber returns functions that encode the bits of a bool, an integer, or a float as a varint.
+// Signed integers of 64 bits use zigzag encoding, because -1 would otherwise take ten bytes.
 func forNumber(t reflect.Type) (encoder, decoder) {
 	switch {
 	case t.Size() == 1:

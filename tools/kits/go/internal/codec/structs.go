@@ -1,4 +1,4 @@
-// Structs, and those among them that a copy of each field would corrupt.
+// Structs, including those that can't be copied field by field, such as time.Time.
 
 package codec
 
@@ -64,7 +64,8 @@ func (c *Codec) sends(f reflect.StructField) bool {
 	return !isCache
 }
 
-// coderOfField lets a panic name the field, because "unsafe.Pointer" alone is hard to find.
+// coderOfField returns the coder for a field. For an unsafe.Pointer, its panic names the field,
+// because the type alone would be hard to find.
 func (c *Codec) coderOfField(owner reflect.Type, f reflect.StructField) *coder {
 	if f.Type.Kind() != reflect.UnsafePointer {
 		return c.coderOf(f.Type)
@@ -85,8 +86,8 @@ type marshaler interface {
 	encoding.BinaryUnmarshaler
 }
 
-// marshalsItself returns false for struct{ time.Time; Term int }. That has the methods of its
-// embedded field, which know nothing of Term.
+// marshalsItself returns true if a struct has its own MarshalBinary and UnmarshalBinary. It returns
+// false for struct{ time.Time; Term int }, whose inherited methods would lose Term.
 func marshalsItself(t reflect.Type) bool {
 	for i := 0; i < t.NumField(); i++ {
 		if f := t.Field(i); f.Anonymous && has[encoding.BinaryMarshaler](f.Type) {
@@ -121,8 +122,9 @@ const (
 	inOtherZone // its name and offset follow
 )
 
-// encodeTime is faster than MarshalBinary, which matters because each entry of hashicorp's log has
-// a time. Both leave out the monotonic clock, which means nothing on another machine.
+// encodeTime appends a time and its zone. It is faster than MarshalBinary, which matters because
+// each entry of hashicorp's log has a time. Both leave out the monotonic clock, which means nothing
+// on another machine.
 func encodeTime(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 	t := (*time.Time)(value)
 	out = binary.AppendVarint(out, t.Unix())

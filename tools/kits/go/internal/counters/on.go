@@ -14,8 +14,9 @@ import (
 )
 
 var (
-	// The ID alone isn't unique, because Whitewater loads one program after another into its own
-	// process. A random name wouldn't be either, because package sim makes random numbers repeat.
+	// process makes the name of the counter file unique. The process ID isn't enough, because
+	// Whitewater loads one adapter after another into its own process. A random name wouldn't do
+	// either, because package sim makes random numbers repeat.
 	process = fmt.Sprintf("%d.%d", os.Getpid(), time.Now().UnixNano())
 
 	lastFolder string
@@ -29,7 +30,8 @@ func SaveIn(folder string) {
 	}
 }
 
-// SaveAgain lets a run count that is about to end the program. It needs an earlier SaveIn.
+// SaveAgain saves the counters to the folder of the last SaveIn, if there was one. Call it before a
+// panic or an exit, so that the coverage of the failing run isn't lost.
 func SaveAgain() {
 	if lastFolder != "" {
 		_ = save(lastFolder) // a complaint would hide why the program ends

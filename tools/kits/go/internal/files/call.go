@@ -8,8 +8,9 @@ import (
 	"unsafe"
 )
 
-// Argument is a number or an address. The observer may make the stack move, so an address in the
-// stack is also kept as a pointer, which Go adjusts. Therefore it must never get to the heap.
+// Argument is a number or an address. Handling the call may move the goroutine's stack, so an
+// address in the stack is also kept as a pointer, which Go adjusts. An Argument must therefore
+// never escape to the heap.
 type Argument = struct {
 	Word    uintptr
 	OnStack unsafe.Pointer
@@ -39,12 +40,13 @@ func (c *Call) Pass() (uintptr, syscall.Errno) {
 			a[i].Word = 0
 		}
 	}
-	// The call of a helper could move the stack after an address has become a number.
+	// The addresses are computed in place, because calling a helper could move the stack after an
+	// address has become a number.
 	result, _, err := syscall.Syscall6(c.Number,
 		a[0].Word+uintptr(a[0].OnStack), a[1].Word+uintptr(a[1].OnStack),
 		a[2].Word+uintptr(a[2].OnStack), a[3].Word+uintptr(a[3].OnStack),
 		a[4].Word+uintptr(a[4].OnStack), a[5].Word+uintptr(a[5].OnStack))
-	runtime.KeepAlive(c) // for setText
+	runtime.KeepAlive(c) // keeps a path from setText alive during the call
 	return result, err
 }
 
@@ -55,7 +57,8 @@ func (c *Call) integer(i int) int { return int(int32(c.word(i))) }
 
 func (c *Call) offset(i int) int64 { return int64(c.word(i)) }
 
-// pointer is sound because the caller of a system call keeps its arguments alive.
+// pointer returns argument i as a pointer. That is sound because the caller of a system call keeps
+// its arguments alive.
 func (c *Call) pointer(i int) unsafe.Pointer {
 	if onStack := c.Arguments[i].OnStack; onStack != nil {
 		return onStack

@@ -10,7 +10,7 @@ import (
 	"whitewater/ww"
 )
 
-// write advances the position. The flags are those of open.
+// write writes data at *position, and advances that. The flags are those of open.
 func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (uintptr, errno) {
 	node, offset := file.node, *position
 	switch {
@@ -52,8 +52,8 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 	return count, err
 }
 
-// roomFor returns how many bytes a full disk takes. It fills up in the middle of the first write
-// that makes a file grow, so that one leaves half a record.
+// roomFor returns how many bytes from offset on would fit if the disk is full. The first write that
+// makes a file grow on a full disk gets half of its new bytes, so it leaves a torn record.
 func (d *Disk) roomFor(node *inode, offset int64, size int) int64 {
 	room := node.size - offset
 	if !d.isFull() {
@@ -79,7 +79,7 @@ func (d *Disk) faultsOfRead() ww.DiskFaults {
 	return ww.ReadsFail | ww.ReadFailsOnce
 }
 
-// read advances the position.
+// read fills data from *position on, and advances that.
 func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errno) {
 	node := file.node
 	switch {
@@ -100,7 +100,8 @@ func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errn
 	return count, err
 }
 
-// transfer makes a raw call, because Go's scheduler would take longer than tmpfs does.
+// transfer calls pread or pwrite on the real file. It uses RawSyscall, because telling Go's
+// scheduler of the call would take longer than the call itself does on tmpfs.
 func (d *Disk) transfer(call uintptr, node *inode, data []byte, offset int64) (uintptr, errno) {
 	count, _, err := syscall.RawSyscall6(call, uintptr(node.real),
 		uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), uintptr(offset), 0, 0)
@@ -168,7 +169,8 @@ func (d *Disk) truncatePath(c Call, at resolvedPath) (uintptr, errno) {
 	return 0, err
 }
 
-// allocate only sets the size, because tmpfs would really clear that much memory.
+// allocate answers fallocate. It only sets the size, because tmpfs would really allocate and clear
+// that much memory.
 func (d *Disk) allocate(c *Call, file *openFile) (uintptr, errno) {
 	const keepsSize = 1 // FALLOC_FL_KEEP_SIZE
 	mode, end := c.integer(1), c.offset(2)+c.offset(3)
@@ -185,7 +187,7 @@ func (d *Disk) allocate(c *Call, file *openFile) (uintptr, errno) {
 	return 0, d.resize(file.node, end)
 }
 
-// REQUIRES: the file is open.
+// resize sets the size of a file, and reports the change. REQUIRES: the file is open.
 func (d *Disk) resize(node *inode, size int64) errno {
 	change := ww.FileChange{Kind: ww.Resize, File: node.number, Offset: uint64(size)}
 	if size == node.size {

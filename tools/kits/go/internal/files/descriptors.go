@@ -17,7 +17,7 @@ type openFile struct {
 	path     string // when it was opened, for messages
 	flags    int
 	position int64
-	users    int      // its descriptors
+	users    int      // the number of descriptors that refer to it
 	listing  []string // of a folder: the names when position was 0
 }
 
@@ -25,7 +25,7 @@ func (f *openFile) canRead() bool { return f.flags&syscall.O_ACCMODE != syscall.
 
 func (f *openFile) canWrite() bool { return f.flags&syscall.O_ACCMODE != syscall.O_RDONLY }
 
-// fileOf returns nil for anything but an open descriptor of this disk.
+// fileOf returns the file behind a descriptor, or nil if that isn't open on this disk.
 func (d *Disk) fileOf(descriptor uintptr) *openFile {
 	if i := descriptor - d.firstDescriptor; i < uintptr(len(d.descriptors)) {
 		return d.descriptors[i]
@@ -33,7 +33,8 @@ func (d *Disk) fileOf(descriptor uintptr) *openFile {
 	return nil
 }
 
-// newDescriptor takes the lowest free number, so a second close does the same harm as on Linux.
+// newDescriptor gives the file the lowest free descriptor, as Linux does. So a store that closes a
+// descriptor twice may close another file, as it would there.
 func (d *Disk) newDescriptor(file *openFile) uintptr {
 	descriptor := d.firstDescriptor
 	for d.fileOf(descriptor) != nil {
@@ -118,7 +119,7 @@ func (d *Disk) control(c *Call, file *openFile) (uintptr, errno) {
 	case syscall.F_SETFL:
 		const changeable = syscall.O_APPEND | syscall.O_NONBLOCK | syscall.O_DIRECT
 		file.flags = file.flags&^changeable | c.integer(2)&changeable
-	case syscall.F_SETLK, syscall.F_SETLKW: // these only keep out other processes
+	case syscall.F_SETLK, syscall.F_SETLKW: // these locks only exclude other processes
 	case syscall.F_GETLK:
 		(*syscall.Flock_t)(c.pointer(2)).Type = syscall.F_UNLCK
 	case setOFDLock, awaitOFDLock:
@@ -138,14 +139,15 @@ func (d *Disk) control(c *Call, file *openFile) (uintptr, errno) {
 	return 0, 0
 }
 
-// A lock covers a whole file. Waiting for a real one would stop all servers.
+// A lock simulates flock, or an OFD lock on a whole file. A real lock can't be used, because
+// waiting for it would stop all servers.
 type lock struct {
 	holders     map[*openFile]bool
 	isExclusive bool
 	released    chan struct{} // closed when the last holder leaves
 }
 
-// change takes the operations of flock, and blocks only its goroutine.
+// change performs an operation of flock, such as LOCK_EX. A wait blocks only the calling goroutine.
 func (l *lock) change(file *openFile, operation int) errno {
 	kind := operation &^ syscall.LOCK_NB
 	if kind != syscall.LOCK_SH && kind != syscall.LOCK_EX && kind != syscall.LOCK_UN {

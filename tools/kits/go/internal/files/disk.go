@@ -32,9 +32,9 @@ type Server interface {
 
 // Disk holds the files of one start of one server.
 type Disk struct {
-	IsFaultless bool // no call fails on purpose while this is set
-	IsWhole     bool // Folder is the working directory, and the real disk shows no times or space
-	HasFailed   bool // some call has failed on purpose
+	IsFaultless bool // no fault is injected while this is set
+	IsWhole     bool // the server runs under package whole, with Folder as its working directory
+	HasFailed   bool // an injected fault has hit some call
 
 	harness  *ww.Harness
 	server   Server
@@ -46,11 +46,11 @@ type Disk struct {
 	descriptors     []*openFile // from firstDescriptor on; nil for a free one
 	mappings        []mapping
 	syncs           []pendingSync
-	lastSync        uint64          // its ID
+	lastSync        uint64          // the ID of the latest sync
 	denied          map[string]bool // the files outside that have got a warning
 
-	hasFilledUp      bool // a write has been short since the disk is full
-	readsBeforeFault int  // since a failing read was announced
+	hasFilledUp      bool // a short write has happened since the disk became full
+	readsBeforeFault int  // the reads that have succeeded while ReadFailsOnce was pending
 }
 
 // Open takes over the folder that Whitewater has built for a start.
@@ -58,7 +58,8 @@ func Open(harness *ww.Harness, from *ww.Start, server Server) (*Disk, error) {
 	d := &Disk{harness: harness, server: server, real: from.Folder, nextFile: from.NextFile,
 		denied: map[string]bool{},
 		root:   &inode{number: ww.RootFolder, links: 1, names: map[string]*inode{}}}
-	// If n1 puts its log file into a package variable, n2 must not reach its own store through it.
+	// Each start has its own range of descriptors. If n1 keeps an os.File in a package variable and
+	// n2 uses it, that must fail, and not reach one of n2's files.
 	d.firstDescriptor = lowestDescriptor + uintptr(from.ID%64*64+from.Incarnation%64)<<16
 	folders, byNumber := map[string]*inode{".": d.root}, map[uint64]*inode{}
 	for _, file := range from.Files {
@@ -92,14 +93,15 @@ func (d *Disk) Close() {
 	d.descriptors, d.mappings = nil, nil
 }
 
-// Refuse ends the run because of a call that can't be reported. It doesn't return.
+// Refuse ends the run because the simulated disk doesn't support a call. It doesn't return.
 func (d *Disk) Refuse(call string) {
 	d.harness.Unobservable(fmt.Sprintf("the simulated disk doesn't support %s, in %s",
 		call, d.server.Place()))
 	d.server.End()
 }
 
-// refuseOn has results only so that a handler can end with it.
+// refuseOn is like Refuse, and names the file. It has results only so that a handler can write
+// `return d.refuseOn(…)`.
 func (d *Disk) refuseOn(call, file string) (uintptr, errno) {
 	d.Refuse(fmt.Sprintf("%s on %q", call, file))
 	return 0, syscall.ENOSYS
@@ -110,7 +112,7 @@ func (d *Disk) fails(change ww.FileChange, faults ww.DiskFaults) bool {
 	if faults &= d.harness.DiskFaults(); faults == 0 || d.IsFaultless {
 		return false
 	}
-	change.Error = faults & -faults // the lasting fault has the lower bit
+	change.Error = faults & -faults // report one fault; a lasting one comes before "fails once"
 	d.harness.ChangeFile(change)
 	d.HasFailed = true
 	return true

@@ -20,7 +20,8 @@ const (
 	sysFchmodat2    = 452
 )
 
-// forbidden has the calls after which files could change unseen, whatever their arguments are.
+// forbidden names the calls that end the run, because they could change files without this package
+// noticing.
 var forbidden = map[uintptr]string{
 	sysIOUringSetup: "io_uring", sysIOUringEnter: "io_uring",
 	syscall.SYS_IO_SETUP: "io_setup (AIO)", syscall.SYS_IO_SUBMIT: "io_submit (AIO)",
@@ -30,20 +31,23 @@ var forbidden = map[uintptr]string{
 	sysCloseRange: "close_range",
 }
 
+// A pathEffect says whether a call changes the file that it names.
 type pathEffect int
 
 const (
 	reads pathEffect = iota
 	changes
-	opens // its flags tell
+	opens // it depends on the flags of open
 )
 
 // A pathCall is a call that names a file by its path.
 type pathCall struct {
-	name   string
-	path   int // the argument; unless it is 0, a relative path begins at the descriptor before it
+	name string
+	// the index of the path argument. Unless that is 0, the argument before it is the descriptor of
+	// the folder at which a relative path begins.
+	path   int
 	effect pathEffect
-	handle func(*Disk, Call, resolvedPath) (uintptr, errno) // nil: it is refused
+	handle func(*Disk, Call, resolvedPath) (uintptr, errno) // nil: the call ends the run
 }
 
 var pathCalls = map[uintptr]pathCall{
@@ -125,6 +129,7 @@ func (d *Disk) Answer(c Call) (uintptr, syscall.Errno) {
 	return d.answerOutside(&c)
 }
 
+// unknownCall is the error with which a handler says that a call isn't its business.
 const unknownCall = ^errno(0)
 
 // answerForFile handles a call whose first argument is a descriptor, or returns unknownCall.
@@ -177,7 +182,7 @@ func (d *Disk) answerForFile(c *Call, file *openFile) (uintptr, errno) {
 		return 0, file.node.flock.change(file, c.integer(1))
 	case syscall.SYS_IOCTL: // callers fall back, as on a file system without that feature
 		return 0, syscall.ENOTTY
-	case syscall.SYS_SYNC_FILE_RANGE: // it saves no metadata and flushes no cache: no promise
+	case syscall.SYS_SYNC_FILE_RANGE: // ignored, because it promises no durability
 	case syscall.SYS_FADVISE64, syscall.SYS_READAHEAD, syscall.SYS_FCHMOD, syscall.SYS_FCHOWN:
 	default:
 		return 0, unknownCall

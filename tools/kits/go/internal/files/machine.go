@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// Machine has what differs between the machines of a simulation.
+// Machine is the simulated host of a whole server: its name, its output, and its signals.
 type Machine interface {
 	Name() string
 	// Print gets the standard output and the standard error.
@@ -25,7 +25,8 @@ const (
 	randomDevice = lowestDescriptor - 1 // the descriptor of /dev/urandom
 )
 
-// AnswerForMachine returns false for a call that tells nothing about the machine.
+// AnswerForMachine answers a call that would reveal the real machine, such as uname or getrandom.
+// For any other call, ok is false.
 func (c Call) AnswerForMachine(m Machine) (result uintptr, err syscall.Errno, ok bool) {
 	c.modernize()
 	if result, err = c.answerForDevice(m); err == unknownCall {
@@ -42,11 +43,11 @@ func (c *Call) answerForDevice(m Machine) (uintptr, errno) {
 	switch c.Number {
 	case syscall.SYS_READ:
 		if c.word(0) != randomDevice {
-			select {} // nobody types
+			select {} // standard input blocks forever
 		}
 		return fillAtRandom(c.buffer(1)), 0
 	case syscall.SYS_WRITE:
-		m.Print(append([]byte(nil), c.buffer(1)...)) // see Argument
+		m.Print(append([]byte(nil), c.buffer(1)...)) // a copy, because the buffer must not escape
 		return c.word(2), 0
 	case syscall.SYS_FSTAT:
 		*(*syscall.Stat_t)(c.pointer(1)) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600}

@@ -1,4 +1,4 @@
-// Maps files into memory, but never so that a store into memory could change them.
+// Maps files into memory. Shared writable mappings are refused, because their writes can't be seen.
 
 package files
 
@@ -36,7 +36,8 @@ func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
 		return d.refuseOn("a writable shared mmap", file.path)
 	}
 	c.Arguments[4] = number(file.node.real)
-	// This flag only reads ahead. For etcd, it would fill 16 MB of holes at each start.
+	// Drop MAP_POPULATE, which only reads ahead. For etcd, it would fill 16 MB of holes at each
+	// start.
 	c.Arguments[3] = number(c.integer(3) &^ syscall.MAP_POPULATE)
 	begin, err := c.Pass()
 	if err == 0 {
@@ -80,7 +81,7 @@ func (d *Disk) remember(made mapping) {
 	d.mappings = append(d.mappings, made)
 }
 
-// forget keeps the parts of mappings that lie before or after a range.
+// forget removes an address range from the recorded mappings, and splits those that it cuts.
 func (d *Disk) forget(begin, end uintptr) {
 	var kept []mapping
 	for _, each := range d.mappings {

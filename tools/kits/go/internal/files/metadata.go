@@ -11,7 +11,7 @@ import (
 
 const (
 	blockSize = 4096
-	year2000  = 946684800 // with which the clocks of all servers begin
+	year2000  = 946684800 // in Unix seconds; the clocks of all servers begin there
 )
 
 func (n *inode) stat(out *syscall.Stat_t) {
@@ -28,7 +28,7 @@ func (n *inode) stat(out *syscall.Stat_t) {
 	setCount(&out.Nlink, n.links)
 }
 
-// setCount is for a field whose width depends on the processor.
+// setCount sets a field of Stat_t whose width depends on the processor.
 func setCount[T uint32 | uint64](field *T, count int) { *field = T(count) }
 
 func (d *Disk) statPath(c Call, at resolvedPath) (uintptr, errno) {
@@ -57,8 +57,8 @@ func (d *Disk) statDiskAt(c Call, at resolvedPath) (uintptr, errno) {
 	return 0, 0
 }
 
-// listing orders the names by a hash, as ext4 does. The alphabet would hide the bug of a store that
-// forgets to sort its segments.
+// listing returns a folder's names in the order of their hashes, as ext4 does. Alphabetical order
+// would hide the bug of a store that forgets to sort its segments.
 func (n *inode) listing() (names []string) {
 	for name := range n.names {
 		names = append(names, name)

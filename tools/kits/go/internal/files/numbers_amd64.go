@@ -17,7 +17,7 @@ const (
 	sysStatx         = 332
 )
 
-// modernize replaces an old call by the one that all processors have.
+// modernize replaces a legacy call by the equivalent that all processors have: open by openat.
 func (c *Call) modernize() {
 	a, here := &c.Arguments, number(workingFolder)
 	switch c.Number {

@@ -109,7 +109,8 @@ func hideTimes(status *syscall.Stat_t) {
 	status.Atim, status.Mtim, status.Ctim = when, when, when
 }
 
-// deny warns only of the first few files, because a store may try a new name each time.
+// deny returns EROFS for a change outside of the simulated disk. It warns only of the first three
+// files, because a store may try a new name each time.
 func (d *Disk) deny(call, file string) errno {
 	const mostWarnings = 3
 	if !d.denied[file] && len(d.denied) < mostWarnings {
@@ -120,7 +121,8 @@ func (d *Disk) deny(call, file string) errno {
 	return syscall.EROFS
 }
 
-// shownPath returns the path in argument i as the server gave it, if that is enough to find it.
+// shownPath returns the path in argument i for a message. It makes the path absolute if that is
+// relative to a descriptor.
 func (c *Call) shownPath(i int) string {
 	if c.folderOf(i) == workingFolder {
 		return c.text(i)
@@ -135,7 +137,7 @@ func absolute(folder int, name string) string {
 	return strings.TrimSuffix(pathOf(folder), "/") + "/" + name
 }
 
-// pathOf names a real descriptor.
+// pathOf returns the path of the file behind a real descriptor.
 func pathOf(descriptor int) string {
 	link := fmt.Sprint("/proc/self/fd/", descriptor)
 	if descriptor == workingFolder {

@@ -8,7 +8,8 @@ import (
 	"whitewater/ww"
 )
 
-// A pendingSync is used again after its end, so that a sync allocates nothing.
+// A pendingSync is a slot for a sync that waits for its result. Slots are reused, so that a sync
+// allocates nothing.
 type pendingSync struct {
 	id     uint64 // 0: it is free
 	result chan errno
@@ -35,7 +36,7 @@ func (d *Disk) sync(node *inode, kind ww.FileChangeKind) errno {
 	return err
 }
 
-// Synced takes the event ww.FileSynced. It doesn't block.
+// Synced handles the event ww.FileSynced: it wakes the goroutine that waits for this sync.
 func (d *Disk) Synced(event ww.Event) {
 	var err errno
 	if event.Peer != 0 {
@@ -44,7 +45,7 @@ func (d *Disk) Synced(event ww.Event) {
 	d.syncs[d.slotOf(event.ID)].result <- err
 }
 
-// slotOf returns len(d.syncs) if no sync has this ID.
+// slotOf returns the index of the sync with this ID, or len(d.syncs) if there is none.
 func (d *Disk) slotOf(id uint64) (slot int) {
 	for slot < len(d.syncs) && d.syncs[slot].id != id {
 		slot++

@@ -12,10 +12,10 @@ import (
 type inode struct {
 	number   uint64
 	size     int64
-	links    int   // its names
+	links    int   // the number of its names
 	modified int64 // in nanoseconds on the server's clock; 0: before this start
 
-	users          int // the server's descriptors
+	users          int // the number of the server's descriptors for it
 	real           int // of a file with users: the one real descriptor behind them
 	flock, ofdLock lock
 
@@ -47,7 +47,7 @@ func (n *inode) path() string {
 	return n.parent.path() + "/" + n.name
 }
 
-// A place is where a path leads. All fields are empty if that is outside of the disk.
+// A resolvedPath is where a path leads. All fields are empty if that is outside of the disk.
 type resolvedPath struct {
 	node        *inode // nil if nothing has that name
 	folder      *inode // nil if the path ends in no name, but in the root, ".", or ".."

@@ -23,7 +23,7 @@ var (
 	failsToDownload = regexp.MustCompile(lacksNetwork.String() + `|reading \w+://|verifying `)
 )
 
-// A misfit holds the compiler's errors in an adapter whose library compiles.
+// adapterErrors holds the compiler's output if the library compiles, but its adapter doesn't.
 type adapterErrors string
 
 func (m adapterErrors) Error() string { return string(m) }
@@ -77,7 +77,8 @@ func (j *job) explainBrokenLibrary(err error) error {
 	return j.explain(j.subject()+" doesn't compile", err, remedy)
 }
 
-// explainBuild finds out whose fault a failed build is. It returns a misfit if it is the adapter's.
+// explainBuild finds the cause of a failed build: a download, the library, or the adapter. For the
+// adapter, it returns adapterErrors.
 func (j *job) explainBuild(build *builder.Build, err error) error {
 	packages := j.packagesOfLibrary(build)
 	for _, each := range build.Packages {

@@ -22,7 +22,7 @@ type Request struct {
 	HasCoverage bool
 }
 
-// manifest is our part of library.json.
+// manifest holds the fields of library.json that this package reads.
 type manifest struct {
 	Library  string   // the path of its module
 	Version  string   // the one that the adapter is written for
@@ -33,7 +33,7 @@ type manifest struct {
 	Subfolder string
 }
 
-// A job is one build. Its paths are absolute.
+// A job is one build of an adapter. Its paths are absolute.
 type job struct {
 	Request
 	manifest manifest
@@ -96,8 +96,9 @@ func newJob(request Request) (*job, error) {
 	return j, nil
 }
 
-// compileSomeVariant stops at the first variant that fits. If none does, it shows the errors of the
-// one that has the fewest, because that is the best start for adapting.
+// compileSomeVariant builds the adapter without a tag, and then with each of manifest.Variants,
+// until one compiles. If none does, it shows the errors of the variant with the fewest, because
+// that is the best one to adapt.
 func (j *job) compileSomeVariant() error {
 	var first, closest adapterErrors
 	for _, tag := range append([]string{""}, j.manifest.Variants...) {
@@ -156,7 +157,7 @@ func (j *job) compile(tags string) error {
 	return nil
 }
 
-// packagesOfLibrary returns those that the adapter imports, directly or not.
+// packagesOfLibrary returns the library's packages that the adapter imports, directly or not.
 func (j *job) packagesOfLibrary(build *builder.Build) (packages []builder.Package) {
 	for _, each := range build.Packages {
 		if each.Module.Path == j.manifest.Library {

@@ -18,12 +18,13 @@ import (
 
 const functionListFile = "functions.json"
 
+// A functionList holds the functions of a library, for the report of coverage.
 type functionList struct {
 	Library   string
 	Functions []*function // by file, then by position
 }
 
-// A function includes the literals within it.
+// A function is the source range of a declared function, including the closures within it.
 type function struct {
 	File       string // relative to the library
 	Name       string // such as "newLog" or "Raft.run"
@@ -88,7 +89,7 @@ func (o *functionList) add(file, path string) error {
 	return nil
 }
 
-// nameOf returns "" unless the node is a declaration that can have statements.
+// nameOf returns the name of a declaration that can contain statements, and "" for any other node.
 func nameOf(node ast.Node) string {
 	switch node := node.(type) {
 	case *ast.FuncDecl:

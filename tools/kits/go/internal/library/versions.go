@@ -48,9 +48,10 @@ func (j *job) useVersion() error {
 	return editModule("-require="+exact, "-replace="+library+"="+exact)
 }
 
-// unpinDependencies lets a library of several modules choose all other versions. The adapter for
-// etcd 3.7 also requires the client and bbolt of that release. Go would keep them for the server of
-// 3.5, which then doesn't compile, or isn't what was released.
+// unpinDependencies drops the adapter's `require` lines if the library has several modules, so that
+// the chosen version decides all others. The adapter for etcd 3.7 also requires the client and
+// bbolt of that release. Go would keep them for the server of 3.5, which then doesn't compile, or
+// isn't what was released.
 func (j *job) unpinDependencies() error {
 	if j.manifest.Subfolder == "" {
 		return nil
@@ -68,7 +69,8 @@ func (j *job) unpinDependencies() error {
 	return editModule(flags...)
 }
 
-// useCheckout takes the top of the repository, or the folder of the module.
+// useCheckout makes the workspace build the library from j.Source, which may be the top of the
+// repository or the folder of the module.
 func (j *job) useCheckout() error {
 	library, subfolder := j.manifest.Library, j.manifest.Subfolder
 	if _, err := os.Stat(filepath.Join(j.Source, subfolder, "go.mod")); err != nil {

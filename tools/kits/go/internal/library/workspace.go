@@ -63,7 +63,8 @@ func ignoreProjectSettings() {
 	os.Setenv("GOARCH", runtime.GOARCH)
 }
 
-// copyAdapter only links the folders, because one may hold the results of a large campaign.
+// copyAdapter copies the adapter's files. It only links its subfolders, because one may hold the
+// results of a large search.
 func copyAdapter(from, to string) error {
 	entries, err := os.ReadDir(from)
 	if err != nil {
@@ -111,7 +112,8 @@ func writeKit() error {
 
 var goLine = regexp.MustCompile(`(?m)^go\s+(\S+)`)
 
-// checkGo reads go.mod itself, because Go 1.19 takes `go 1.25.0` for a syntax error.
+// checkGo fails if Go is older than the adapter's go.mod demands. It parses the file itself,
+// because Go 1.19 reports `go 1.25.0` as a syntax error.
 func (j *job) checkGo() error {
 	text, err := os.ReadFile(filepath.Join(j.folder, "go.mod"))
 	if err != nil {

@@ -7,7 +7,8 @@ import (
 	"whitewater/ww"
 )
 
-// Check names the first method that S lacks. If S is an interface, only the first call can tell.
+// Check returns an error that names the first method that raft.Supports needs and S lacks. It can't
+// check an interface type, and returns nil for one.
 func Check[S any](raft ww.Raft) error {
 	var server S
 	if any(server) == nil {
@@ -18,7 +19,7 @@ func Check[S any](raft ww.Raft) error {
 		supports &^= ww.SupportsMembership // Change takes the place of ChangeMembers
 	}
 	if supports&ww.OwnState != 0 {
-		supports &^= ww.SupportsReads // and Execute that of Read
+		supports &^= ww.SupportsReads // Execute takes the place of Read
 	}
 	for _, each := range []struct {
 		feature   ww.Features

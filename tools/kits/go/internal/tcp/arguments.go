@@ -16,7 +16,8 @@ type (
 	argument = files.Argument
 )
 
-// A call may point into its caller's stack, so neither it nor its buffers may get to the heap.
+// A call is a system call on a socket. It may point into its caller's stack, so neither it nor its
+// buffers may escape to the heap.
 type call struct {
 	number    uintptr
 	arguments [6]argument
@@ -24,7 +25,8 @@ type call struct {
 
 func (c *call) integer(i int) int { return int(int32(c.arguments[i].Word)) }
 
-// pointer is sound because the caller of a system call keeps its arguments alive.
+// pointer returns argument i as a pointer. That is sound because the caller of a system call keeps
+// its arguments alive.
 func (c *call) pointer(i int) unsafe.Pointer {
 	given := &c.arguments[i]
 	if given.OnStack == nil {
@@ -63,5 +65,5 @@ func (c *call) fillAddress(address netip.AddrPort) {
 
 func (c *call) option() option { return option{c.integer(1), c.integer(2)} }
 
-// bytes is sound because two int32 have eight bytes.
+// bytes returns the memory of the setting. That is sound because two int32 have eight bytes.
 func (value *setting) bytes() []byte { return (*[8]byte)(unsafe.Pointer(value))[:] }

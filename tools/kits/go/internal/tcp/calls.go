@@ -25,7 +25,7 @@ func (s *Stack) answer(c *call) (int, errno) {
 		if !d.isBlocking || err != syscall.EAGAIN && err != syscall.EINPROGRESS {
 			return result, err
 		}
-		// Package net never comes here, but a server may make its own sockets.
+		// Only a blocking socket gets here. Package net has none, but a server may make its own.
 		if failure := d.Wait(c.mode()); failure != 0 {
 			return 0, failure
 		} else if err == syscall.EINPROGRESS {
@@ -52,7 +52,7 @@ func (s *Stack) open(family, kind int) (int, errno) {
 	return k.newDescriptor(), 0
 }
 
-// try never blocks.
+// try performs a system call without blocking. It returns EAGAIN or EINPROGRESS if it must wait.
 func (d *descriptor) try(c *call) (int, errno) {
 	switch c.number {
 	case syscall.SYS_BIND:

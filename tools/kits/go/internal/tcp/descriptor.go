@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Our numbers lie far above those of the kernel, and below those of the simulated disk.
+// The descriptors of simulated sockets lie far above the kernel's, and below the simulated disk's.
 const lowestDescriptor, descriptorCount = 0x37570000, 1 << 24
 
 func isDescriptor(word uintptr) bool { return word-lowestDescriptor < descriptorCount }
@@ -22,6 +22,7 @@ type descriptor struct {
 	isEvicted      bool
 }
 
+// A waiter holds the goroutines that wait to read from a descriptor, or those that wait to write.
 type waiter struct {
 	sync.Cond
 	deadline instant
@@ -29,6 +30,7 @@ type waiter struct {
 	wasWoken bool        // since the last Check or Wait
 }
 
+// noLock is a Locker for sync.Cond that does nothing, because only one goroutine runs at a time.
 type noLock struct{}
 
 func (noLock) Lock()   {}
@@ -51,7 +53,7 @@ func (d *descriptor) close(number int) {
 	}
 }
 
-// wake lets those goroutines try again that can now go on.
+// wake wakes the socket's readers if it is readable, and its writers if it is writable.
 func (k *socket) wake() {
 	for _, d := range k.descriptors {
 		if k.stream == nil || k.stream.isReadable() {
@@ -83,8 +85,9 @@ func (d *descriptor) Check(mode int) errno {
 	return 0
 }
 
-// Wait blocks until another try is worthwhile, or until Check fails. Like Go's poller, it waits for
-// a change. A caller that peeks until a header is complete would never block otherwise.
+// Wait blocks until the socket has been woken since the last Check, or until Check fails. Like Go's
+// poller, it is edge-triggered. Otherwise, a caller that peeks until a header is complete would
+// spin while half of the header is there.
 func (d *descriptor) Wait(mode int) errno {
 	for w := d.waiterFor(mode); ; w.sleep() {
 		wasWoken := w.wasWoken
@@ -106,7 +109,7 @@ func (w *waiter) sleep() {
 	w.Wait()
 }
 
-// SetDeadline takes the time that is left, or 0 for no deadline.
+// SetDeadline makes reads, writes, or both time out after these nanoseconds. 0 means never.
 func (d *descriptor) SetDeadline(mode int, nanoseconds int64) {
 	deadline := never
 	if nanoseconds != 0 {
@@ -121,9 +124,9 @@ func (d *descriptor) SetDeadline(mode int, nanoseconds int64) {
 	}
 }
 
-// Evict ends all waits before a close. The finalizer of a forgotten socket calls it, too, at a
-// moment that doesn't repeat. But then nobody waits, and a close from outside of the world doesn't
-// reach the stack, so that socket just stays open.
+// Evict ends all waits before a close. The finalizer of a leaked socket calls it, too, at a moment
+// that differs between runs. That changes no run, because nobody waits for that socket, and the
+// finalizer's close never reaches the Stack.
 func (d *descriptor) Evict() {
 	d.isEvicted = true
 	d.reader.Broadcast()

@@ -20,7 +20,7 @@ func Host(id uint64) string { return addressOf(id).String() }
 
 func addressOf(id uint64) netip.Addr { return netip.AddrFrom4([4]byte{10, 0, 0, byte(id)}) }
 
-// serverAt returns 0 for an address that no server can have.
+// serverAt returns the ID of the server with this address, or 0 if no server can have it.
 func serverAt(address netip.Addr) uint64 {
 	if id := uint64(address.As16()[15]); address == addressOf(id) && id <= highestServer {
 		return id
@@ -79,7 +79,7 @@ func (machine) NameOf(text string) string {
 	return ""
 }
 
-// Interfaces returns the one with this index, or all for 0.
+// Interfaces returns the network interface with this index, or all of them for 0.
 func (m machine) Interfaces(index int) (found []net.Interface) {
 	const works = net.FlagUp | 1<<5 // FlagRunning, which Go 1.19 lacks
 	all := []net.Interface{{Index: 1, MTU: 65536, Name: "lo", Flags: works | net.FlagLoopback}}
@@ -95,7 +95,7 @@ func (m machine) Interfaces(index int) (found []net.Interface) {
 	return found
 }
 
-// Addresses returns those of an interface, or of all for nil.
+// Addresses returns the addresses of a network interface, or of all interfaces for nil.
 func (m machine) Addresses(of *net.Interface) (found []net.Addr) {
 	if of == nil || of.Index == 1 {
 		found = append(found, &net.IPNet{IP: net.IPv4(127, 0, 0, 1), Mask: net.CIDRMask(8, 32)})

@@ -21,7 +21,7 @@ var (
 	userTimeout  = option{syscall.IPPROTO_TCP, 18} // TCP_USER_TIMEOUT
 )
 
-// A setting is an int of C, or the two of SO_LINGER.
+// A setting is the value of a socket option: one int of C, or two for SO_LINGER.
 type setting [2]int32
 
 var defaults = map[option]setting{
@@ -37,7 +37,7 @@ var defaults = map[option]setting{
 type options struct {
 	settings map[option]setting
 
-	// These follow from the settings. Each event reads them for each stream.
+	// These fields cache values from settings, because each event reads them for each stream.
 	keepsAlive, resetsOnClose   bool
 	idle, interval, userTimeout time.Duration
 	probeCount                  int32

@@ -4,11 +4,11 @@ package tcp
 
 import "sort"
 
-// A probe repeats at most this many bytes, because it is probably lost in a partition. If it
-// arrives, the peer asks for the rest.
+// probeSize is the most bytes that a retransmission repeats, because it is probably lost in a
+// partition, too. If it arrives, the peer asks for the rest.
 const probeSize = 4 << 10
 
-// final returns the position up to which the peer must acknowledge.
+// finalPosition returns the end of all that was written. A FIN counts as one more byte.
 func (t *stream) finalPosition() uint64 {
 	if t.hasShutWrite {
 		return t.written + 1
@@ -16,7 +16,7 @@ func (t *stream) finalPosition() uint64 {
 	return t.written
 }
 
-// sendable returns the position up to which the stream may send. A close needs no room.
+// sendable returns the position up to which the peer's window allows sending. A FIN needs no room.
 func (t *stream) sendable() uint64 {
 	if t.written > t.peerLimit {
 		return t.peerLimit
@@ -24,8 +24,10 @@ func (t *stream) sendable() uint64 {
 	return t.finalPosition()
 }
 
+// limit returns the end of this stream's receive window.
 func (t *stream) limit() uint64 { return t.received - uint64(t.input.Len()) + window }
 
+// isWaiting returns true during the handshake, and while written data or a FIN is unacknowledged.
 func (t *stream) isWaiting() bool {
 	return t.phase != established || t.acknowledged < t.finalPosition()
 }
@@ -42,10 +44,11 @@ func (t *stream) header(flags uint64) segment {
 		sent: t.sent, received: t.received, limit: t.limit()}
 }
 
-// transmit adds to the outbox all that is worth sending, given that a message leaves anyway.
+// transmit adds the stream's probes, data, and acknowledgments to the outbox. It includes those
+// that could still wait, because a message to the peer leaves anyway.
 func (t *stream) transmit(now instant) {
 	due := t.nextProbe()
-	if t.retries > 0 && t.isWaiting() { // so that the stalled streams of a link fall into step
+	if t.retries > 0 && t.isWaiting() { // retry early, so that a link's streams share a message
 		due -= t.retryDelay() / 2
 	}
 	if due <= now {
@@ -62,14 +65,16 @@ func (t *stream) transmit(now instant) {
 	t.endIfDone()
 }
 
-// endIfDone needs no TIME-WAIT. If the last acknowledgment is lost, the peer's next try gets a
-// reset, which does no harm, because both ends have all data.
+// endIfDone ends the stream once both sides have closed and all is acknowledged. There is no
+// TIME-WAIT. If the last acknowledgment is lost, the peer's next try gets a reset, which does no
+// harm, because both ends have all data.
 func (t *stream) endIfDone() {
 	if t.hasPeerClosed && t.hasShutWrite && !t.isWaiting() && t.ackOwedSince == never {
 		t.phase = ended
 	}
 }
 
+// emit adds a segment with the output between two positions to the outbox.
 func (t *stream) emit(flags, from, to uint64) {
 	g := t.header(flags)
 	if g.position = from; from < to {
@@ -129,7 +134,8 @@ func (t *stream) takeAcknowledgment(g *segment, now instant) {
 		t.acknowledged, t.next = g.received, greatest(t.next, g.received)
 		t.triedAt, t.retries, t.rewoundAt = now, 0, 0
 	}
-	// Each segment of the peer reports the gap until it is filled, and one repair is enough.
+	// Retransmit from the gap on. Each segment of the peer reports the gap until it is filled, so
+	// this happens at most once in half a heartbeat.
 	if g.has(flagGap) && g.received == t.acknowledged && now >= t.rewoundAt+t.stack.heartbeat/2 {
 		t.next, t.rewoundAt = t.acknowledged, now
 	}
@@ -150,7 +156,8 @@ func (t *stream) takeInOrder(g *segment) {
 	}
 }
 
-// take skips the part that has arrived before. REQUIRES: g.position <= t.received.
+// takeData appends the part of a segment that hasn't arrived before to the input. REQUIRES:
+// g.position <= t.received.
 func (t *stream) takeData(g *segment) {
 	if end := g.position + uint64(len(g.data)); end >= t.received {
 		t.input.Write(g.data[t.received-g.position:])

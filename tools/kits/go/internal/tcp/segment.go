@@ -11,9 +11,9 @@ import (
 
 // The flags of a segment
 const (
-	flagSYN   = 1 << iota // SYN
-	flagFIN               // FIN, which takes up the position after the data
-	flagRST               // RST
+	flagSYN   = 1 << iota // opens a stream
+	flagFIN               // closes it, and takes up the position after the data
+	flagRST               // aborts it
 	flagProbe             // the sender wants an answer at once
 	flagGap               // the sender has missed the data at `received`
 )
@@ -35,7 +35,7 @@ type segment struct {
 
 func (g *segment) has(flags uint64) bool { return g.flags&flags != 0 }
 
-// refusal returns the answer of a machine that doesn't know the stream.
+// resetReply returns the RST with which a machine answers a segment for an unknown stream.
 func (g *segment) resetReply() segment {
 	return segment{flags: flagRST, from: g.to, to: g.from, source: g.target, target: g.source}
 }
@@ -90,7 +90,7 @@ func describe(message []byte) string {
 	return "tcp " + strings.Join(parts, ", ")
 }
 
-// news returns "" for a mere acknowledgment.
+// label describes the segment for a trace, such as "57 bytes". It returns "" for a bare ACK.
 func (g *segment) label() (text string) {
 	if text = fmt.Sprint(len(g.data), " bytes"); len(g.data) == 1 {
 		text = "1 byte"

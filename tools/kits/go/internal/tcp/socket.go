@@ -55,7 +55,7 @@ func overlap(a, b netip.AddrPort) bool {
 	return a == b || a.Port() == b.Port() && (a.Addr().IsUnspecified() || b.Addr().IsUnspecified())
 }
 
-// freePort returns 0 if all are in use.
+// freePort returns the next unused ephemeral port, or 0 if all are in use.
 func (s *Stack) freePort() uint16 {
 	for tried := lowestPort; tried <= highestPort; tried++ {
 		if s.lastPort++; s.lastPort > highestPort {
@@ -139,7 +139,7 @@ func (k *socket) connect(remote netip.AddrPort) errno {
 	return syscall.EINPROGRESS
 }
 
-// release follows the close of the last descriptor.
+// release frees the socket's port and closes its streams, after its last descriptor was closed.
 func (k *socket) release() {
 	k.stack.bound = without(k.stack.bound, k)
 	if k.stream != nil {

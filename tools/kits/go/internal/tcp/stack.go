@@ -28,7 +28,7 @@ type Stack struct {
 	lastID uint64 // of a stream; its upper half is the incarnation
 
 	timer *time.Timer
-	alarm instant // for which the timer is set
+	alarm instant // when the timer fires, or never
 }
 
 // A link holds the streams to one machine, which may be this one.
@@ -55,8 +55,8 @@ func (s *Stack) Receive(from uint64, message []byte) {
 	}
 }
 
-// PeerEnded resets the streams to a process that has ended. A dial that has had no answer goes on,
-// because this news may be late, and the next process may already listen.
+// PeerEnded resets the streams to a process that has ended. A stream that is still dialing is
+// spared, because the notice may be late, and the peer's next process may already listen.
 func (s *Stack) PeerEnded(peer, incarnation uint64) {
 	for _, t := range s.linkTo(peer).streams {
 		if t.phase != dialing && t.peerID>>32 == incarnation {
@@ -89,7 +89,7 @@ func (s *Stack) Flush() {
 func (s *Stack) deliverLocally() {
 	l, now := s.linkTo(s.self), clock()
 	for l.collect(now); len(l.outbox) > 0; l.collect(now) {
-		for i := 0; i < len(l.outbox); i++ { // refusals make it grow
+		for i := 0; i < len(l.outbox); i++ { // dispatch may append resets
 			s.dispatch(l, &l.outbox[i], now)
 		}
 		l.outbox = l.outbox[:0]

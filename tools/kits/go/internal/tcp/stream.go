@@ -26,32 +26,32 @@ type stream struct {
 	remote     netip.AddrPort
 	id, peerID uint64
 	phase      phase
-	listener   *socket // that gets the stream after the handshake
-	failure    errno   // which only one call reports, as on Linux
+	listener   *socket // the socket that accepts the stream after the handshake
+	failure    errno   // the pending error; only one call reports it, as on Linux
 	isOrphan   bool    // the server has closed the socket
 
 	// Sending. Always acknowledged <= next <= sent.
-	output                   []byte // begins at acknowledged
+	output                   []byte // the written bytes from position `acknowledged` on
 	acknowledged, next, sent uint64
-	written                  uint64 // the end of the data
-	peerLimit                uint64
+	written                  uint64 // the position after the last written byte
+	peerLimit                uint64 // the end of the peer's receive window
 	hasShutWrite             bool
 
 	// Receiving
 	input              bytes.Buffer
-	early              []segment // that came after a gap, by position
+	early              []segment // segments that came after a gap, by position
 	received, peerSent uint64
-	advertisedLimit    uint64
+	advertisedLimit    uint64 // the end of the receive window, as last sent
 	hasShutRead        bool
 	hasPeerClosed      bool
 
 	// Timing
 	mustSendNow  bool    // a segment must leave in this event
-	ackOwedSince instant // an acknowledgment; or never
-	waitsSince   instant // for an answer
-	heardAt      instant
+	ackOwedSince instant // since when an acknowledgment is due, or never
+	waitsSince   instant // since when the stream waits for an answer
+	heardAt      instant // when the latest segment arrived
 	triedAt      instant // the start of the delay before the next probe
-	rewoundAt    instant // after the peer has reported a gap
+	rewoundAt    instant // the last retransmission after a reported gap
 	retries      int
 }
 
@@ -133,8 +133,8 @@ func (t *stream) shutDown(how int) errno {
 	return 0
 }
 
-// abandon lets the stream deliver its output after a close. But if input is unread, the peer must
-// learn that it was lost (RFC 2525, 2.17).
+// abandon handles a close: the stream still delivers its output. But if there is unread input, it
+// sends a reset, so that the peer learns that its data was lost (RFC 2525, 2.17).
 func (t *stream) abandon() {
 	t.isOrphan = true
 	if t.phase != established || t.input.Len() > 0 || t.options.resetsOnClose {
@@ -144,7 +144,8 @@ func (t *stream) abandon() {
 	}
 }
 
-// abort first sends what this event has written, because a kernel would have done so already.
+// abort resets the stream. It first sends what was written in this event, because a kernel would
+// have done so already.
 func (t *stream) abort() {
 	if t.phase == established {
 		t.transmit(clock())

@@ -29,8 +29,9 @@ func (s *Stack) SetHeartbeat(interval time.Duration) {
 	s.heartbeat = greatest(5*time.Millisecond, least(interval, 100*time.Millisecond))
 }
 
-// retryDelay doubles only once. Linux goes on up to two minutes, so after a partition of 30 s, it
-// may be silent for 20 s more. That would look like a cluster that doesn't recover.
+// retryDelay returns the retransmission timeout, which doubles only once. Linux doubles it up to
+// two minutes, so after a partition of 30 s, it may be silent for 20 s more. That would look like a
+// cluster that doesn't recover.
 func (t *stream) retryDelay() time.Duration {
 	return 2 * t.stack.heartbeat << least(t.retries, 1)
 }
@@ -46,8 +47,9 @@ func (t *stream) nextSegment() instant {
 	return least(t.nextAcknowledgment(), t.nextProbe())
 }
 
-// nextAcknowledgment waits a little longer than a heartbeat, so that a leader's next one carries
-// the acknowledgment of the last answer. A gap waits only for a message that was overtaken.
+// nextAcknowledgment returns when a delayed ACK must leave. The delay is a little longer than a
+// heartbeat interval, so the ACK can usually travel with the leader's next heartbeat. After a gap,
+// it is only long enough for a reordered message to arrive.
 func (t *stream) nextAcknowledgment() instant {
 	switch {
 	case t.ackOwedSince == never:

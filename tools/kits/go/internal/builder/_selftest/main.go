@@ -1,6 +1,8 @@
-// Tries the changed runtime of a Go that we don't know. A hook can fit and yet miss its purpose.
+// Tests the patched runtime on a version of Go that the kit hasn't been tested with. A patch can
+// apply cleanly there and still not have its effect.
 //
-// It exits with 1 if a world breaks a promise, and prints what another process must print, too.
+// It exits with 1 if the simulation is broken. It also prints its results, which the builder
+// compares with those of a second process.
 package main
 
 import (
@@ -49,7 +51,7 @@ func main() {
 	before := runtime.NumGoroutine()
 	expect(simulate(1, blockForever) == "", "a crash runs deferred calls")
 	expect(runtime.NumGoroutine() <= before, "goroutines survive a crash")
-	runtime.GC() // it would stumble over a goroutine that has ended halfway
+	runtime.GC() // this would crash if Kill had left a goroutine half removed
 }
 
 func expect(isTrue bool, otherwise string) {

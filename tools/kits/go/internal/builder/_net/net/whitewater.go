@@ -17,7 +17,8 @@ var Simulated interface {
 	Addresses(of *Interface) []Addr
 } = wwNoMachine{}
 
-// wwNoMachine answers while packages initialize themselves.
+// wwNoMachine is the value of Simulated until package tcp is installed. It knows no names and has
+// no interfaces.
 type wwNoMachine struct{}
 
 func (wwNoMachine) IsRunning() bool             { return false }

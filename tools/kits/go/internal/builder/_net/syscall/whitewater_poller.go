@@ -13,7 +13,7 @@ type Poller interface {
 // PollerOf returns nil unless the descriptor is a simulated socket. Package tcp replaces it.
 var PollerOf = func(descriptor int) Poller { return nil }
 
-// ObservedFcntl makes this call in the way that the observer sees.
+// ObservedFcntl calls fcntl through this package, so that the call reaches Observer.
 func ObservedFcntl(descriptor, command, value int) (int, error) {
 	return fcntl(descriptor, command, value)
 }

@@ -1,4 +1,5 @@
-// Decides which system calls go to the observer of files.
+// Decides which system calls go to the observer, syscall.Observer, which simulates files and
+// sockets in place of the kernel.
 
 package runtime
 
@@ -6,8 +7,8 @@ import "unsafe"
 
 var wwHasUsedFiles bool
 
-// UseFiles says that no call of this world may go unobserved. A goroutine that is about to make
-// such a call passes its description to refuse, which must not return.
+// UseFiles requires that all system calls of this world go through the observer. A goroutine that
+// is about to bypass it passes a description of its call to refuse, which must not return.
 func (w *World) UseFiles(refuse func(call string)) { w.refuse, wwHasUsedFiles = refuse, true }
 
 // IsObserved returns true for a goroutine of a server, unless it is running the observer.
@@ -30,7 +31,8 @@ func PauseObserver() { getg().ww.isUnobserved = true }
 // ResumeObserver undoes PauseObserver.
 func ResumeObserver() { getg().ww.isUnobserved = false }
 
-// RefuseWithFiles doesn't return if the caller is a server with files.
+// RefuseWithFiles rejects a call that would bypass the observer, if the caller's server uses
+// simulated files. Then it doesn't return. Otherwise, it does nothing.
 //
 //go:nosplit
 func RefuseWithFiles(call string) {
@@ -55,8 +57,9 @@ func wwEntersKernel() {
 //go:nosplit
 func MayUnmap() bool { return !wwHasUsedFiles || wwOf(getg()) != nil }
 
-// wwAwaitsFile takes the lock of an os.File like a mutex, so that a wait ends the turn. With
-// O_SYNC, the holder of that lock waits for the simulated disk.
+// wwAwaitsFile waits for the lock of a simulated os.File as for a mutex, so that the server's other
+// goroutines can run, and returns true if it has done so. With O_SYNC, the lock's holder may be
+// waiting for the simulated disk.
 func wwAwaitsFile(semaphore *uint32) bool {
 	if !IsObservedWithFiles() {
 		return false

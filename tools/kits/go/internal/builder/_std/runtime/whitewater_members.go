@@ -12,7 +12,8 @@ func wwBeforeExit(panicked any) {
 	}
 }
 
-// If a deferred call has panicked, too, the first panic is the cause.
+// wwBeforePanic passes a fatal panic to BeforeExit. If a deferred call has panicked, too, it passes
+// the first panic, which is the cause.
 func wwBeforePanic(p *_panic) {
 	for p.link != nil && !p.link.goexit {
 		p = p.link
@@ -20,6 +21,7 @@ func wwBeforePanic(p *_panic) {
 	wwBeforeExit(p.arg)
 }
 
+// members returns the goroutines of the world, except for the driver.
 func (w *World) members() (members []*g) {
 	forEachGRace(func(gp *g) {
 		if gp.bubble == &w.bubble && gp != w.driver.ptr() {
@@ -43,7 +45,7 @@ func (w *World) Visit(see func(state string, since int64, stack []uintptr)) {
 }
 
 // Kill ends all goroutines, and runs none of their deferred calls, as a crash would.
-// REQUIRES: the driver has left.
+// REQUIRES: the caller is outside of the world, as after Leave.
 func (w *World) Kill() {
 	driver := getg()
 	for _, gp := range w.members() {

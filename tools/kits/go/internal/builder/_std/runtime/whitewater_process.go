@@ -18,7 +18,8 @@ var (
 //go:nosplit
 func IsWhole() bool { return wwRunner != nil }
 
-// The runtime's closures can't go to the heap, so the tasks wait here.
+// wwTasks holds the packages' init tasks for wwInitialize. Its closure can't capture them, because
+// closures in the runtime must not escape to the heap.
 var wwTasks []*initTask
 
 func wwInitialize(tasks []*initTask) {
@@ -27,7 +28,7 @@ func wwInitialize(tasks []*initTask) {
 		return
 	}
 	wwTasks = tasks
-	unlockOSThread() // or each turn would change threads
+	unlockOSThread() // otherwise, each switch of goroutines would also switch threads
 	wwInitializer(func() { doInit(wwTasks) }, environ())
 	lockOSThread()
 }

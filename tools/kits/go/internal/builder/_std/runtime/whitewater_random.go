@@ -23,7 +23,8 @@ func wwMix(z uint64) uint64 {
 	return z ^ z>>31
 }
 
-// The initialization of packages happens outside of worlds, and must repeat, too.
+// wwOutside holds the random state for code that runs outside of any World. That includes the
+// initialization of packages, which must be repeatable, too.
 var wwOutside struct {
 	program    wwStream
 	insertions wwInsertions
@@ -49,6 +50,7 @@ func wwWorldID() uint64 {
 	return 0
 }
 
+// wwChoose returns a number below count for a decision of the scheduler, seeded within a World.
 func wwChoose(count uint32) uint32 {
 	if w := wwOf(getg()); w != nil {
 		return uint32(w.choices.next() % uint64(count))
@@ -72,8 +74,8 @@ func wwHashKey() uint64 {
 	return wwMix(wwHashes.keys)
 }
 
-// wwMapRandom seeds maps and their iterators. It draws nothing, because a logger or a lazy
-// initialization may use maps in one run and not in another.
+// wwMapRandom returns the seed for a map or an iterator. It doesn't advance any generator, because
+// a logger or a lazy initialization may use maps in one run of a seed and not in another.
 //
 //go:nosplit
 func wwMapRandom() uint64 {
@@ -118,7 +120,8 @@ func wwOrderOfKeys(hashes []uintptr) []int {
 		}
 	}
 	releasem(mp)
-	// A lazy initialization shifts the numbers, so only their order may count.
+	// Use only the order of the numbers. Their values differ between two runs of a seed if a lazy
+	// initialization fills a map in just one of them.
 	order = wwSorted(order, numbers)
 	shuffle := wwStream(wwMapRandom())
 	for i := range order {
@@ -145,7 +148,7 @@ func wwSorted(positions []int, numbers []uint64) []int {
 	return append(append(merged, left...), right...)
 }
 
-// wwHashOfAny is for sync.Map.
+// wwHashOfAny returns the hash of a key of a sync.Map.
 //
 //go:linkname wwHashOfAny
 func wwHashOfAny(key any) uintptr { return nilinterhash(noescape(unsafe.Pointer(&key)), 0) }

@@ -11,7 +11,8 @@ package runtime
 import "unsafe"
 
 // A World holds the goroutines, the clock, the timers, and the random numbers of one server. The
-// goroutine that calls its methods is the driver.
+// goroutine that calls its methods is the driver. A turn is the time for which one of the server's
+// goroutines runs, until it blocks, yields, or ends.
 type World struct {
 	bubble  synctestBubble
 	queue   gQueue
@@ -26,7 +27,7 @@ type World struct {
 	pools      map[unsafe.Pointer]*[]any
 }
 
-// wwGoroutine is a part of each g.
+// wwGoroutine holds the simulation's fields in the runtime's struct g, which is a goroutine.
 type wwGoroutine struct {
 	hasYielded   bool  // it needs a new turn to run again
 	isUnobserved bool  // its system calls go straight to the kernel
@@ -59,7 +60,7 @@ func (w *World) Enter(now int64) {
 func (w *World) Leave() (next int64) {
 	timers := &w.bubble.timers
 	timers.lock()
-	timers.adjust(w.bubble.now, true) // or a timer that was stopped would cause a tick
+	timers.adjust(w.bubble.now, true) // drops stopped timers, which would cause a needless tick
 	timers.unlock()
 	getg().bubble = nil
 	return timers.wakeTime()
@@ -135,7 +136,8 @@ func wwIsBlocked(reason waitReason) bool {
 	return false
 }
 
-// wwWillPark ends the program if it would hang otherwise.
+// wwWillPark ends the program if the goroutine is about to block where nothing could wake it: on
+// real I/O, or as the driver, within the adapter's Status.
 func wwWillPark(reason waitReason) {
 	switch w := wwOf(getg()); {
 	case w == nil:
@@ -164,11 +166,12 @@ func wwEndTurn(gp *g) {
 	}
 }
 
-// wwSuccessor runs next, without a search by Go's scheduler.
+// wwSuccessor is the goroutine that runs next, without a search by Go's scheduler.
 var wwSuccessor guintptr
 
-// wwHandOver lets a runnable goroutine follow the one that is stopping. The collector, and now and
-// then the goroutines outside of worlds, need the usual way.
+// wwHandOver makes gp the next goroutine to run, usually without Go's run queue. It does use the
+// queue during a collection, so that the collector can run, and at every 64th turn, so that
+// goroutines outside of worlds can.
 func wwHandOver(gp *g) {
 	w := wwOf(gp)
 	if gcphase != _GCoff || w.turns%64 == 0 || w.driver.ptr().lockedm != 0 {
@@ -185,10 +188,12 @@ func wwRunSuccessor() {
 	}
 }
 
-// wwGosched returns false if Go's scheduler should handle runtime.Gosched.
+// wwGosched turns runtime.Gosched within a World into a Yield. It returns false if Go's scheduler
+// should handle the call.
 func wwGosched(pc uintptr) bool {
 	w := wwOf(getg())
-	// runtime.GC yields once for each span that it sweeps, so the heap would decide the turns.
+	// runtime.GC yields once for each span that it sweeps. If those yields ended turns, the size of
+	// the heap would change the order of goroutines.
 	if w != nil && funcname(findfunc(pc)) == "runtime.GC" {
 		return false
 	}
@@ -199,7 +204,8 @@ func wwGosched(pc uintptr) bool {
 	return w != nil
 }
 
-// InterruptWorld offers to interrupt the code at pc. It is exported for package sync.
+// InterruptWorld lets the simulation yield or stall the calling goroutine, which is about to use a
+// lock or a channel at pc. It is exported for package sync.
 func InterruptWorld(pc uintptr) {
 	if w := wwOf(getg()); w != nil && getg() != w.driver.ptr() {
 		w.interrupt(pc)

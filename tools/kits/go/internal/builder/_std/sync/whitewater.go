@@ -1,4 +1,4 @@
-// Makes locks places of interruption, and Map and Pool repeatable.
+// Lets a goroutine yield or stall before it takes a lock, and makes Map and Pool repeatable.
 
 package sync
 

@@ -8,7 +8,8 @@ import (
 	"unsafe"
 )
 
-// An address in the stack is also kept as a pointer, which Go adjusts when it moves the stack.
+// wwArguments are the arguments of a system call. One that points into the stack is also kept as a
+// pointer, which Go adjusts when it moves the stack.
 type wwArguments = [6]struct {
 	Word    uintptr
 	OnStack unsafe.Pointer
@@ -17,7 +18,8 @@ type wwArguments = [6]struct {
 // Observer takes the place of the kernel. Package sim sets it before there is any world.
 var Observer func(number uintptr, arguments wwArguments) (uintptr, Errno)
 
-// wwKernel takes the place of Observer if package whole defines it, even before that is set.
+// wwKernel replaces Observer if package whole defines it. The linker sets it, so it also works
+// while packages are initialized, before Observer is set.
 //
 //go:linkname wwKernel
 var wwKernel func(number uintptr, arguments wwArguments) (uintptr, Errno)
@@ -30,15 +32,17 @@ func wwDiverts(number uintptr) bool {
 	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap()
 }
 
-// The child of a fork makes raw calls in its parent's memory, and must not run the observer. With
-// files, the only child is the one with which package os tries out pidfd, and that just exits.
+// wwDivertsRaw returns true if a RawSyscall goes to the observer. The child of a fork makes raw
+// calls in its parent's memory, and must not run the observer. With simulated files, the only child
+// is the one with which package os tries out pidfd, and that only calls exit_group.
 //
 //go:nosplit
 func wwDivertsRaw(number uintptr) bool {
 	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP
 }
 
-// wwDivert gets the place that the stack had when the caller turned its pointers into numbers.
+// wwDivert passes a system call to the observer instead of the kernel. `old` is where the stack was
+// when the caller turned its pointers into numbers.
 func wwDivert(old runtime.StackPlace, number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr,
 	errno Errno) {
 	if !runtime.IsObserved() {

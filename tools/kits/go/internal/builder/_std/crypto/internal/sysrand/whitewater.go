@@ -1,4 +1,5 @@
-// Lets crypto/rand draw from the caller's world. So never use an adapter's keys for anything real.
+// Makes crypto/rand return the simulation's seeded numbers. So never use keys that an adapter has
+// generated for anything real.
 
 package sysrand
 

@@ -19,13 +19,15 @@ const wwOrdered = 255
 
 func wwHoldsPointers(key *abi.Type) bool { return key.Pointers() && key.Kind() != abi.String }
 
+// wwAssigns records an assignment to a key that holds pointers, which sets its place in iterations.
 func wwAssigns(typ *abi.Type, hash func(unsafe.Pointer, uintptr) uintptr, key unsafe.Pointer) {
 	if wwHoldsPointers(typ) {
 		wwNoteInsertion(hash(key, 0))
 	}
 }
 
-// wwListKeys ends Init. A small map needs no list, because its slots don't depend on hashes.
+// wwListKeys gives the iterator a list of the keys in a repeatable order, if they hold pointers.
+// Init calls it last. A small map needs no list, because its slots don't depend on hashes.
 func (it *Iter) wwListKeys() {
 	if it.m.dirLen <= 0 || !wwHoldsPointers(it.typ.Key) {
 		return
