@@ -82,7 +82,8 @@ func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution 
 	adapter := sim.Adapter{Raft: raft, Library: Make,
 		FixedElectionTimeout: solution.ElectionTimeout}
 	sim.Main(adapter, func(n *sim.Node) *server {
-		s, persister, applyCh := &server{Node: n, offers: make(chan labSnapshot)}, new(P), make(chan M)
+		s := &server{Node: n, offers: make(chan labSnapshot)}
+		persister, applyCh := new(P), make(chan M)
 		s.disk = any(persister).(*Persister).load(s)
 		s.applied = decodeSnapshot(s.disk.snapshot).position
 		peers := make([]*E, len(n.Members))

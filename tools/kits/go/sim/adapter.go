@@ -148,11 +148,6 @@ func serve[S anyServer](adapter Adapter, start func(*Node) S) {
 	})
 }
 
-func is[T any](value any) bool {
-	_, ok := value.(T)
-	return ok
-}
-
 // currentLog is the output of package log.
 type currentLog struct{}
 

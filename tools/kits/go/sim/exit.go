@@ -48,8 +48,8 @@ func (n *Node) explainEndlessLoop() {
 // an error, because a library may give up on purpose then. A runtime error, such as a nil pointer
 // in the code that handles the error, remains a crash.
 func (n *Node) haltIfDiskHasFailed(panicked any) {
-	switch {
-	case !n.HasFiles() || !n.disk.HasFailed || is[runtime.Error](panicked):
+	switch _, isRuntimeError := panicked.(runtime.Error); {
+	case !n.HasFiles() || !n.disk.HasFailed || isRuntimeError:
 	case panicked != nil:
 		n.Halt(fmt.Errorf("panic: %v", panicked))
 	default:

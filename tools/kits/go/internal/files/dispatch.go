@@ -199,6 +199,8 @@ func (d *Disk) answerForPath(c Call, kind pathCall) (uintptr, errno) {
 		return d.answerOutside(&c)
 	case kind.handle == nil:
 		return d.refuseOn(kind.name, Folder+at.path())
+	case kind.effect == reads && at.node == nil:
+		return 0, syscall.ENOENT
 	}
 	return kind.handle(d, c, at)
 }

@@ -32,9 +32,6 @@ func (n *inode) stat(out *syscall.Stat_t) {
 func setCount[T uint32 | uint64](field *T, count int) { *field = T(count) }
 
 func (d *Disk) statPath(c Call, at resolvedPath) (uintptr, errno) {
-	if at.node == nil {
-		return 0, syscall.ENOENT
-	}
 	at.node.stat((*syscall.Stat_t)(c.pointer(2)))
 	return 0, 0
 }
@@ -49,10 +46,7 @@ func (d *Disk) statDisk(out *syscall.Statfs_t) {
 	}
 }
 
-func (d *Disk) statDiskAt(c Call, at resolvedPath) (uintptr, errno) {
-	if at.node == nil {
-		return 0, syscall.ENOENT
-	}
+func (d *Disk) statDiskAt(c Call, _ resolvedPath) (uintptr, errno) {
 	d.statDisk((*syscall.Statfs_t)(c.pointer(1)))
 	return 0, 0
 }
