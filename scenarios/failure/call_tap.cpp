@@ -41,6 +41,10 @@ class TappedConsensus final : public raft::Consensus {
     bool verifies_packets() const override { return real_->verifies_packets(); }
     void resume(raft::Effects& effects) override { real_->resume(effects); }
     void attach(const raft::StateMachine& machine) override { real_->attach(machine); }
+    std::string stacks() const override { return real_->stacks(); }
+    bool shut_down(LocalTime now, raft::Effects& effects) override {
+        return real_->shut_down(now, effects);
+    }
 
   private:
     std::unique_ptr<raft::Consensus> real_;
