@@ -61,12 +61,12 @@ TEST(DependencyRule, KeepsTheFoldersOfTheCommandLineInLayers) {
     EXPECT_TRUE(breaks("commands/run.cpp", "commands/explore.hpp"));
     EXPECT_TRUE(breaks("campaign/workers/pool.cpp", "commands/commands.hpp"));
     EXPECT_TRUE(breaks("report/junit.cpp", "campaign/summary.hpp"));
-    EXPECT_TRUE(breaks("report/junit.cpp", "traces/judge.hpp"));
-    EXPECT_TRUE(breaks("support/files.cpp", "guest/guest.hpp"));
+    EXPECT_TRUE(breaks("report/junit.cpp", "recordings/traces/judge.hpp"));
+    EXPECT_TRUE(breaks("support/files.cpp", "adapters/guest/guest.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "commands/commands.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "support/files.hpp"));
     EXPECT_FALSE(breaks("campaign/plan.cpp", "campaign/workers/pool.hpp"));
-    EXPECT_FALSE(breaks("campaign/plan.cpp", "guest/guest.hpp"));
+    EXPECT_FALSE(breaks("campaign/plan.cpp", "adapters/guest/guest.hpp"));
     EXPECT_FALSE(breaks("main.cpp", "commands/commands.hpp"));
 }
 
