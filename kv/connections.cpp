@@ -1,4 +1,4 @@
-// Decides which requests reach a server, and turns its own answers into replies.
+// Decides which client requests reach a server, and turns the server's answers into replies.
 #include "kv/connections.hpp"
 
 namespace whitewater::kv {

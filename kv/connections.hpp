@@ -26,7 +26,7 @@ class Connections {
     // dropped.
     struct Arrival {
         raft::ProposalId id{};        // the server gets the request under this ID
-        std::optional<Call> again{};  // it has arrived before, and this is the reply
+        std::optional<Call> again{};  // set for a duplicate: the reply to send again
     };
 
     // Decides whether the server gets the request. `incarnation` counts the server's starts: if it
@@ -44,8 +44,9 @@ class Connections {
   private:
     // The latest attempt of a client that has arrived or was withdrawn.
     struct LatestAttempt {
-        std::pair<std::uint64_t, std::uint32_t> number{};  // of the operation, and of the attempt
-        raft::ProposalId id{};                             // 0: it was withdrawn
+        // The operation's sequence number, and the attempt's number.
+        std::pair<std::uint64_t, std::uint32_t> number{};
+        raft::ProposalId id{};  // the ID under which the server got it; 0: it was withdrawn
         std::uint64_t incarnation = 0;
         std::optional<Call> answered{};
     };

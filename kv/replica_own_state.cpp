@@ -1,4 +1,4 @@
-// How a replica connects the clients to a guest's own state machine.
+// Connects the clients to a guest's own state machine.
 #include "kv/connections.hpp"
 #include "kv/replica.hpp"
 #include "raft/guest/state/request.hpp"

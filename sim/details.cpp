@@ -1,4 +1,4 @@
-// Finds and adds details by their keys.
+// Finds and adds the named values (details) of a trace's events.
 #include "sim/details.hpp"
 
 #include <algorithm>
@@ -11,7 +11,8 @@ std::span<const Detail> Details::with(DetailKey key) const {
     return {first, std::find_if_not(first, all_.end(), has_key)};
 }
 
-// Skips values that are no addresses, because a damaged trace may hold anything under a key.
+// Splits a list of node addresses into sets at each 0. Skips values that are no addresses, because
+// a damaged trace may hold anything.
 std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
     std::vector<NodeSet> groups(1);
     for (const Detail& address : addresses) {

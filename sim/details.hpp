@@ -17,21 +17,21 @@ using Seq = std::uint64_t;
 // The name of a detail. Keys below 32 belong to the simulator. A program defines its own from 32
 // on, in an enum that converts to this one. Traces store these numbers.
 enum class DetailKey : std::uint8_t {
-    nodes,  // of a fault, a request, or a load
-    // of faults
+    nodes,  // the nodes that a fault, a request, or a load applies to
+    // Parameters of faults
     from,
     to,
     groups,
     both_ways,
     messages,  // the kind of message that the fault hits; missing: any
     nth,
-    share_ppm,  // the share of the messages that it hits; missing: all
+    share_ppm,  // the share of the messages that the fault hits; missing: all
     by_us,      // a duration; signed, in two's complement
-    rate_ppm,   // a clock's drift; signed, too
+    rate_ppm,   // a clock's drift; signed, in two's complement
     style,      // a CrashStyle
     before,     // the CrashAt::IoAction before which a server crashes
-    after,      // the one after which it crashes
-    accepted,   // 1: it hits only replies that accept, 0: that reject; missing: any
+    after,      // the CrashAt::IoAction after which a server crashes
+    accepted,   // the fault hits only replies that accept (1) or reject (0); missing: any
     first_program_key = 32,
 };
 
@@ -47,7 +47,7 @@ enum class DetailType : std::uint8_t {
 
 // One named value of an event.
 struct Detail {
-    Seq seq = 0;  // its event; 0 until it is in a trace
+    Seq seq = 0;  // the event that has this value; 0 until it is in a trace
     std::uint64_t value = 0;
     DetailKey key{};
     friend bool operator==(const Detail&, const Detail&) = default;

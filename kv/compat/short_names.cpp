@@ -1,4 +1,5 @@
-// Finds names such as "2^1" in a text. Only programs written against earlier versions call this.
+// Finds short names of entries, such as "2^1" for index 2 of term 1, in a text. Only programs
+// written against earlier versions call this.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,7 +10,7 @@ namespace whitewater::kv {
 
 namespace {
 
-// Returns the first "2^1" as a part of `text`, or an empty text if there is none.
+// Returns the first entry name such as "2^1" (index^term) in `text`; empty if there is none.
 std::string_view first_short_name(std::string_view text) {
     constexpr std::string_view digits = "0123456789";
     for (std::size_t at = text.find('^'); at < text.size(); at = text.find('^', at + 1)) {

@@ -127,7 +127,8 @@ std::string first_sentence_of(std::string_view text) {
     return std::string(text) + (text.ends_with('.') ? "" : ".");
 }
 
-// Prefers a claim about a wrong decision to the step's violation, which shows only the effect.
+// Sums up a step of an explanation in one sentence. Prefers a server's wrong decision to the step's
+// violation, which shows only the effect.
 std::string gist_of(const Step& step, const sim::Trace& trace) {
     for (std::string gist :
          {gist_of_read(step, trace), gist_of_storing(step), gist_of_agreement(step)})

@@ -1,4 +1,4 @@
-// The beginning of every report: one sentence about the cause, and the few events that show it.
+// Builds the beginning of a report: one sentence about the cause, and the events that show it.
 #pragma once
 
 #include <string>
@@ -16,8 +16,8 @@ std::string_view demand_of(raft::Check check);
 // Returns the first sentence of the text, with its period.
 std::string first_sentence_of(std::string_view text);
 
-// Returns who did what in this step, and why that is wrong. Returns an empty string if the step has
-// neither a wrong decision nor a violation.
+// Returns who did what in this step of an explanation, and why that is wrong. Returns an empty
+// string if the step has neither a wrong decision nor a violation.
 std::string gist_of(const Step& step, const sim::Trace& trace);
 
 // Returns the events that show the cause and the harm, in the order of time.

@@ -1,4 +1,4 @@
-// The lines that another Raft has logged, which a trace keeps as the texts of events.
+// Reads the lines that a guest has logged, which a trace keeps as the texts of events.
 #pragma once
 
 #include <set>

@@ -36,8 +36,9 @@ class OwnStateStory {
   private:
     enum class Topic : std::uint8_t { lifecycle, fault, request, election, snapshot, stall, write };
 
-    // Adds, for each topic, the last events before the first evidence, and the first and last ones
-    // after it. Crashes of other servers must not crowd out those of the servers in question.
+    // Adds context, such as crashes and elections, to the events in `told`. Of each kind, it takes
+    // the last ones before the first of `told`, and the first and last ones after it. Crashes of
+    // other servers must not crowd out those of the servers in question.
     std::set<Seq> with_context(std::set<Seq> told) const {
         const Seq first = *told.begin();
         std::map<std::pair<Topic, bool>, std::vector<Seq>> topics;
@@ -91,7 +92,7 @@ class OwnStateStory {
                trace_.is(trace_.event(begin).cause, StepKind::elect);
     }
 
-    // Returns an empty string for an event that tells a reader nothing.
+    // Describes the event in words. Returns an empty string if it tells a reader nothing.
     std::string words(const Record& event) const {
         const std::string node = name_of(event.node);
         const std::string_view text = trace_.text(event.seq);
@@ -128,7 +129,8 @@ class OwnStateStory {
     // had just answered a client, or else had a stalled thread. Of several stalls, this names the
     // one that would have ended first, as `during stall` does.
     std::string activity_at(const Record& crash) const {
-        std::map<std::uint64_t, Seq> stalls;  // by the time that was left
+        // Stalled threads' events, by the time that each stall had left.
+        std::map<std::uint64_t, Seq> stalls;
         for (Seq seq = crash.seq - 1; seq > 0; --seq) {
             const Record& each = trace_.event(seq);
             if (each.node != crash.node) continue;
@@ -160,8 +162,8 @@ class OwnStateStory {
     NodeSet involved_;
 };
 
-// Returns the violation's sentence with its events. If a subscriber has missed a position, this
-// also cites the first event that observed that position.
+// Returns the violation's sentence with its events. If a subscriber, such as a watch, has missed a
+// position in a sequence, this also cites the first event that observed that position.
 Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& found) {
     Sentence failure{found.sentence, {found.event}, {}, {}, found.property};
     for (const Seq seq : found.events)

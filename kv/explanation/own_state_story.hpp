@@ -11,7 +11,7 @@ bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& de
 
 // Tells the observations or answers that conflict, and the faults and operations around them. It
 // blames no decision: of two servers that differ, either one may be right. Each sentence only
-// repeats its events, so there are no claims to check.
+// repeats its events, so none needs to be checked against the trace.
 Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& detected);
 
 // Describes an `observed` event, such as `"put x" at position 3 of 'revision'`.

@@ -1,4 +1,4 @@
-// Says which details each kind of message has.
+// Chooses the fields that a trace records for each kind of message.
 #include "kv/observe/message_details.hpp"
 
 #include <array>
@@ -12,7 +12,7 @@ using raft::Refusal;
 
 namespace {
 
-// Adds `yes` as the outcome, or `no` with the reason.
+// Adds the outcome of a reply: `yes` if there is no refusal, or else `no` and the reason.
 void add_answer(Refusal refusal, MessageOutcome yes, MessageOutcome no, sim::DetailList& details) {
     details.add(TraceDetail::outcome, refusal == Refusal::none ? yes : no);
     if (refusal != Refusal::none && refusal != Refusal::untold)

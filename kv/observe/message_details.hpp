@@ -1,4 +1,4 @@
-// Converts the content of messages to the details of their `send` events.
+// Converts the content of a message to the named values (details) of its `send` event in a trace.
 #pragma once
 
 #include "kv/command.hpp"

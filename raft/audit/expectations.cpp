@@ -1,4 +1,4 @@
-// The sentence for a broken rule: what the rule asks for, and what the server did in that step.
+// Describes a broken protocol rule: what the rule asks for, and what the server did instead.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -100,7 +100,7 @@ void add_changes(const State& before, const State& after, std::vector<std::strin
         parts.push_back("it voted for " + name_of(after.vote));
 }
 
-// Returns what the rule expects in this step, as a clause that can follow "Expected:". Returns an
+// Returns what the rule expects of a server, as a clause that can follow "Expected:". Returns an
 // empty string for an unknown rule.
 std::string expectation_of(const Rule& rule) {
     for (const Expectation& each : expectations)
@@ -125,7 +125,8 @@ std::string occasion_of(const Step& step) {
     return std::visit(describe, *step.message);
 }
 
-// Returns what the step has changed and sent, as a clause that can follow "In that step,".
+// Returns what the server changed and sent while it handled one input, as a clause that can follow
+// "In that step,".
 std::string outcome_of(const Step& step) {
     std::vector<std::string> parts;
     add_changes(step.before, step.after, parts);

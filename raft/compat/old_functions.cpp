@@ -1,4 +1,4 @@
-// Functions of installed headers that only programs written against earlier releases call.
+// Defines functions of installed headers that only programs for earlier releases call.
 #include "raft/guest/observer.hpp"
 #include "raft/safety/quorums/quorums.hpp"
 

@@ -1,4 +1,4 @@
-// Records the messages, answers, and statuses of a call. Its Store and Applier record the rest.
+// Records the messages, answers, and statuses that an adapter emits during one call.
 #pragma once
 
 #include <array>
@@ -10,7 +10,7 @@
 
 namespace whitewater::raft::guest {
 
-// The adapter gets one ID for both proposals and reads. Even ones are proposals.
+// Maps proposals and reads into the one range of IDs that an adapter sees. Proposals get even IDs.
 inline std::uint64_t event_id(ProposalId id) {
     return id.value * 2;
 }
@@ -18,10 +18,11 @@ inline std::uint64_t event_id(ReadId id) {
     return id.value * 2 + 1;
 }
 
-// Most functions are the actions of whitewater.h that have the same name.
+// Records what an adapter does during one call. Most functions implement the callback of
+// whitewater.h that has the same name.
 class ActionRecorder {
   public:
-    // A status within a call may catch the server halfway through a step.
+    // When a status was taken. One within a call to the adapter may show a half-updated server.
     enum class When : std::uint8_t { within_call, after_call };
 
     ActionRecorder(Context& context, Applier& applier, const Store& store);
@@ -51,8 +52,8 @@ class ActionRecorder {
     const Store& store_;
     StatusFilter filter_;
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // the count of messages to each server
-    std::vector<Original> originals_;                  // only with WW_RETRANSMITS
-    std::uint64_t awaited_ = 0;  // the highest ID of a save that a message waits for
+    std::vector<Original> originals_;  // filled only if the adapter declares WW_RETRANSMITS
+    std::uint64_t awaited_ = 0;        // the highest ID of a save that a message waits for
 };
 
 }  // namespace whitewater::raft::guest

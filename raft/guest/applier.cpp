@@ -40,7 +40,8 @@ std::optional<Applier::Mismatch> Applier::find_entry(Call::Applying& applying) {
     return find_entry_in(context_.disk.log(), applying);
 }
 
-// Places the command in this log. If the adapter gave index 0, it must be the next command there.
+// Finds the entry of an applied command in `log`. If the adapter gave index 0, it must be the next
+// command there.
 std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Applying& applying) {
     const Index expected =
         next(skip_others(log, applying.index == 0 ? log.last().index : previous({applying.index})));
@@ -96,8 +97,8 @@ void Applier::apply_others(Index end) {
         context_.call.actions.emplace_back(Call::Applying{0, {}, entries});
 }
 
-// The new state replaces the effects of all earlier commands, so the unplaced ones no longer
-// matter.
+// The new state replaces the effects of all earlier commands, so those whose entries are still
+// unknown no longer matter.
 void Applier::restore(Index index, ByteView state) {
     find_entries();
     unplaced_.clear();
@@ -160,8 +161,9 @@ std::optional<Snapshot> Applier::offer(const Compact& state) {
     return std::nullopt;
 }
 
-// The state machine passes entries without a command as soon as they are committed. A server that
-// reports its applied index may get there later, for example once they are on its disk.
+// Returns true if the server has applied `index`, as far as we know. Our state machine skips
+// entries without a command as soon as they are committed. A server that reports its applied index
+// may get there later, for example once they are on its disk.
 bool Applier::has_applied(Index index) const {
     const bool never_says = said_applied_ == Index{} && last_command_ != Index{};
     return never_says || index <= std::max(said_applied_, last_command_);

@@ -26,25 +26,26 @@ class Applier {
     explicit Applier(Context& context) : context_(context) {}
     virtual ~Applier() = default;
 
-    // These three are the actions of whitewater.h: apply(), restore(), and state().
+    // These three implement the callbacks apply(), restore(), and state() of whitewater.h.
     void apply(std::uint64_t index, ByteView command);
     void restore(Index index, ByteView state);
     ByteView state_at(Index index);
 
-    // Places as many commands as it can. Returns why one is left, or nullopt if none is.
+    // Finds the log entries of the applied commands. Returns why one has none, or nullopt if all
+    // have.
     std::optional<Mismatch> find_entries();
-    // Does the same, but a command that is left is a failure.
+    // Finds the log entries of the applied commands, and fails the run if one has none.
     void require_entries();
     // Adds an action that applies the next entries without a command, up to `end`.
     void apply_others(Index end);
     // Returns the last index up to `end` that apply_others() would reach.
     virtual Index skip_others(const Log& log, Index end) const;
 
-    // Returns the applied index, including the actions that haven't taken effect yet.
+    // Returns the applied index, including commands that are recorded but haven't taken effect yet.
     Index applied() const { return applied_; }
-    // Takes the index from a server whose log is hidden, where there are no entries to follow.
+    // Sets the applied index of a server whose log we can't see, so there are no entries to follow.
     void jump_to(Index applied) { applied_ = offered_ = applied; }
-    // Catches up with the applied index of the status that ends a call.
+    // Catches up with the applied index that the server reports at the end of a call.
     virtual void follow_status(Index applied);
     void remember_status(const ww_status& status) { said_applied_ = {status.applied_index}; }
 
@@ -61,11 +62,12 @@ class Applier {
     virtual ww_snapshot for_server(const ww_snapshot& saved) const { return saved; }
 
   protected:
-    // Notes that the entry at applied() has been passed. Returns its kind for our state machine.
+    // Notes that the server has applied the entry at applied(). Returns the kind that our state
+    // machine should see.
     virtual EntryKind pass(const Log& log) { return log.at(applied_).kind; }
 
     Context& context_;
-    Index said_applied_;  // in its last status
+    Index said_applied_;  // the applied index in the server's last status
 
   private:
     std::optional<Mismatch> find_entry(Call::Applying& applying);
@@ -73,13 +75,14 @@ class Applier {
     Call::Part apply_others_up_to(const Log& log, Index end);
     bool has_applied(Index index) const;
 
-    std::vector<std::size_t> unplaced_;  // positions in Call::actions
+    // The applied commands whose entries are unknown, as positions in Call::actions.
+    std::vector<std::size_t> unplaced_;
     Index applied_;
     Index last_command_;
     Snapshot asked_state_;                    // the latest result of state_at()
     std::optional<Snapshot> early_snapshot_;  // waits until the server has applied its index
-    Index offered_;                           // the last index of WW_SNAPSHOT_TAKEN
-    Index wanted_;                            // the last index of take_snapshot()
+    Index offered_;  // the index of the last snapshot offered with WW_SNAPSHOT_TAKEN
+    Index wanted_;   // the index last passed to take_snapshot()
 };
 
 }  // namespace whitewater::raft::guest

@@ -1,4 +1,4 @@
-// Keeps the statuses of a call until their turn has come.
+// Stores the statuses that an adapter reports during a call, until the checkers get them.
 #include "raft/guest/call.hpp"
 
 namespace whitewater::raft::guest {
@@ -8,7 +8,7 @@ namespace {
 template <class Item>
 const Item* copy_of(const Item* given, std::size_t count, std::vector<Item>& room) {
     if (given == nullptr) return nullptr;
-    room.reserve(1);  // so that an empty list doesn't look unknown
+    room.reserve(1);  // keeps data() non-null, because null means an unknown list
     room.assign(given, given + count);
     return room.data();
 }

@@ -1,4 +1,4 @@
-// The actions of one call of an adapter, in the order in which it made them.
+// Holds what an adapter did during one call (its actions: saves, messages, and so on), in order.
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@
 
 namespace whitewater::raft::guest {
 
-// The limits of one call. Each entry and key of a save counts as an action, too.
+// The most that an adapter may do in one call. Each entry and key of a save counts as an action.
 inline constexpr std::uint64_t most_actions = 1'000'000;
 inline constexpr std::uint64_t most_bytes = std::uint64_t{256} << 20;
 
@@ -24,7 +24,7 @@ struct Demand {
     std::uint64_t actions = 1;
     std::uint64_t bytes = 0;
 
-    // Counts more. It caps each number, so no sum overflows.
+    // Adds to both counts. It caps each argument, so no sum overflows.
     void add(std::uint64_t more_actions, std::uint64_t more_bytes) {
         actions += std::min(more_actions, most_actions + 1);
         bytes += std::min(more_bytes, most_bytes + 1);
@@ -42,9 +42,9 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
     return bytes.subspan(range.begin, range.end - range.begin);
 }
 
-// The byte ranges refer to Call::bytes.
+// Everything that an adapter did during one call. All byte ranges in it refer to Call::bytes.
 struct Call {
-    // A part of one of the lists below.
+    // A range of positions in one of the call's lists, such as `changes` or `applied`.
     struct Part {
         std::size_t begin = 0;
         std::size_t end = 0;
@@ -53,12 +53,16 @@ struct Call {
     struct Saving {
         DiskFiles::Write write;
         bool blocks = false;
-        Part changes;  // in Call::changes; the one at `end` is the save's `persisting`
-        // Action can't gain an alternative, so this also carries all that an OwnStore does. Only an
-        // intent and a promise have `changes`, and an intent's `persisting` isn't reported.
+        // A range of Call::changes. The element at `end` is the observation that the save has
+        // begun.
+        Part changes;
+        // The kind of storage action. All but `save` come from a guest's own storage code, and
+        // share this struct because Action can't gain an alternative. Of those, only an intent (a
+        // save begins) and a promise (it succeeded) have `changes`. An intent's `persisting` isn't
+        // reported.
         enum class Stage : std::uint8_t { save, intent, promise, file, other };
         Stage stage = Stage::save;
-        std::size_t effect = 0;  // in the OwnStore
+        std::size_t effect = 0;  // a position in OwnStore's list of deferred effects
     };
     struct Sending {
         Outgoing message;
@@ -69,10 +73,12 @@ struct Call {
     };
     // Applies a command or none, and the entries without a command before it.
     struct Applying {
-        std::uint64_t index = 0;  // as the adapter gave it
+        std::uint64_t index = 0;  // the command's log index as the adapter gave it; 0: unknown
         ByteRange command;
         Part entries;
-        std::optional<std::size_t> said{};  // instead: an answer or an observation in Call::said
+        // If set, this action is no command, but the answer or observation at this position of
+        // Call::said.
+        std::optional<std::size_t> said{};
     };
     struct Reporting {
         std::size_t status = 0;
@@ -88,21 +94,24 @@ struct Call {
         std::vector<ww_member> members;
     };
 
-    // Adds the action that reports this status. `first_members` is the count of the initial ones.
+    // Adds the action that reports this status. `first_members` is the count of the initial
+    // members.
     void report(const ww_status& status, std::size_t first_members);
-    // Returns the first status from that action on. REQUIRES: there is one.
+    // Returns the first status reported at or after position `action`.
+    // REQUIRES: there is one.
     const ww_status& status_from(std::size_t action) const;
     // Forgets the call, but keeps its memory.
     void clear();
 
-    MessageKind message = MessageKind::request;  // that caused it; `request`: none did
+    // The kind of message that caused the call; `request`: none did.
+    MessageKind message = MessageKind::request;
     std::vector<Action> actions;
     Bytes bytes;
-    std::vector<Observation> changes;  // of the disk
+    std::vector<Observation> changes;  // the changes that the call's saves made to the disk
     std::vector<Applied> applied;
     std::vector<Status> statuses;  // only the first `status_count` belong to this call
     std::size_t status_count = 0;
-    Demand demand{0, 0};  // including the actions that had no effect
+    Demand demand{0, 0};  // the work that the call asked for, including actions that had no effect
     bool leaves = false;
     decltype(Effects::said) said{};
 };

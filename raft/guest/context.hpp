@@ -1,4 +1,4 @@
-// The state that the parts of one Guest share. guest.hpp says how the parts work together.
+// Holds the state that the parts of one Guest share.
 #pragma once
 
 #include <algorithm>
@@ -49,15 +49,16 @@ struct Context {
     std::vector<ww_member> first_members;
     void* server = nullptr;                 // the result of the adapter's start()
     const StateMachine* machine = nullptr;  // null in tests that run a guest alone
-    Effects* effects = nullptr;             // of the current step
+    Effects* effects = nullptr;  // collects the output of the input that is being handled
     Clock clock;
     Disk disk;
     Observer observer;
     Call call;
     Reporter reporter{adapter, call, disk, observer};
     std::optional<ConsensusFailure> failure;
-    bool stays_member = false;  // it halts or shuts down, so Call::leaves only ends its process
-    bool has_formed = false;    // it has called formed()
+    // The server halts or shuts down, so Call::leaves ends its process but not its membership.
+    bool stays_member = false;
+    bool has_formed = false;  // the adapter has reported that all initial members have joined
 };
 
 }  // namespace whitewater::raft::guest

@@ -1,4 +1,4 @@
-// How a save changes what the disk holds.
+// Applies a guest's saves to the contents of its disk.
 #include "raft/guest/disk_contents.hpp"
 
 #include <algorithm>
@@ -40,7 +40,8 @@ void DiskContents::compact(Index up_to) {
     free_unused_data();
 }
 
-// Waits until half of it is unused, so that each byte moves only a few times.
+// Frees the bytes of compacted entries. It waits until half of `data_` is unused, so that each byte
+// moves only a few times.
 void DiskContents::free_unused_data() {
     const std::size_t unused = entries_.empty() ? data_.size() : entries_.front().begin;
     if (unused <= data_.size() / 2) return;
@@ -48,7 +49,8 @@ void DiskContents::free_unused_data() {
     for (StoredEntry& entry : entries_) entry.begin -= unused;
 }
 
-// Entries that were compacted stay so. After a gap, the log begins again.
+// Replaces the log from `save.first_index` on. Entries that a snapshot has replaced don't come
+// back. If the save leaves a gap, the entries before the gap are dropped.
 void DiskContents::replace_entries(const ww_save& save) {
     Index index{save.first_index};
     if (index > next(last()) && save.entry_count > 0) compact(previous(index));

@@ -11,14 +11,14 @@
 
 namespace whitewater::raft::guest {
 
-// Accepts even what no correct Raft saves: terms may fall, and the log may contradict the snapshot
-// or begin far behind it.
+// A guest's saved state. It accepts even what no correct Raft saves: terms may fall, and the log
+// may contradict the snapshot or begin far behind it.
 class DiskContents {
   public:
-    // Throws ConsensusFailure if a snapshot holds no state for its index.
+    // Applies a save. Throws ConsensusFailure if its snapshot holds no state for its index.
     void apply(const ww_save& save);
 
-    // Returns all of this as one save for an empty disk. It is valid until the next apply().
+    // Returns the whole contents as one save for an empty disk. It is valid until the next apply().
     ListedSave as_one_save() const;
 
     HardState hard_state() const { return hard_state_; }
@@ -38,7 +38,7 @@ class DiskContents {
         std::uint64_t term = 0;
         std::uint32_t kind = 0;
         std::uint32_t tag = 0;
-        std::size_t begin = 0;  // in data_
+        std::size_t begin = 0;  // the offset of the entry's bytes in `data_`
         std::size_t size = 0;
     };
 
@@ -53,7 +53,7 @@ class DiskContents {
     SealedState state_;
     Index first_{1};
     std::deque<StoredEntry> entries_;
-    Bytes data_;  // of all entries, and of some that were removed
+    Bytes data_;  // the bytes of all entries, and of some that were removed
 };
 
 }  // namespace whitewater::raft::guest

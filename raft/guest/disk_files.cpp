@@ -71,7 +71,8 @@ DiskFiles::Write DiskFiles::prepare(const ww_save& save, const DiskContents& con
     return write;
 }
 
-// The two files are synced apart, so a write to `meta` could overtake a record.
+// Writes a save as a log record, or to the file `meta` if it has only a term and a vote. The two
+// files are synced separately, so `meta` is used only if all earlier records are durable.
 void DiskFiles::write(const Write& write, ByteView room, Effects& effects) {
     Persist persist{write.token, write.hard_state, {}, {}, write.checkpoint.bytes()};
     if (!write.fits_meta || last_record_ > durable()) {

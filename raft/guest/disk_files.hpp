@@ -17,9 +17,11 @@ class DiskFiles {
     struct Write {
         Token token;
         HardState hard_state;
-        bool fits_meta = false;  // it has only a term and a vote
+        // The save has only a term and a vote, so the file `meta` can hold it.
+        bool fits_meta = false;
         ByteRange record;
-        Snapshot checkpoint;  // if it has bytes, it takes the place of all records
+        // If not empty, the whole disk contents, which replace all earlier saves.
+        Snapshot checkpoint;
     };
 
     // Puts what survived into `contents`. Returns the reason if the files are corrupt.
@@ -47,8 +49,8 @@ class DiskFiles {
     Token prepared_;
     Token last_record_;
     HardState hard_state_;
-    // The storage takes the higher of the hard states in its two files. So once a term or a vote
-    // was taken back, only the records count.
+    // True once a term or a vote was taken back. From then on, saves go only to the log file,
+    // because recovery takes the higher of the hard states in the log and in `meta`.
     bool has_gone_back_ = false;
     Bytes scratch_;
 };

@@ -1,4 +1,5 @@
-// The C functions that an adapter calls: their limits, and how their failures reach the run.
+// Implements the C functions that an adapter calls, enforces their limits, and reports their
+// failures.
 #include <fmt/format.h>
 
 #include <cstring>
@@ -30,8 +31,9 @@ Demand demand_of(const ww_save& save) {
     return demand;
 }
 
-// Returns false if the call is beyond its limits. An adapter that goes on to twice as much is
-// probably in an endless loop. Only an exception can end that, even if it may crash the adapter.
+// Counts the work, and returns false if the call has exceeded its limit of actions or bytes. An
+// adapter that goes on to twice as much is probably in an endless loop. Only an exception can end
+// that, even if it may crash the adapter.
 bool admit(Demand demand, Context& context) {
     Demand& sum = context.call.demand;
     const bool is_endless = sum.actions > 2 * most_actions || sum.bytes > 2 * most_bytes;
@@ -72,8 +74,8 @@ void Harness::perform(ww_harness* harness, const char* function, Demand demand, 
         return context.fail("adapter", "outside_of_call",
                             fmt::format("{}() was called outside of start() and step()", function));
     if (!admit(demand, context) || context.failure) return;
-    // Another thread may still write to the real folder, which must not pass for an unreported
-    // change.
+    // After leave(), only file changes still count. Another thread may still write to the real
+    // folder, and that must not look like an unreported change.
     if (context.call.leaves && std::string_view(function) != "change_file") return;
     try {
         act(ours.owner);
@@ -141,7 +143,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     add_functions_for_own_state();
 }
 
-// Sets those that came after version 1 of the header.
+// Sets the callbacks that were added after version 1 of whitewater.h.
 void Harness::add_later_functions() {
     using When = ActionRecorder::When;
     report = [](ww_harness* h) {

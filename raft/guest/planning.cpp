@@ -35,12 +35,12 @@ Configuration reported_members(const Context& context) {
     return configuration_of({status.members, status.member_count});
 }
 
-// This doesn't wait until the previous step is committed. The library must refuse a second change
-// until then (§4.1), and that is worth testing.
+// Returns the next changes of members toward `target`, even if the previous one isn't committed.
+// The library must refuse a second change until then (§4.1), and that is worth testing.
 std::vector<ww_change> next_changes(const Context& context, const Configuration& target,
                                     ChangeMembers::Method method) {
     const Configuration current = reported_members(context);
-    if (current.is_joint()) return {};  // the server leaves it by itself
+    if (current.is_joint()) return {};  // the server leaves a joint configuration by itself
     std::vector<ww_change> changes = changes_between(current, target, context.settings.self);
     if (changes.empty() || method == ChangeMembers::Method::joint) return changes;
     changes.resize(1);
@@ -50,9 +50,10 @@ std::vector<ww_change> next_changes(const Context& context, const Configuration&
     return changes;
 }
 
-// n1 leads, and commits its own removal. By default, etcd's raft then refuses all commands, but its
-// heartbeats still keep n2 and n3 from electing a leader. Its application has to end that. The
-// successor may be down, so each further try names the next voter.
+// Chooses to whom a removed leader should hand over. n1 leads, and commits its own removal. By
+// default, etcd's raft then refuses all commands, but its heartbeats still keep n2 and n3 from
+// electing a leader. Its application has to end that. The successor may be down, so each further
+// try names the next voter.
 NodeId successor_of_removed_leader(const Context& context, NodeId last_tried) {
     if (context.latest_status().role != WW_LEADER || !context.observer.is_settled()) return nobody;
     const NodeSet voters = reported_members(context).voters();

@@ -1,4 +1,5 @@
-// Plans changes of members for adapters that ask for it, and retires a leader without a vote.
+// Plans changes of members for adapters that ask for it, and replaces a leader that is no longer a
+// voter.
 #pragma once
 
 #include <vector>
@@ -15,7 +16,7 @@ Configuration reported_members(const Context& context);
 std::vector<ww_change> next_changes(const Context& context, const Configuration& target,
                                     ChangeMembers::Method method);
 
-// Returns the voter to whom a leader that has lost its vote should hand over, or `nobody` if the
+// Returns the voter to whom a leader that is no longer a voter should hand over, or `nobody` if the
 // server is no such leader. `last_tried` is the previous result.
 NodeId successor_of_removed_leader(const Context& context, NodeId last_tried);
 

@@ -1,4 +1,5 @@
-// Turns each kind of action into Effects, and tells the Reporter of it.
+// Turns an adapter's recorded saves, messages, and applied commands into Effects for the simulator,
+// and tells the Reporter of each.
 #include "raft/guest/playback.hpp"
 
 #include <algorithm>
@@ -25,13 +26,15 @@ void Playback::end_call() {
     play();
 }
 
-// One Effects has its writes before its messages, and those before what is applied. If a call sends
-// and then saves, the save must therefore wait for the next Effects.
+// Lets the recorded actions take effect. The simulator runs a batch (an Effects) in a fixed order:
+// writes, messages, applied entries. If a call sends and then saves, the save must therefore wait
+// for the next Effects.
 void Playback::play() {
     std::size_t place = 0;
     for (; has_actions_left() && !is_blocked(); ++played_) {
         const Call::Action& action = context_.call.actions[played_];
-        // The alternatives of an action are in the order of Effects. A status fits anywhere.
+        // Call::Action lists its alternatives in the order in which the simulator runs them. A
+        // status may come at any point.
         const std::size_t needed =
             std::holds_alternative<Call::Reporting>(action) ? place : action.index();
         const bool is_second_restore =
@@ -143,8 +146,8 @@ bool Playback::has_open_commit() const {
            applier_.skip_others(context_.disk.log(), claimed) > applied;
 }
 
-// The checkers now know all actions so far, so the commit index may have become true. An adapter
-// need not mention entries without a command, so the state machine passes those that it covers.
+// Reports the latest status again after all earlier actions, because its entries may be committed
+// by now. Also applies committed entries without a command, which an adapter need not mention.
 void Playback::follow_commit() {
     may_follow_commit_ = false;
     context_.reporter.reports(context_.latest_status());

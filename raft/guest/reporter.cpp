@@ -1,4 +1,5 @@
-// Places roles, commits, and configurations among the actions of a call.
+// Tells the checkers of a guest's roles, commits, and configurations, each at the right point among
+// its saves and messages.
 #include "raft/guest/reporter.hpp"
 
 #include <algorithm>
@@ -29,9 +30,9 @@ bool truncates(const Call& call, Call::Part changes, Index index) {
     return false;
 }
 
-// Returns true for a message without the optional fields that has entries, or is of an unknown
-// kind. A heartbeat may lack these fields only because they are 0, as that of dragonboat to a new
-// member.
+// Returns true if the message may carry a commit index that the adapter didn't report. Such a
+// message lacks the optional fields, and has entries or is of an unknown kind. A heartbeat may lack
+// these fields only because they are 0, as that of dragonboat to a new member.
 bool may_hide_commit(const Call& call, std::size_t at) {
     const Outgoing& message = std::get<Call::Sending>(call.actions[at]).message;
     if (message.content) return false;
@@ -83,7 +84,7 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     const bool leads = observer_.role() == Role::leader;
     if (leads && message.term == observer_.term() && shown.value > status.commit_index &&
         status.commit_index > 0) {
-        ww_status told = status;  // followers believe the message
+        ww_status told = status;  // report the commit index that the message tells the followers
         told.commit_index = shown.value;
         return show_commit(told, shown);
     }
@@ -116,7 +117,8 @@ void Reporter::reports(const ww_status& status) {
     waits_to_lead_ = is_elected && own_vote_ > durable_;
     if (waits_to_lead_) return observer_.term({status.term});
     if (is_elected) observer_.role(status);
-    // A server that takes up members when it applies their entry relies on that entry.
+    // A server that switches configurations when it applies them acts as if their entry is
+    // committed.
     const bool may_have_applied =
         adapter_.supports(WW_APPLIES_MEMBERS) && claimed_ > observer_.commit();
     show_commit(status,
@@ -158,7 +160,8 @@ void Reporter::show_changes(const ww_status& status, Call::Part changes) {
     const bool follows = status.role == WW_FOLLOWER || status.role == WW_LEARNER;
     if (follows && observer_.role() != Role::leader && Term{status.term} == observer_.term())
         observer_.role(status);
-    // An entry of the current term may be a leader's, its own or another server's.
+    // If the term may have a leader, an entry of that term may come from it, and not from
+    // bootstrapping.
     const bool may_have_leader =
         status.role == WW_LEADER || status.leader != 0 || last->peer == observer_.self();
     for (Observation change :
@@ -205,7 +208,8 @@ Index Reporter::first_entries() const {
     return std::max(bootstrapped_, machine_ == nullptr ? Index{} : machine_->first_entries());
 }
 
-// Reports the commit index of the status if it is true, and otherwise the part that is relied on.
+// Reports the status's commit index if that entry is really committed. Otherwise, reports it only
+// up to `relied_on`, the index that the server has acted on.
 void Reporter::show_commit(const ww_status& status, Index relied_on) {
     Index commit = std::min(Index{status.commit_index}, relied_on);
     const Index saved = std::min(Index{status.commit_index}, disk_.log().last().index);
@@ -232,8 +236,8 @@ void Reporter::show_commit(const ww_status& status, Index relied_on) {
 
 void Reporter::show_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
-    // No list means the initial members, but not after it has committed others. Only a leader
-    // proves that, because a server that joins may have no members for a while.
+    // A status without members means the initial ones, unless the server has committed others. Only
+    // a leader's status proves that, because a server that joins may have no members for a while.
     const Index in_force{adapter_.supports(WW_APPLIES_MEMBERS) ? status.applied_index
                                                                : status.commit_index};
     if (status.members == nullptr && status.role == WW_LEADER && was_asked_ &&
@@ -245,12 +249,13 @@ void Reporter::show_members(const ww_status& status) {
     if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
     const bool is_first = source->index <= first_entries();
     // A new server writes an entry for each of n1, n2, and n3, and has the member n1 once it has
-    // applied one. The checkers can't say yet that these are first entries.
+    // applied one. The checkers can't tell yet that these entries only bootstrap the cluster.
     if (!is_first && !has_sent_ && source->index <= written_alone_) return;
     if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
         observer_.missing(Evidence::configurations);
     if (may_have_passed_one_before(*source, status)) observer_.missing(Evidence::changes);
-    // In one batch, n5 commits entry 17, and then appends the next configuration as entry 18.
+    // Report the commit first: in one batch, n5 may commit entry 17, and then append the next
+    // configuration as entry 18.
     if (const Index commit{status.commit_index}; observer_.role() == Role::leader &&
                                                  observer_.commit() < commit &&
                                                  commit < source->index && is_committed(commit))
@@ -275,12 +280,14 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     // After a restart, the last entry may have brought the initial members back.
     const bool is_unseen = !has_reported_ && !adapter_.supports(WW_APPLIES_MEMBERS);
     if (!is_gone && !is_unseen && observer_.uses_members_of(status)) return std::nullopt;
-    if (status.members_index > log.last().index.value) return std::nullopt;  // not saved yet
+    // The members' entry isn't saved yet.
+    if (status.members_index > log.last().index.value) return std::nullopt;
     if (status.members_index != 0) return disk_.configured_at({status.members_index});
     if (adapter_.supports(WW_APPLIES_MEMBERS)) {
         const EntryId applied =
             disk_.configured_at({std::max(status.applied_index, log.base().index.value)});
-        // n3 has taken up the members of entry 2, and reports before it raises its applied index.
+        // The applied index may lag: n3 switches to the members of entry 2, and reports its status
+        // before it raises that index.
         const bool is_applying = applied.index <= std::max(known.index, first_entries()) &&
                                  disk_.configured_at({status.commit_index}).index > applied.index;
         return is_applying ? std::nullopt : std::optional(applied);

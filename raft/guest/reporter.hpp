@@ -1,4 +1,4 @@
-// Decides at which action of a call the checkers learn what its status says.
+// Decides when, among the saves and messages of a call, the checkers learn of a guest's new status.
 #pragma once
 
 #include <cstddef>
@@ -26,7 +26,7 @@ namespace whitewater::raft::guest {
 // `at` is the position of the action that is about to take effect.
 class Reporter {
   public:
-    // All must outlive the reporter.
+    // All arguments must outlive the reporter.
     Reporter(const Adapter& adapter, const Call& call, const Disk& disk, Observer& observer)
         : adapter_(adapter), call_(call), disk_(disk), observer_(observer) {}
 
@@ -34,14 +34,15 @@ class Reporter {
     void set_bootstrapped(Index last) { bootstrapped_ = last; }
     Index bootstrapped() const { return bootstrapped_; }
 
-    // The machine knows what is committed in fact. Without one, every commit index is true.
+    // Sets the state machine, which knows which entries are really committed. Without one, every
+    // reported commit index is believed.
     void attach(const StateMachine& machine) { machine_ = &machine; }
 
     void asked_to_change_members() { was_asked_ = true; }
     void begin_call() { shown_ = 0; }
     void saves(std::size_t at, const Call::Saving& saving);
     void sends(std::size_t at, const Outgoing& message);
-    // The server applies an entry or a snapshot up to `index`.
+    // Notes that the call's action number `at` applies an entry or a snapshot up to `index`.
     void relies_on(std::size_t at, Index index);
     void reports(const ww_status& status);
     // The writes up to `token` are durable, and so is the log up to `last`.
@@ -68,15 +69,16 @@ class Reporter {
     // The last of the entries that a new server may have written by itself, before any message.
     Index written_alone_;
     bool has_sent_ = false;
-    bool was_asked_ = false;  // to change the members
-    Index claimed_;           // the commit index of its last status
+    bool was_asked_ = false;  // the server was asked to change the members
+    Index claimed_;           // the commit index in the server's last status
     std::size_t shown_ = 0;   // the count of the call's changes that were reported
     Token durable_;
     Index durable_last_;
     Index settled_;  // the log was durable and committed up to here at the last status
     bool has_reported_ = false;
     Token own_vote_;  // the last save of a vote
-    // It leads in memory, but has done nothing as a leader, and its vote isn't durable yet.
+    // True while the server leads in memory, but has done nothing as a leader, and its vote isn't
+    // durable yet.
     bool waits_to_lead_ = false;
 };
 

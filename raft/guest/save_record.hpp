@@ -1,4 +1,4 @@
-// A save of a foreign Raft as bytes.
+// Encodes a guest's save as bytes, and decodes it.
 #pragma once
 
 #include <optional>
@@ -9,20 +9,20 @@
 
 namespace whitewater::raft::guest {
 
-// A save with its lists. Their bytes belong to somebody else.
+// A ww_save that owns its arrays, but not the bytes that their elements point to.
 struct ListedSave {
     ww_save fields{};
     std::vector<ww_entry> entries{};
     std::vector<ww_key> keys{};
 
-    // The result is valid until this object changes.
+    // Returns a ww_save that points into this object, and is valid until it changes.
     ww_save view() const;
 };
 
-// Appends everything but the ID to `out`.
+// Appends all fields of the save except its ID to `out`.
 void write_save(const ww_save& save, Bytes& out);
 
-// The result points into `record`. Returns nullopt if that is malformed.
+// Decodes a save, which then points into `record`. Returns nullopt if the record is malformed.
 std::optional<ListedSave> read_save(ByteView record);
 
 }  // namespace whitewater::raft::guest

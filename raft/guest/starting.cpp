@@ -1,4 +1,4 @@
-// How a foreign Raft starts, with its settings and what its disk holds.
+// Starts a guest with its settings and the contents of its disk.
 #include <algorithm>
 
 #include "raft/guest/actions.hpp"
@@ -99,7 +99,7 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
 void Guest::boot() {
     Context& context = *context_;
     const DiskContents found =
-        context.disk.contents();  // a copy, because it may save during the call
+        context.disk.contents();  // a copy, because the guest may save while it starts
     const ListedSave saved = found.as_one_save();
     std::vector<std::string> values = context.settings.options;
     if (values.empty())

@@ -1,4 +1,4 @@
-// Decides which parts of a status the server's acts have confirmed.
+// Hides the parts of a guest's status that may be half updated, until its actions confirm them.
 #include "raft/guest/status_filter.hpp"
 
 namespace whitewater::raft::guest {
@@ -24,20 +24,23 @@ void StatusFilter::filter(Call::Status& status, const Moment& moment) {
     const Term term{status.fields.term};
     const bool leads = status.fields.role == WW_LEADER;
     const bool is_idle = !moment.is_waiting && moment.now_us >= awake_us_;
-    // The only voter sends nothing. But an entry in the term of its own vote must be its own.
+    // A sole voter sends no messages that show that it leads. But an entry of the term in which it
+    // voted for itself does show that.
     const bool has_own_entry =
         moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term;
     const bool has_led = led_in_ == term || has_own_entry;
     if (term > claimed_.value_or(term)) old_role_since_us_ = moment.now_us;
-    // n1 sets term 2, and waits under its mutex for a thread that sleeps. Nothing shows that wait,
-    // but n1 hasn't answered the message yet.
+    // A server that looks idle may be halfway through a change of term: n1 sets term 2, and waits
+    // under its mutex for a thread that sleeps. So wait for a message in that term, or for a
+    // timeout.
     const bool has_finished =
         sent_in_ == term || moment.now_us >= old_role_since_us_.value_or(0) + patience_us_;
     if (!leads || has_led || (is_idle && has_finished)) old_role_since_us_.reset();
-    // A candidate may win term 1 and hear of term 2 between two statuses.
+    // Count candidates, too, because one may win term 1 and hear of term 2 between two statuses.
     claimed_ = leads || status.fields.role == WW_CANDIDATE ? std::optional(term) : std::nullopt;
 
-    // A term below one that the server had before doesn't lag. It has gone back, which is a bug.
+    // A reported term may lag behind the saved one. But one below an earlier report has gone back,
+    // which is a bug that must stay visible.
     highest_term_ = std::max(highest_term_.value_or(moment.saved.term), term);
     const bool lags = term < moment.saved.term && term == highest_term_ && !(leads && is_idle);
     if (old_role_since_us_ || lags)

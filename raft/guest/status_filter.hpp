@@ -1,4 +1,4 @@
-// Takes from a status whatever may have caught the server halfway through a step.
+// Removes from a guest's status the parts that may be only half updated.
 #pragma once
 
 #include <algorithm>
@@ -27,11 +27,12 @@ class StatusFilter {
     struct Moment {
         std::int64_t now_us = 0;
         HardState saved;
-        Term last_term;          // of its log
+        Term last_term;          // the term of the server's last entry
         bool is_waiting = true;  // the call goes on, or some thread waits for the disk
     };
 
-    // A server with threads gets `patience` to finish a step in which it has sent nothing yet.
+    // `patience` is the time that a server with threads gets to update its role after its term, if
+    // it has sent nothing in that term yet.
     StatusFilter(NodeId self, Duration patience) : self_(self), patience_us_(patience.us) {}
 
     void sends(const Outgoing& message);
@@ -41,13 +42,16 @@ class StatusFilter {
   private:
     NodeId self_;
     std::int64_t patience_us_;
-    Term sent_in_;                      // the last term in which it sent anything
-    std::int64_t awake_us_ = 0;         // a thread stalls until then
-    Term asked_in_;                     // the last term in which it asked for votes
-    Term led_in_;                       // the last term in which it sent what only a leader sends
-    std::optional<Term> claimed_;       // the term in which its last status led or stood
-    std::optional<Term> highest_term_;  // that it has reported, or found on its disk
-    // Set while it says that it leads a new term, only because it led an earlier one.
+    Term sent_in_;               // the last term in which the server sent anything
+    std::int64_t awake_us_ = 0;  // a thread stalls until then
+    Term asked_in_;              // the last term in which the server asked for votes
+    Term led_in_;                // the last term in which the server sent what only a leader sends
+    // The term of the last status, if that was a leader's or a candidate's.
+    std::optional<Term> claimed_;
+    // The highest term that the server has reported or found on its disk.
+    std::optional<Term> highest_term_;
+    // The time since which the server says that it leads a new term, only because it led an earlier
+    // one; nullopt if it doesn't.
     std::optional<std::int64_t> old_role_since_us_;
 };
 

@@ -11,7 +11,8 @@ namespace whitewater::raft::guest {
 
 namespace {
 
-// Marks the messages since the previous blocking save, which has marked those before it.
+// Sets `precedes_save` in the call's messages since its previous blocking save. That save has
+// marked the earlier ones.
 void mark_sent_before_save(Call& call) {
     for (auto earlier = call.actions.rbegin(); earlier != call.actions.rend(); ++earlier) {
         const auto* saving = std::get_if<Call::Saving>(&*earlier);
@@ -29,7 +30,7 @@ ww_save Store::checked(ww_save change) {
           "there is no term {} with a vote for {}", change.term, change.voted_for);
     CHECK(std::max(change.first_index, change.compact_index) < number_limit,
           "an index is too high");
-    // Before version 5 of the header, the count didn't matter without a first index.
+    // Before version 5 of whitewater.h, `entry_count` was ignored if `first_index` was 0.
     CHECK(change.first_index != 0 || change.entry_count == 0 ||
               context_.adapter.functions().header_version < 5,
           "there is no index 0; if your log begins there, add 1 to each index");
@@ -95,7 +96,8 @@ Store::Wakeup SimulatedStore::synced(const Synced& sync) {
     return Wakeup::saved;
 }
 
-// A blocking save doesn't count, because it has ended before any later action takes effect.
+// Returns true while a non-blocking save isn't durable. A blocking one doesn't count, because it
+// ends before the server does anything else.
 bool SimulatedStore::is_writing() const {
     return std::any_of(saves_.begin(), saves_.end(), [](Save each) { return each.id != 0; });
 }

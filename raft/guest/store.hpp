@@ -15,8 +15,8 @@ class Store {
     enum class Wakeup : std::uint8_t {
         none,
         saved,        // more saves are durable
-        unblocked,    // it had waited for this sync of a file
-        file_synced,  // it gets WW_FILE_SYNCED
+        unblocked,    // the server was blocked on this sync of a file, and can go on
+        file_synced,  // the server gets the event WW_FILE_SYNCED
     };
 
     Store(Context& context, Applier& applier) : context_(context), applier_(applier) {}
@@ -28,7 +28,7 @@ class Store {
     // Records the action save() of whitewater.h.
     virtual void save(const ww_save& change) = 0;
 
-    // Returns false if the action must wait for the next Effects.
+    // Returns false if the adapter's recorded action must wait for the next batch of Effects.
     virtual bool may_play(const Call::Action& /*action*/) const { return true; }
     // Lets the action at this position of the call take effect.
     virtual void play(std::size_t position, const Call::Saving& saving) = 0;
@@ -80,12 +80,12 @@ class SimulatedStore final : public Store {
   private:
     struct Save {
         Token token;
-        std::uint64_t id = 0;  // 0: it blocks, and the adapter gets no WW_SAVED
-        Index last;            // of the log
+        std::uint64_t id = 0;  // the adapter's ID for the save; 0: it blocks, and gets no WW_SAVED
+        Index last;            // the log's last index after this save
     };
 
     Token blocked_until_;     // the last blocking save
-    std::deque<Save> saves_;  // that are not durable yet
+    std::deque<Save> saves_;  // the saves that are not durable yet
 };
 
 }  // namespace whitewater::raft::guest

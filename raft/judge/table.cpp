@@ -51,7 +51,7 @@ constexpr JudgeRow all[] = {
     {"election_safety", unverifiable, advice, "if it had sent no entry before its restart",
      "HiddenLog.MayLeadOneTermAgainButNotBesideAnother"},
 
-    // n1 gets the vote of n2 while its own is still being written. It leads in memory, but its
+    // n1 gets the vote of n2 while its own vote is still being written. It leads in memory, but its
     // messages wait for that write.
     {"quorum_recount", unheard, advice, "as long as no other server hears from it",
      "ElectionHabits.ACandidateMayLeadInMemoryIfItsMessagesWaitForItsVote"},
@@ -251,11 +251,11 @@ constexpr JudgeRow all[] = {
 
     // -- The user's own choices -------------------------------------------------------------------
 
-    // `--known persisted_before_sent` names an early acknowledgement of n2.
+    // The user passes `--known persisted_before_sent`, and n2 acknowledges an entry too early.
     {"", known, exempt, "it is known", "KnownFindings.DoNotHideOthers", "known."},
 
-    // n2 acknowledges entry 7 too early, which `--known` excuses. Then it crashes, and the entry is
-    // lost. follows.hpp says what follows from what.
+    // n2 acknowledges entry 7 too early, which the user has listed with `--known`. Then it crashes,
+    // and the entry is lost as a consequence.
     {"", follows_from_known, exempt, "the known finding {} led to that",
      "Verdicts.WhatFollowsFromAKnownFindingIsNamed", "consequence."},
 
@@ -265,7 +265,7 @@ constexpr JudgeRow all[] = {
     {"", alternative, exempt, "the scenario allows it",
      "Verdicts.MustViolateExcusesOnlyWhatItNames", "must.inconclusive"},
 
-    // A random scenario says `crash leader` at a moment without one.
+    // A random scenario says `crash leader` while there is no leader.
     {"", lenient, exempt, "the scenario has `lenient on`", "Lenient.SkipsAStepThatFailsAndSaysSo",
      "step.skipped"},
 
@@ -321,7 +321,7 @@ constexpr JudgeRow all[] = {
     {"", transfer_outvoted, not_applicable, "this Raft prefers other voters to a transfer's target",
      "Cases.test_transfer_against_priorities", "step.failed", &Traits::has_priorities},
 
-    // `crash leader` and `restart leader`: the second names nobody. Or `at 1s` comes after 2 s.
+    // `restart leader` follows `crash leader`, and so names no server. Or `at 1s` comes after 2 s.
     {"selector", always, blameless, "the mistake is the scenario's",
      "Verdicts.AMistakeOfTheScenarioHasNoGravity"},
     {"at", always, blameless, "the mistake is the scenario's",
@@ -373,8 +373,9 @@ constexpr JudgeRow all[] = {
      "it needed the vote of the leader, which need not step down without check-quorum",
      "Verdicts.AVoterNeedNotWinAgainstALeaderThatNeverStepsDown", "recovery.each_voter"},
 
-    // The cluster has recovered, and a probe begins. Only then does the leader carry out an old
-    // request, and removes the voter that should lead, or one of the healthy majority.
+    // The cluster has recovered, and a further check of its liveness begins. Only then does the
+    // leader carry out an old request, and removes the voter that should lead, or one of the
+    // healthy majority.
     {"recovery", members_changed, exempt, "the members changed during that check",
      "Verdicts.AProbeEndsWhenItsPremiseIsGone", "recovery.members_changed"},
 
@@ -414,7 +415,8 @@ std::span<const JudgeRow> judge_table() {
 }
 
 const JudgeRow* row_for(std::string_view id, Facts facts, const Traits& traits) {
-    // The audit has a check for each of its rules, such as "audit_flow_control".
+    // All checks of single protocol rules, such as "audit_flow_control", share the rows for
+    // "audit".
     const std::string_view check = id.starts_with("audit_") ? "audit" : id.substr(0, id.find('.'));
     for (const JudgeRow& row : judge_table()) {
         if (!facts.has(row.facts) || (row.trait != nullptr && !(traits.*row.trait))) continue;

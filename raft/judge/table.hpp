@@ -10,13 +10,13 @@
 
 namespace whitewater::raft {
 
-// A circumstance of a finding. The checker only states it, and the table decides whether it excuses
-// the finding.
+// A circumstance of a finding. The checker only states it, and the table decides whether it makes
+// the finding harmless.
 enum class Fact : std::uint8_t {
     // Elections
     never_restarted,     // the leader has run ever since it first won this term
     kept_its_term,       // the leader's disk has the term, its vote, and all entries that it sent
-    unheard,             // the leader's own vote is in doubt, but no server has heard from it
+    unheard,             // the leader's own vote may not be saved, but no server has heard from it
     vote_was_unused,     // the earlier vote was never sent, and didn't elect the server itself
     vote_is_for_winner,  // the new vote is for the server that has already won the term
     term_was_unsaved,    // the server's term went back, but not below the term on its disk
@@ -34,7 +34,7 @@ enum class Fact : std::uint8_t {
     made_the_entry,     // the server created the entry, as the leader of its term
     declared_quorum,    // the entry has as many copies as the Raft declares that a commit needs
     members_in_flux,    // the server doesn't use the latest configuration in its log, or need not
-    unverifiable,       // the disks, the members, or the commits are unknown
+    unverifiable,       // the checkers can't see the disks, the members, or the commits
     only_copy,          // no other server has the entry, and it isn't committed
     term_is_over,       // the leader has entered a later term, and the entry isn't committed
     only_in_memory,     // the server has removed entries, but not yet from its disk
@@ -53,27 +53,27 @@ enum class Fact : std::uint8_t {
     voters_in_use_lost_disks,
     no_voter_can_win,        // the best log is at a server that believes it is no voter
     round_outlasts_timeout,  // the setup makes an election round slower than its timeout
-    terms_come_and_go,       // the liveness phase had ten or more elections, won or not
+    terms_come_and_go,       // the final check of recovery saw ten or more elections, won or not
     members_changed,
     leader_changed,
-    needs_vote_of_leader,  // the candidate needs that vote, and there is no check-quorum
+    needs_vote_of_leader,  // the candidate needs the leader's vote, and there is no check-quorum
     // Files
     after_disk_error,  // the server's disk has returned an error since the server started
     after_posix_loss,  // a power loss did something that neither ext4 nor XFS does
 
     // Steps and runs
-    quality,              // the step has `ideally`
-    lenient,              // the scenario has `lenient on`
-    setting_missed,       // the Raft didn't get a setting that the scenario has
-    request_refused,      // a step's change of members is one that this Raft doesn't allow
-    kinds_unknown,        // a step selects a kind of message that the adapter never names
-    write_interrupted,    // a fault left a write's outcome unknown, and its client can't retry
-    members_unknown,      // the adapter doesn't report the members
-    expected,             // `must violate` demands this finding
-    alternative,          // `must violate` allows this finding
-    vacuous_in_search,    // the run tested nothing, but is only one of a campaign
-    not_strict,           // the run doesn't have --strict
-    known,                // --known names the finding
+    quality,            // the scenario's step begins with `ideally`, so it is no safety requirement
+    lenient,            // the scenario has `lenient on`
+    setting_missed,     // the Raft didn't get a setting that the scenario has
+    request_refused,    // a step's change of members is one that this Raft doesn't allow
+    kinds_unknown,      // a step selects a kind of message that the adapter never names
+    write_interrupted,  // a fault left a write's outcome unknown, and its client can't retry
+    members_unknown,    // the adapter doesn't report the members
+    expected,           // `must violate` demands this finding
+    alternative,        // `must violate` allows this finding
+    vacuous_in_search,  // the run tested nothing, but is only one of a campaign
+    not_strict,         // the run doesn't have --strict
+    known,              // --known names the finding
     follows_from_known,   // the finding is a consequence of one that --known names
     transfer_outvoted,    // a transfer of the leadership began an election that its target lost
     decides_alone,        // the server is the only voter of the committed configuration
@@ -84,12 +84,12 @@ static_assert(static_cast<int>(Fact::refused_a_candidate) < 64, "Facts has a bit
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {
     lawful,          // the behavior is correct, so nothing is reported
-    advice,          // it fails only with --fail-on advice, and its sentence gets the reason
-    waste,           // like advice, but its sentence gets no reason
-    warning,         // it fails no run
-    exempt,          // it doesn't count, and the result says so
-    not_applicable,  // like exempt, but the run doesn't count as passed
-    blameless,       // it fails the run, but says nothing against the Raft
+    advice,          // the finding fails a run only with --fail-on advice, and shows the reason
+    waste,           // the finding fails a run only with --fail-on advice, and shows no reason
+    warning,         // the finding is reported, but fails no run
+    exempt,          // the finding doesn't count, and the result says so
+    not_applicable,  // the finding doesn't count, but neither does the run count as passed
+    blameless,       // the finding fails the run, but says nothing against the Raft
 };
 
 // One exception: a finding gets `ruling` if it fits `about`, `facts`, and `trait`.
@@ -100,8 +100,9 @@ struct JudgeRow {
     // Why the ruling applies. For a violation, the output puts "That is harmless" before these
     // words, and for other findings "because".
     std::string_view reason;
-    std::string_view test;          // the test that shows why the row is needed
-    std::string_view exemption{};   // the ID under which a result lists the finding
+    std::string_view test;  // the test that shows why the row is needed
+    // The ID under which a result lists a finding that this row sets aside.
+    std::string_view exemption{};
     bool Traits::*trait = nullptr;  // the Raft must have declared this; null: any Raft
 };
 

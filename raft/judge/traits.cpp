@@ -1,4 +1,4 @@
-// Prints the terms of a Raft whose terms are pairs.
+// Prints terms as (round, candidate) for a Raft whose terms are such pairs, as openraft's are.
 #include "raft/judge/traits.hpp"
 
 #include <fmt/format.h>
@@ -10,7 +10,8 @@
 
 namespace whitewater::raft {
 
-// Text in quotes stays as it is, because a client may write the value "term 194".
+// Rewrites each "term 194" as "term (3, n2)" if the Raft's terms are pairs. Text in quotes stays as
+// it is, because it may be a client's value.
 std::string in_terms_of(const Traits& traits, std::string text) {
     if (!traits.has_paired_terms) return text;
     constexpr std::string_view word = "term ";

@@ -6,8 +6,8 @@
 namespace whitewater::raft {
 
 // The ways in which a Raft's design differs from ours, as its adapter declares them with flags of
-// whitewater.h. A trait enables rows of table.cpp or changes a budget. It never switches off a
-// safety property.
+// whitewater.h. A trait may make certain findings harmless (table.cpp), or change a limit on wasted
+// work. It never switches off a safety property.
 struct Traits {
     bool resumes_term = false;      // a restarted leader may go on leading its term
     bool has_paired_terms = false;  // a term is (round, candidate), sent as 64 * round + candidate

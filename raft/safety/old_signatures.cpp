@@ -1,4 +1,4 @@
-// The tables of old signatures. Never reword them.
+// Lists the texts (signatures) that identified findings before they had IDs. Never reword them.
 #include "raft/safety/old_signatures.hpp"
 
 #include <fmt/args.h>
@@ -13,10 +13,11 @@ namespace {
 
 struct Row {
     std::string_view key;   // a final * stands for any ending
-    std::string_view text;  // each {} stands for a part
+    std::string_view text;  // each {} stands for a value from the run, such as a role
 };
 
-// The signatures of safety violations, by ID. A signature was "CHECK: " and this text.
+// The texts (signatures) that identified safety violations in earlier releases, by ID. A signature
+// was "CHECK: " and this text.
 constexpr Row violations[] = {
     {"election_safety.elected_twice", "one server elected twice in one term"},
     {"election_safety.two_leaders", "two leaders in one term"},
@@ -75,8 +76,8 @@ constexpr Row violations[] = {
     {"exactly_once.executed_again", "a retry was executed again"},
 };
 
-// The signatures of broken audit rules, by ID. A signature was "audit:RULE: a server " and this
-// text.
+// The texts (signatures) that identified broken protocol rules in earlier releases, by ID. A
+// signature was "audit:RULE: a server " and this text.
 constexpr Row audit_rules[] = {
     {"audit_adopts_higher_terms.wrong_term", "did not end in the higher of the two terms"},
     {"audit_answers_candidates.granted", "granted a vote that it must refuse"},
@@ -192,8 +193,8 @@ constexpr Row audit_rules[] = {
     {"audit_transfer.wrong_time", "did not begin or end a transfer at the right time"},
 };
 
-// The whole signatures of all other findings, by ID. Failures that an adapter reports had their
-// name as signature, so they need no row.
+// The whole texts (signatures) that identified the remaining findings in earlier releases, by ID.
+// Failures that an adapter reports had their name as signature, so they need no row.
 constexpr Row others[] = {
     {"linearizability.no_order", "linearizability"},
     {"linearizability.undecided", "linearizability"},
@@ -235,13 +236,15 @@ constexpr Row others[] = {
     {"hang.*", "hang{}"},
 };
 
-// The old paths of moved files that have a CHECK, because its signature names the file.
+// The old paths of moved source files. Earlier releases identified a failed CHECK by its file's
+// path.
 constexpr Row paths[] = {
     {"kv/observe/membership.cpp", "kv/membership.cpp"},
     {"kv/observe/offline.cpp", "kv/offline.cpp"},
 };
 
-// The old words for each Activity::call. Any other call is the name of a kind of message.
+// The words of earlier releases for the call in which a process died (Activity::call). A call
+// without a row is named after a kind of message.
 constexpr Row calls[] = {
     {"start", "started"},
     {"end_of_save", "handled the end of a save"},

@@ -1,5 +1,6 @@
-// The signatures that findings had before they had IDs. This file only keeps old values of
-// `--known` and of the field `signature` working. Its texts are frozen, and a new check needs none.
+// Gives the texts (signatures) that identified findings before they had IDs. This file only keeps
+// old values of `--known` and of the field `signature` working. Its texts are frozen, and a new
+// check needs none.
 #pragma once
 
 #include <string>
@@ -9,21 +10,21 @@
 
 namespace whitewater::raft {
 
-// Returns the old signature of the finding with this ID. Some contained `parts` of the run or the
-// scenario, such as a role or a step. Returns the ID if it had none, or if parts are missing.
+// Returns the text (signature) that identified this finding in earlier releases. Some contained
+// `parts` of the run or the scenario, such as a role or a step. Returns the ID if it had none, or
+// if parts are missing.
 std::string old_signature(std::string_view id, const std::vector<std::string>& parts = {});
 
-// Returns the end of the old signature for a broken audit rule, such as "a server did not answer".
-// Returns an empty string if the variant had none.
+// Returns the words with which earlier releases identified a broken protocol rule, such as "a
+// server did not answer". Returns an empty string if this variant had none.
 std::string old_relation(std::string_view rule, std::string_view variant, std::string_view what);
-// Returns the path that a source file had when signatures named it.
+// Returns the path that a source file had in earlier releases, which used it to identify findings.
 std::string old_path(const std::string& file);
-// Returns words such as " while a server started" for the call in which a process died (see
-// Activity::call).
+// Returns words such as " while a server started" for the call in which a process died.
 std::string old_circumstances(std::string_view call);
 
-// Returns the IDs of violations and of the audit that had a signature, each with a clause that
-// says what happened.
+// Returns the IDs of the safety violations and broken protocol rules that earlier releases
+// identified by a text, each with a clause that says what happened.
 std::vector<std::pair<std::string, std::string>> described_ids();
 
 }  // namespace whitewater::raft

@@ -21,13 +21,14 @@ struct Sequences {
         std::uint64_t event = 0;
     };
     struct Subscriber {
-        std::uint64_t next = 0;   // the position that it must get next; 0: any
-        std::uint64_t event = 0;  // its latest delivery; 0: none
+        // The position in the sequence that the subscriber must get next; 0: any.
+        std::uint64_t next = 0;
+        std::uint64_t event = 0;  // the event of the subscriber's latest delivery; 0: none
     };
     using Name = std::pair<std::string, std::uint64_t>;  // a sequence, and a position or subscriber
 
     std::map<Name, FirstSeen> positions;
-    // By server. A restart removes that server's subscribers.
+    // Each server's subscribers, such as watches. A restart removes them.
     std::map<NodeId, std::map<Name, Subscriber>> subscribers;
 };
 

@@ -34,7 +34,7 @@ std::unique_ptr<TraceParts> parts_of_binary(ByteView bytes, const std::string& f
 // The totals of the parts before the last one.
 struct EarlierParts {
     Seq events = 0;
-    Time time{0};  // of the last event
+    Time time{0};  // the time of the last event in those parts
     std::size_t facts = 0;
     std::size_t details = 0;
     std::size_t texts = 0;

@@ -92,7 +92,8 @@ std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
 
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
     const Record& done = trace.event(action);
-    // A timer's cause is the call that set it. That may be long ago, so it isn't the trigger.
+    // A timer's `cause` is the call that set it, perhaps long ago, so we don't name that as the
+    // trigger.
     if (done.kind == Kind::timer_fired) return {};
     const Record& message = trace.event(done.cause == 0 ? action : done.cause);
     const bool is_from_server = message.kind == Kind::deliver && message.node == done.node &&
@@ -122,8 +123,8 @@ KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at) {
     const NodeId server = trace.event(action).node;
     const ServerView& view = trace.server(server, at);
     KnowledgeClaim known{action, at, server, view.role, view.term, view.vote, {}, {}, {}, {}, {}};
-    // Each entry has an event, so the log is no longer than `at`. That bounds the loop for a
-    // damaged trace.
+    // Each entry has an event, so the log can't be longer than the event number `at`. That bounds
+    // the loop for a damaged trace.
     for (Index index = std::min(view.last, Index{at}); index > Index{}; index = previous(index)) {
         const Term term = view.term_at(index);
         if (known.log.empty() || known.log.back().last.term != term) {

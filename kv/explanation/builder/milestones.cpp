@@ -46,7 +46,8 @@ class Milestones {
     }
 
   private:
-    // Returns the event's kind of milestone, or nullopt. REQUIRES: it gets all events in order.
+    // Returns the kind of context that the event gives an explanation, or nullopt if it gives none.
+    // REQUIRES: it gets all events in order.
     std::optional<Milestone> kind_of(const Record& event) {
         const auto is = [&](TraceKind kind) { return trace_.is(event.seq, kind); };
         if (is_progress_of_a_step(event)) return Milestone::of_step;
@@ -124,7 +125,8 @@ class Milestones {
     }
 
     void add_lost_bytes(const Record& crash) {
-        if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;  // it loses all
+        // This style always loses all unsynced bytes.
+        if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;
         for (Seq seq = crash.seq + 1; seq <= trace_.last(); ++seq) {
             const Record& each = trace_.event(seq);
             if (each.kind != Kind::disk_lost || each.cause != crash.seq) return;
@@ -146,8 +148,8 @@ class Milestones {
     Seq first_violation_;
     Steps& steps_;
     std::set<Seq> told_;                // the events that the explanation already has
-    std::set<OperationId> operations_;  // those that steps of the scenario began
-    bool has_load_ = false;             // true once clients may also act without a step
+    std::set<OperationId> operations_;  // the client operations that steps of the scenario began
+    bool has_load_ = false;  // true once clients may also act without a step of the scenario
     NodeSet crashed_;
     std::set<NodeId> failed_;  // servers whose sync has failed
 };

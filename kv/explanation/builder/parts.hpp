@@ -1,4 +1,4 @@
-// The functions that the sources of the explanation builder share. They need only the trace.
+// Declares the functions that the sources of the explanation builder share.
 #pragma once
 
 #include <optional>
@@ -30,7 +30,8 @@ inline bool is_success(const Record& result) {
     return word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
 }
 
-// Returns the first violation that is more than advice; null if there is none (violations.cpp).
+// Returns the first violation that isn't merely advice (a harmless deviation); null if there is
+// none.
 const raft::Violation* first_grave(const raft::Findings& findings);
 
 // circumstances.cpp: what a server knew when it acted
@@ -40,19 +41,19 @@ Seq step_before(const TraceIndex& trace, Seq seq);
 // Returns the end of the server's log after the event.
 EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq);
 
-// Returns claims about the input to which a server responded with the event `action`, and about its
-// state. Returns none if the event is not the action of a running server.
+// Returns claims (checkable facts) about the input to which a server responded with the event
+// `action`, and about its state. Returns none if the event is not the action of a running server.
 std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action);
 
-// Returns claims about the message from another server that caused the action; none if there was no
-// such message.
+// Returns claims (checkable facts) about the message from another server that caused the action;
+// none if there was no such message.
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action);
 
 // Returns the state of the server of `action` after the event `at`.
 KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at);
 
-// Returns the contents of the message that the event `sent` sends, as a claim about the event
-// `seq`.
+// Returns the contents of the message that the event `sent` sends, as a checkable fact about the
+// event `seq`.
 MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim::Use use);
 
 // Returns the successful AppendEntries replies that a leader had received before its event `seq`.
@@ -67,11 +68,11 @@ void add_last_contact(const TraceIndex& trace, VoteClaim& vote);
 
 // milestones.cpp: the events that connect the steps of a scenario with its failure
 
-// Returns the claim that the event is an election, with its votes.
+// Returns a checkable fact for an explanation: who won this election, and with which votes.
 ElectedClaim election_claim(const TraceIndex& trace, Seq election, Seq first_violation);
 
-// Adds what the scenario's steps did up to the event `horizon`, and the last elections, crashes,
-// restarts, and changes of members. Adds no event that `steps` has.
+// Adds to the explanation `steps` what the scenario's steps did up to the event `horizon`, and the
+// last elections, crashes, restarts, and changes of members. Adds no event that `steps` has.
 void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps);
 
 // story.cpp: weaves the steps of the scenario into an explanation
@@ -86,8 +87,8 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
 
 // waits.cpp: in a cluster without progress, what each server keeps trying, and who refuses it
 
-// Adds a step for each running server that waits for something at the end of the trace, and one for
-// the first client that does.
+// Adds a step to the explanation for each running server that waits for something at the end of the
+// trace, and one for the first client that does.
 void add_waits(TraceIndex& trace, Steps& steps);
 
 }  // namespace whitewater::kv

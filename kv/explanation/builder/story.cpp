@@ -26,7 +26,8 @@ Seq horizon_of(const TraceIndex& trace, const std::vector<Step>& explanation) {
     return horizon;
 }
 
-// Returns true if the step only says that events happened, and draws no conclusion.
+// Returns true if this step of the explanation only says that events happened, and draws no
+// conclusion.
 bool is_plain(const Step& step) {
     return std::all_of(step.claims.begin(), step.claims.end(), [](const Claim& claim) {
         return std::holds_alternative<EventClaim>(claim) ||
@@ -77,7 +78,8 @@ class Story {
         }
         tell_events_before(trace_.last() + 1);
         tell_open_action();
-        // The last action may have had its effects while the steps after it waited.
+        // The last event may be later than scenario steps that have no sentence yet. Then those
+        // steps join its sentence.
         Step last;
         if (!untold_.empty() && !told_.empty() && seq_of(told_.back()) > untold_.front().seq) {
             last = std::move(told_.back());
@@ -105,7 +107,7 @@ class Story {
                 std::vector<Claim>& claims = told_.back().claims;
                 std::move(event.claims.begin(), event.claims.end(), std::back_inserter(claims));
             } else {
-                // The steps after the action wait for the next sentence.
+                // Scenario steps after the one that caused this event go into the next sentence.
                 const Seq last = is_effect ? action_ : end;
                 tell(std::move(event), last);
                 if (!is_effect) action_ = 0;
@@ -134,13 +136,15 @@ class Story {
         return call != nullptr && trace_.event(call->invoke).cause == step;
     }
 
-    // Gives the step `action_` a sentence of its own, unless one about its effect has included it.
+    // Gives the scenario's latest action a sentence of its own, unless the sentence about its
+    // effect has included it.
     void tell_open_action() {
         if (action_ == 0 || is_told(action_)) return;
         tell({beginning_of(action_), Step::Importance::context}, action_);
     }
 
-    // Returns claims about the faults, operations, and requests that the step began or ended.
+    // Returns checkable facts about the faults, operations, and requests that the scenario's step
+    // began or ended.
     std::vector<Claim> beginning_of(Seq step) const {
         if (trace_.is(step, StepKind::closing)) return {trace_.claim_about(step)};
         std::vector<Claim> claims;
@@ -158,7 +162,8 @@ class Story {
         return claims;
     }
 
-    // Adds the sentence to the result, together with the waiting steps up to the event `last`.
+    // Adds the sentence to the result, together with the scenario's steps up to the event `last`
+    // that have no sentence yet.
     void tell(Step sentence, Seq last) {
         const auto end = std::find_if(untold_.begin(), untold_.end(),
                                       [&](const ScenarioStepClaim& s) { return s.seq > last; });
@@ -173,11 +178,14 @@ class Story {
     std::vector<Step> events_;               // in the order of time
     std::size_t next_ = 0;                   // the first of `events_` that isn't in the result
     std::vector<Step> told_;                 // the result so far
-    std::vector<ScenarioStepClaim> untold_;  // steps that wait for a sentence to join
-    Seq action_ = 0;  // the last step that acts; 0 once an unrelated event has followed it
+    std::vector<ScenarioStepClaim> untold_;  // the scenario's steps that have no sentence yet
+    // The scenario's last step that acted on the cluster; 0 once an unrelated event has followed
+    // it.
+    Seq action_ = 0;
 };
 
-// Returns true if the step only says that a step of the scenario was taken, or began a fault.
+// Returns true if this step of the explanation only says that a step of the scenario was taken, or
+// began a fault.
 bool repeats_the_scenario(const TraceIndex& trace, const Step& step, Seq horizon) {
     const Record& event = trace.event(seq_of(step));
     if (!is_plain(step) || event.seq > horizon) return false;

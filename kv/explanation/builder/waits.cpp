@@ -15,8 +15,8 @@ using Answer = WaitClaim::Answer;
 
 constexpr std::size_t max_waiting = 7;
 
-// Returns the event in the middle of the last step. Before it, the cluster may still be catching
-// up.
+// Returns the event in the middle of the scenario's last step. Before it, the cluster may still be
+// catching up.
 Seq middle_of_last_step(const TraceIndex& trace) {
     Seq seq = std::max<Seq>(step_before(trace, trace.last()), 1);
     const Time begin = trace.event(seq).time;
@@ -37,8 +37,8 @@ class Requests {
             answer.peer = event.peer;
             ++answer.sent;
         }
-        // Once one request has arrived, lost ones no longer count. A network that loses 4% doesn't
-        // explain why none of 200 requests was answered.
+        // Once one request has reached a peer, we no longer blame the network for its silence. A
+        // network that loses 4% doesn't explain why none of 200 requests was answered.
         if (event.kind == Kind::deliver && event.peer == sender_ &&
             answers_.contains({kind, event.node}) && reached_.insert({kind, event.node}).second)
             note(kind, event.node, Answer::Fate::silent, 0);
@@ -146,7 +146,7 @@ void add_waits(TraceIndex& trace, Steps& steps) {
     for (const NodeId server : trace.servers()) {
         if (!trace.server(server, trace.last()).is_up) continue;
         const WaitClaim wait = wait_of(trace, server, since);
-        // A follower of a leader waits for nothing.
+        // If there is a leader, a server that sends no requests isn't waiting for anything.
         if ((has_leader && wait.requests.empty()) || ++added > max_waiting) continue;
         steps.add(Step::Importance::essential, {wait, knowledge_of(trace, wait.seq, wait.seq)});
         if (trace.server(server, wait.seq).role != raft::Role::leader) continue;

@@ -1,4 +1,4 @@
-// Checks claims about what a server knew.
+// Checks against the trace what an explanation says that a server knew.
 #include <algorithm>
 #include <tuple>
 
@@ -149,7 +149,8 @@ bool ClaimChecker::holds(const RepliesClaim& claim) const {
             if (!is_acceptance || each.peer != peer || each.term != claim.term.value) continue;
             const raft::Index highest{std::max(each.a, reply ? reply->acknowledged.value : 0)};
             reply = {peer, highest, action->time - each.time, std::nullopt};
-            const Record* request = event(event(each.msg)->cause);  // it has details, so it exists
+            // The reply has details, so its `send` event exists.
+            const Record* request = event(event(each.msg)->cause);
             if (request != nullptr && brings_log(*request) && request->msg != 0)
                 reply->asked = action->time - event(request->msg)->time;
         }

@@ -1,5 +1,5 @@
-// Verifies the evidence of a statement. It recounts events itself, and asks the ClaimChecker about
-// single events and states.
+// Verifies the evidence for a sentence that blames a server. It recounts events itself, and asks
+// the ClaimChecker about single events and states.
 #include "kv/explanation/checker/statements.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// Checks the evidence of a statement against the trace.
+// Checks the evidence for a sentence that blames a server against the trace.
 #pragma once
 
 #include "kv/explanation/claims/statement.hpp"

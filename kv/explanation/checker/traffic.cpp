@@ -1,4 +1,5 @@
-// Checks claims about many messages: those that a fault met, and those that a server keeps sending.
+// Checks what an explanation says about the messages that a fault hit, or that a server keeps
+// sending.
 #include <algorithm>
 #include <map>
 
@@ -16,7 +17,7 @@ namespace {
 
 using Answer = WaitClaim::Answer;
 
-// Returns what became of the claim's requests of one kind to one peer.
+// Returns what became of the requests of one kind that `claim.node` sent to `peer`.
 Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind kind, NodeId peer) {
     Answer answer{peer, 0, Answer::Fate::silent, 0};
     bool has_reply = false;
@@ -82,7 +83,7 @@ bool ClaimChecker::holds(const TrafficClaim& claim) const {
 
 bool ClaimChecker::holds(const WaitClaim& claim) const {
     if (event(claim.seq) == nullptr || event(claim.since) == nullptr) return false;
-    std::map<std::uint8_t, NodeSet> receivers;  // of each kind
+    std::map<std::uint8_t, NodeSet> receivers;  // the receivers of each kind of request
     for (const Record& each : trace_.records)
         if (each.seq > claim.since && each.kind == Kind::send && each.node == claim.node)
             receivers[each.label].insert(each.peer);

@@ -69,8 +69,8 @@ std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log) {
                        joined(runs));
 }
 
-// Says nothing for index 0, which may be wrong: libraft starts with commit index 1, but a trace has
-// only the commits that follow.
+// Returns a clause that states the commit index, or "" for index 0, which may be wrong. libraft
+// starts with commit index 1, but a trace has only the commits that follow.
 std::string commit_clause(raft::Index committed) {
     if (committed == raft::Index{}) return {};
     return fmt::format(", and its commit index was {}", committed.value);

@@ -1,5 +1,5 @@
-// Claims about the circumstances of a failure: what the scenario did, what a server knew when it
-// decided, and what it waits for. The conventions of claim.hpp apply.
+// Defines checkable facts (claims) about the circumstances of a failure: what the scenario did,
+// what a server knew when it decided, and what it waits for. The conventions of claim.hpp apply.
 #pragma once
 
 #include <cstdint>
@@ -28,12 +28,12 @@ struct TrafficClaim {
     // The fault's effect on the messages.
     enum class Fate : std::uint8_t { lost, late, repeated };
 
-    sim::Seq seq = 0;  // the fault begins
+    sim::Seq seq = 0;  // the event at which the fault begins
     sim::Seq end = 0;  // the last event up to which messages are counted
     Fate fate{};
     std::uint64_t count = 0;  // at least 1
     sim::Record example;      // the `send` of the first message or, for `late`, of the slowest
-    Duration took;            // the example's time in flight; only for `late`
+    Duration took;            // the time that `example` was in flight; only for `late`
 };
 
 // The state of a server just before it acted.
@@ -46,17 +46,17 @@ struct KnowledgeClaim {
     };
     static constexpr std::size_t max_runs = 4;
 
-    sim::Seq seq = 0;  // the action
+    sim::Seq seq = 0;  // the event at which the server acted
     sim::Seq at = 0;   // the other fields hold the state after this event
     NodeId node;
     raft::Role role{};
     raft::Term term;
     NodeId vote;
     std::vector<Run> log;  // the last `max_runs` terms of the log
-    raft::Index snapshot;  // the last index of its latest snapshot since its start
+    raft::Index snapshot;  // the last index of the server's latest snapshot since its start
     raft::Index durable;
     raft::Index committed;
-    std::string members;  // its configuration; empty if unchanged since its start
+    std::string members;  // the server's configuration; empty if unchanged since its start
 };
 
 // The contents of a message.
@@ -64,15 +64,15 @@ struct MessageClaim {
     // Why the explanation mentions the message.
     enum class Use : std::uint8_t {
         trigger,   // it caused the action, as the TriggerClaim before this one says
-        received,  // the last one of its kind that the server had from that sender
-        sent,      // the sender's last one of this kind to that receiver
+        received,  // it is the last message of its kind that the server got from that sender
+        sent,      // it is the sender's last message of this kind to that receiver
     };
 
     sim::Seq seq = 0;
     Use use{};
     sim::Record sent;
     std::vector<sim::Detail> details;
-    std::string text;             // in the words of its Raft; may be empty
+    std::string text;             // the message as its own Raft describes it; may be empty
     sim::Seq sender_crashed = 0;  // the sender's first crash between `sent` and `seq`; 0: none
 };
 
@@ -85,11 +85,11 @@ struct VoteClaim {
     raft::Term term;
     raft::EntryId voter_last;      // the voter's last entry when the request arrived
     raft::EntryId candidate_last;  // the candidate's last entry when it sent the request
-    raft::Index snapshot;          // the voter's, as in KnowledgeClaim
-    // The last append or snapshot that the voter got from another leader; 0: not claimed.
+    raft::Index snapshot;          // the last index of the voter's latest snapshot since its start
+    // The last append or snapshot that the voter got from another leader; 0 if none is cited.
     sim::Seq heard = 0;
     NodeId heard_from;
-    Duration since_heard;  // from `heard` to `request`
+    Duration since_heard;  // from the voter's last contact with another leader to the vote request
 
     bool is_wrong() const { return candidate_last < voter_last; }
 };
@@ -103,9 +103,10 @@ struct RepliesClaim {
     // A summary of one peer's replies.
     struct Reply {
         NodeId peer;
-        raft::Index acknowledged;  // the highest index that it acknowledged
-        Duration received;         // the time from its last reply to the event `seq`
-        // The time from the request that its last reply answers to `seq`; nullopt: unknown.
+        raft::Index acknowledged;  // the highest index that the peer acknowledged
+        Duration received;         // the time from the peer's last reply to the leader's action
+        // The time from the request behind the peer's last reply to the leader's action; nullopt:
+        // unknown.
         std::optional<Duration> asked;
         friend bool operator==(const Reply&, const Reply&) = default;
     };
@@ -115,7 +116,7 @@ struct RepliesClaim {
     NodeId leader;
     raft::Term term;
     std::vector<Reply> replies;  // by peer
-    NodeSet silent;              // the peers without such a reply
+    NodeSet silent;              // the peers that sent no successful reply
     // How long the read that the event serves had waited; nullopt: it serves none.
     std::optional<Duration> read_age;
 };
@@ -130,9 +131,9 @@ struct FailedSyncClaim {
 
 // A server stopped while it was starting, before it had recovered its state.
 struct RefusedStartClaim {
-    sim::Seq seq = 0;  // the boot
+    sim::Seq seq = 0;  // the event at which the server booted
     NodeId node;
-    std::string reason;  // in its own words; may be empty
+    std::string reason;  // the server's own error message; may be empty
 };
 
 // The requests that a server kept sending at the end of the run, and what became of them.
@@ -155,11 +156,11 @@ struct WaitClaim {
         friend bool operator==(const Requests&, const Requests&) = default;
     };
 
-    sim::Seq seq = 0;       // its last event
+    sim::Seq seq = 0;       // the last event of the node that waits
     sim::Seq since = 0;     // only later events count
     Duration span;          // from `since` to the end of the run
     NodeId node;            // a server or a client
-    raft::Term first_term;  // its term at `since`
+    raft::Term first_term;  // the node's term at the event `since`
     raft::Term term;
     std::vector<Requests> requests;  // by kind
 };

@@ -1,4 +1,4 @@
-// Defines which messages a TrafficClaim counts.
+// Defines which messages an explanation counts as lost, delayed, or duplicated by a fault.
 #pragma once
 
 #include <optional>
@@ -17,8 +17,8 @@ constexpr std::optional<TrafficClaim::Fate> fate_under(const FaultRow& fault) {
     return std::nullopt;
 }
 
-// Returns true if the event is the drop, the first arrival, or a repeated arrival of a message, for
-// `lost`, `late`, or `repeated`.
+// Returns true if the event shows this effect on a message: a drop for `lost`, the first arrival
+// for `late`, or a further arrival for `repeated`.
 constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
     if (event.msg == 0) return false;
     if (fate == TrafficClaim::Fate::lost)

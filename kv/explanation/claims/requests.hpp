@@ -1,4 +1,4 @@
-// Which messages are requests, and which answer them.
+// Says which messages are requests, and which answer them.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-// Matches patterns, and fills in the forms of statements.
+// Matches events against patterns, and fills in the templates of sentences that blame a server.
 #include "kv/explanation/claims/statement.hpp"
 
 #include <fmt/format.h>
@@ -119,8 +119,8 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
     if (operation != 0 && event.op.value != operation) return false;
     if (event.a < min_index || event.term < min_term || event.term > max_term) return false;
     const sim::Details details = trace.details_of(event.msg);
-    // A fetch has no outcome. But one that names an entry of the leader's own term counts as a yes,
-    // because the leader has all of those.
+    // A fetch, with which a follower pulls entries, says neither yes nor no. But one that names an
+    // entry of the leader's own term counts as a yes, because the leader has all of those.
     const bool has_answer =
         details.find(TraceDetail::outcome) || last_term_of_fetch(event, details) == event.term;
     if (answer != Answer::any && (!has_answer || is_refusal(details) != (answer == Answer::no)))
@@ -129,8 +129,9 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
            details.find(TraceDetail::prev_index).value_or(0) < previous_below;
 }
 
-// Shifts the numbers in `more` past the earlier grounds: after two of them, "{0.node}" becomes
-// "{2.node}". A number stays one character, so 10 is ':', which follows '9' in ASCII.
+// Appends the template `more`, and renumbers its placeholders. After two earlier pieces of
+// evidence, "{0.node}" becomes "{2.node}". A number stays one character, so 10 is ':', which
+// follows '9' in ASCII.
 Statement& Statement::add(const char* more, std::initializer_list<Ground> its_grounds) {
     for (const char c : std::string_view(more))
         form += form.ends_with('{') ? static_cast<char>(c + static_cast<int>(grounds.size())) : c;

@@ -1,4 +1,5 @@
-// Statements: sentences about a decision, whose servers and numbers all come from checkable facts.
+// Defines sentences about a server's decision, whose names and numbers all come from checkable
+// facts.
 #pragma once
 
 #include <cstdint>
@@ -63,7 +64,7 @@ struct EventCount {
     Duration span{};
     std::uint64_t count = 0;
     NodeSet peers{};           // the other servers in the matching events
-    bool is_majority = false;  // also claims that `peers` and the server are a majority
+    bool is_majority = false;  // also asserts that `peers` and the server are a majority
 };
 
 // The message with which a server panicked or exited, from the run's first finding.
@@ -80,7 +81,7 @@ struct Statement {
     sim::Seq seq = 0;
     std::string form{};
     std::vector<Ground> grounds{};
-    std::string gist{};  // a template for a one-sentence summary, with the same grounds
+    std::string gist{};  // the template of a one-sentence summary, filled in from `grounds`
 
     // Appends the template `more`, in which {0} is the first of `its_grounds`. REQUIRES: there are
     // at most ten of those.

@@ -103,8 +103,8 @@ class FileHistory {
     }
 
     // Returns true if the lost write can't explain a lost term or vote. n1 lacks its term, and has
-    // lost a write to `log` that it hadn't promised yet. That explains nothing if it saved the term
-    // without touching `log`.
+    // lost a write to `log` that it hadn't yet reported as saved. That explains nothing if it saved
+    // the term without touching `log`.
     bool is_unrelated_to_term(const Record& loss) const {
         const std::string& id = trace_.findings.front().id;
         return (id == "storage.lost_term" || id == "storage.lost_vote") && loss.a > promise_ &&
@@ -120,8 +120,8 @@ class FileHistory {
         if (has_kind(event, TraceKind::recovered)) last_promised_ = event.a;
         if (has_kind(event, TraceKind::truncated)) add_truncation(event);
         if (has_kind(event, TraceKind::persisting)) add_promise(event);
-        // If we can't see the log, the trace has no promises. An applied entry then shows that the
-        // store works.
+        // If we can't see the log, the trace has no reports of finished saves. An applied entry
+        // then shows that the store works.
         if (has_kind(event, TraceKind::applied) && event.term == 0) note_promise(event.seq);
         if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
@@ -151,8 +151,8 @@ class FileHistory {
         if (rows_.empty() || rows_.back().words != words) rows_.push_back({event, words});
     }
 
-    // Adds a row for a truncation. One beyond the promised entries is really a failed append, which
-    // the trace records as a removal of those entries.
+    // Adds a row for a truncation. One beyond the entries reported as saved is really a failed
+    // append, which the trace records as a removal of those entries.
     void add_truncation(const Record& cut) {
         if (cut.a > last_promised_) {
             has_failed_ = true;
@@ -163,8 +163,8 @@ class FileHistory {
         truncation_ = cut.seq;
     }
 
-    // Adds a row for the state that the store has promised. After a failed append, the trace
-    // repeats the old state, which gets no row.
+    // Adds a row for the state that the store has reported as saved. After a failed append, the
+    // trace repeats the old state, which gets no row.
     void add_promise(const Record& state) {
         std::vector<std::string> parts{fmt::format("term {}", state.term)};
         if (state.peer != nobody) parts.push_back("its vote for " + name_of(state.peer));
@@ -215,7 +215,7 @@ class FileHistory {
                 fmt::format(" It also hit {} other {}.", others, plural("change", others));
         if (removal_ == 0) return all;
         // The removed file comes first, unless a change was lost that the store had already
-        // promised.
+        // reported as saved.
         all.insert(!all.empty() && all.front().events[1] < promise_ ? all.end() : all.begin(),
                    {fmt::format("'{}' was removed, and the server went down before another file "
                                 "had taken that name for good.",
@@ -234,16 +234,15 @@ class FileHistory {
     const sim::Trace& trace_;
     NodeId server_;
     bool has_files_ = false;
-    bool has_failed_ = false;                // an append has failed since the latest promise
-    std::map<Seq, std::string> fates_;       // a word such as "torn" for each call that went wrong
-    std::set<std::string_view> changed_;     // the paths changed since the latest promise
+    bool has_failed_ = false;             // an append has failed since the latest successful save
+    std::map<Seq, std::string> fates_;    // a word such as "torn" for each call that went wrong
+    std::set<std::string_view> changed_;  // the paths changed since the latest successful save
     std::set<std::string_view> term_paths_;  // the paths changed to save the latest term or vote
     std::vector<FileStory::Row> rows_;
-    // The changes that the latest power loss hit. The fields below also hold the latest of their
-    // kind.
+    // The changes that the latest power loss hit.
     std::vector<Record> lost_;
     Writes writes_;
-    std::uint64_t last_promised_ = 0;  // the last log index that the store has promised
+    std::uint64_t last_promised_ = 0;  // the last log index that the store has reported as saved
     Seq truncation_ = 0;
     Seq promise_ = 0;
     Seq crash_ = 0;
@@ -282,7 +281,8 @@ std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& tra
     bool is_open = false;
     for (const FileStory::Row& row : story.rows) {
         const Kind kind = trace.records[row.event - 1].kind;
-        if (kind == Kind::boot && &row == &story.rows.back()) break;  // the finding says so
+        // The finding already mentions this restart.
+        if (kind == Kind::boot && &row == &story.rows.back()) break;
         if (std::exchange(is_open, kind != Kind::crash) && !row.follows_gap &&
             trace.records[row.event - 1].time == trace.records[all.back().events[0] - 1].time)
             all.back().text.back() = ';';

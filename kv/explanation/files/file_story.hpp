@@ -14,8 +14,8 @@ struct FileStory {
     // restart.
     struct Row {
         sim::Seq event = 0;
-        std::string words{};       // "synced 'log'"
-        std::string fate{};        // "torn"; empty if nothing went wrong
+        std::string words{};       // the row's text, such as "synced 'log'"
+        std::string fate{};        // what went wrong, such as "torn"; empty if nothing did
         bool follows_gap = false;  // true if rows before this one were left out
     };
 
@@ -26,11 +26,11 @@ struct FileStory {
     std::vector<Sentence> losses{};
 };
 
-// Returns the story of the server in the run's first finding. It has no rows if that finding has
-// nothing to do with files.
+// Returns the file calls and lost changes of the server in the run's first finding. It has no rows
+// if that finding has nothing to do with files.
 FileStory file_story(const sim::Trace& trace);
 
-// Returns the calls and the losses as steps of an explanation.
+// Returns the file calls and the lost changes as sentences of an explanation.
 std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& trace);
 
 }  // namespace whitewater::kv

@@ -1,4 +1,4 @@
-// The words for the events of a server's own files.
+// Describes in words a server's file calls, and what a power loss did to them.
 #pragma once
 
 #include <string>
@@ -21,7 +21,7 @@ inline bool is_file_sync(const sim::Record& event) {
 std::pair<std::string_view, std::string_view> paths_in(const sim::Record& call,
                                                        std::string_view text);
 
-// Returns "rename of", to be followed by the event's text.
+// Returns a phrase such as "rename of" for a file call. The caller appends the path.
 const char* file_call_noun(const sim::Record& event);
 
 // Returns "wrote 14 bytes to 'log' at offset 0", for a file_call or the file_error in its place.

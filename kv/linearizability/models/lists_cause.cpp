@@ -61,7 +61,7 @@ class ListsCause {
     // Returns the cause of the first answer that is wrong.
     Cause cause() {
         for (const Logged* txn : answered_) {
-            std::map<std::string, ListRead> reads;  // the last of each list
+            std::map<std::string, ListRead> reads;  // the transaction's last read of each list
             for (ListPart each{txn}; each.index < txn->result.items.size(); ++each.index) {
                 const auto list = lists_.find(each.key());
                 if (list == lists_.end() || list->second.is_overwritten) continue;
@@ -175,7 +175,7 @@ class ListsCause {
 
     // Returns a cause if the reads of one transaction show some appends of another, but not all.
     Cause fractured_read(const std::map<std::string, ListRead>& reads) const {
-        std::set<Position> examined;  // the calls of such transactions
+        std::set<Position> examined;  // the writing transactions already compared, by their calls
         for (const auto& [key, read] : reads)
             for (const std::string& element : read.elements) {
                 const std::vector<ListPart>& appends = lists_.at(key).appends.at(element);

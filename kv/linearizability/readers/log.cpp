@@ -1,4 +1,4 @@
-// Answers questions about a log and the places of its lines.
+// Answers questions about a parsed history, such as where in its files a line is.
 #include "kv/linearizability/readers/log.hpp"
 
 #include <fmt/format.h>

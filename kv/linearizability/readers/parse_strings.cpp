@@ -49,7 +49,8 @@ bool DataParser::read_escape(std::string& text) {
         const bool is_known = themselves.find(peek()) != std::string_view::npos;
         if (!is_known && syntax_ == Syntax::json)
             return fail("only these characters may follow a backslash: \"\\/bfnrtu");
-        if (!is_known) text += '\\';  // as in a regular expression
+        // EDN keeps an unknown escape, such as a regular expression's \d.
+        if (!is_known) text += '\\';
         text += take();
         return true;
     }

@@ -19,7 +19,7 @@ inline constexpr std::uint32_t max_process = 1'000'000'000;
 // small one at the end.
 class ProcessNames {
   public:
-    // Returns the same number for the same name.
+    // Returns the number of the process with this name, and assigns one if the name is new.
     std::uint32_t number_of(std::string_view name);
     bool contains(std::string_view name) const { return numbers_.contains(name); }
 

@@ -1,4 +1,5 @@
-// Shows a store's intents, promises, and reads to the checkers.
+// Tells the checkers when a guest's own store begins a save (an intent), reports it as durable (a
+// promise), or reads an entry.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -63,8 +64,9 @@ void OwnStore::intend(const ww_save& change) {
     defer(Stage::intent, changes, note);
 }
 
-// The last sync of entry 7 fails, but BoltDB shows that entry from then on. The library finds it,
-// and appends entry 8. So the promise of entry 8 includes entry 7.
+// Returns the save, extended by the entries of earlier appends that failed but took effect. The
+// last sync of entry 7 fails, but BoltDB shows that entry from then on. The library finds it, and
+// appends entry 8. So the promise of entry 8 includes entry 7.
 ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
     ListedSave whole{change,
                      {change.entries, change.entries + change.entry_count},
@@ -117,7 +119,8 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
 // durable only up to 7.
 void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
     const Call::Part changes = show(change);
-    // Only the undoing of a failed intent removes entries here. The mark tells the checkers so.
+    // This truncation can only undo a failed append. Setting `peer` to the server tells the
+    // checkers so.
     Observation& first = context_.call.changes[changes.begin];
     if (change.first_index != 0 && first.kind == ObservationKind::truncated)
         first.peer = context_.settings.self;

@@ -1,4 +1,4 @@
-// A store's files, its recovery, and its errors.
+// Follows the file calls, the recovery, and the errors of a guest's own storage code.
 #include "raft/guest/files/own_store.hpp"
 
 #include <fmt/format.h>
@@ -61,8 +61,9 @@ void OwnStore::defer(Stage stage, Call::Part changes, std::function<void()> effe
     deferred_.push_back(std::move(effect));
 }
 
-// n1 writes entry 7, and promises it without a sync. If n1 crashes before that write, it has
-// promised nothing. So the machine must get the write first.
+// Returns false if the action must wait until earlier file calls have reached the simulated disk.
+// If n1 writes entry 7 and reports it saved, a crash before that write must prevent the report,
+// too.
 bool OwnStore::may_play(const Call::Action& action) const {
     if (context_.failure) return false;
     const auto* saving = std::get_if<Call::Saving>(&action);
@@ -115,14 +116,15 @@ Store::Wakeup OwnStore::synced(const Synced& sync) {
 
 // -- Recovery -------------------------------------------------------------------------------------
 
-// The checkers hear of this at once, although the syncs of the recovery take a while. So a server
-// counts as running right after `restart`, as it does without files.
+// Reports the state that the store found at its start. The checkers hear of it at once, although
+// the syncs of the recovery take a while. So a server counts as running right after `restart`, as
+// it does without files.
 void OwnStore::recovered(const ww_save& found) {
     CHECK(!has_recovered_, "it was called before in this start");
     if (const auto broken = memory_.promises.check(found)) {
         context_.fail("storage", broken->variant,
                       "after the restart, its store " + broken->sentence);
-        // The checkers can tell what a loss means for Raft, but garbage would only confuse them.
+        // Go on only if data was lost. The checkers can judge a loss, but not corrupt contents.
         if (!std::string_view(broken->variant).starts_with("lost")) return;
     }
     context_.disk.recover(found);
@@ -151,7 +153,8 @@ void OwnStore::fail_with(const char* kind, const std::string& error, const std::
 }
 
 void OwnStore::halt(const std::string& reason) {
-    // A whole server may halt for any reason, so its store need not be to blame.
+    // A guest whose log we can't see is a complete server program. It may halt for any reason, so
+    // we don't blame its store.
     if (!had_disk_error_ && context_.hides_log())
         return context_.fail({0, "halt", reason.c_str(), nullptr, 0});
     if (!had_disk_error_ && has_recovered_)
@@ -166,8 +169,9 @@ void OwnStore::halt(const std::string& reason) {
     });
 }
 
-// One failed append may be the echo of an error of the disk, or a race that the library survives.
-// But a store that keeps failing leaves its server useless, although that seems to run.
+// Counts a failed append. A single one may follow from a disk error, or from a race that the
+// library survives. But a store that keeps failing leaves its server useless, although it seems to
+// run.
 void OwnStore::count_refusal(const std::string& error) {
     constexpr int fewest = 4;
     if (refusals_.count++ == 0) refusals_.since_us = context_.clock.now_us;

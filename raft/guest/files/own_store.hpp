@@ -44,7 +44,8 @@ class OwnStore final : public Store {
     void halt(const std::string& reason);
 
   private:
-    // The part that must survive a restart of the server. The machine keeps it in OwnDisk::memo.
+    // The state that must survive a restart of the server. The simulated machine keeps it in
+    // OwnDisk::memo.
     struct Memory {
         Promises promises;
         std::shared_ptr<Folder> folder;
@@ -63,7 +64,7 @@ class OwnStore final : public Store {
         Copy change;
         std::optional<Copy> undo;  // puts the old entries back
         std::optional<Index> first_changed;
-        std::uint64_t number = 0;  // in Promises
+        std::uint64_t number = 0;  // the number that Promises::intend() gave this save
     };
     // Failed appends, with neither a success nor an error of the disk between them.
     struct Refusals {
@@ -72,7 +73,8 @@ class OwnStore final : public Store {
     };
 
     static Memory& memory_in(const OwnDisk& disk);
-    // Adds an action to the call, which runs `effect` when its turn has come.
+    // Records a storage action in the current call. `effect` runs later, after the call's earlier
+    // actions have taken effect.
     void defer(Call::Saving::Stage stage, Call::Part changes, std::function<void()> effect);
     Call::Part show(ww_save change);
     void promise(const ww_save& change, std::function<void()> effect);
@@ -83,11 +85,12 @@ class OwnStore final : public Store {
 
     Memory& memory_;
     ww_entry first_entry_{};
-    std::vector<std::function<void()>> deferred_;  // the effects of this call
+    // The functions that defer() has queued in this call.
+    std::vector<std::function<void()>> deferred_;
     std::map<std::uint64_t, std::shared_ptr<Intent>> open_;
-    std::deque<std::shared_ptr<Intent>> failed_;  // the latest appends, the newest first
+    std::deque<std::shared_ptr<Intent>> failed_;  // the latest failed appends, the newest first
     std::uint64_t last_intent_ = 0;
-    std::uint64_t last_of_log_ = 0;  // the last intent that changed entries
+    std::uint64_t last_of_log_ = 0;  // the ID of the last save begun that changes entries
     std::uint64_t open_syncs_ = 0;   // the count of unfinished syncs that don't block the server
     Token last_promise_;
     Refusals refusals_;

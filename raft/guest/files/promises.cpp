@@ -1,4 +1,4 @@
-// Compares what a store holds with what it has promised.
+// Compares what a guest's own store holds with what it has reported as durable (its promises).
 #include "raft/guest/files/promises.hpp"
 
 #include <fmt/format.h>
@@ -28,7 +28,8 @@ Promises::Value Promises::value_of(ww_bytes key_value) {
     return key_value.size == 0 ? Value{} : Value{1, hash_bytes(view_of(key_value))};
 }
 
-// Calls `visit` with each place that the change writes, and each value that this gets, in order.
+// Calls `visit` with each item that the save writes (such as an entry or a key) and its new value,
+// in order.
 template <class Visit>
 void Promises::visit_places(const ww_save& change, Visit visit) {
     // A store doesn't know of the entries that a failed call has left, so it doesn't remove them.
@@ -77,8 +78,9 @@ void Promises::keep(std::uint64_t intent, const ww_save& change) {
     compacted_ = std::max(compacted_, freed);
 }
 
-// Takes the entries that the server has found at its start as the promised ones, so that a later
-// truncation removes those. The earlier values stay possible, because these may not be synced.
+// Takes the entries that the server has found at its start as the ones that the store must keep, so
+// that a later truncation removes those. The earlier values stay possible, because these may not be
+// synced.
 void Promises::recovered(const ww_save& found) {
     open_.clear();
     if (std::exchange(is_new_, false)) return keep(0, found);
@@ -115,7 +117,8 @@ std::optional<Promises::Broken> Promises::check(const ww_save& found) const {
     return std::nullopt;
 }
 
-// A store may write the term and the vote apart. So only a vote that was promised must be exact.
+// A store may write the term and the vote separately. So only a vote that it has reported as saved
+// must be exact.
 std::optional<Promises::Broken> Promises::check_vote(const ww_save& found) const {
     if (vote_.allows({found.term, found.voted_for})) return std::nullopt;
     const Value promised = vote_.value;

@@ -1,4 +1,5 @@
-// Everything that a guest's own store has promised to keep, and what else it may hold.
+// Tracks what a guest's own store has reported as durable (its promises), and what else it may
+// hold.
 #pragma once
 
 #include <cstdint>
@@ -26,10 +27,10 @@ inline const ww_entry* entry_in(const ww_save& save, std::uint64_t index) {
 // but may still lose it with the power. The checkers object only if n1 has acknowledged it by then.
 class Promises {
   public:
-    // A promise that the store has broken.
+    // Describes data that the store had reported as durable, but has lost or changed.
     struct Broken {
-        const char* variant = "";  // of the finding's ID
-        std::string sentence;      // it continues "its store"
+        const char* variant = "";  // the last part of the finding's ID
+        std::string sentence;      // what went wrong, worded to follow "its store"
     };
     // An entry's term and hash, a term and a vote, a snapshot's index, or the hash of a key's
     // value.
@@ -39,28 +40,32 @@ class Promises {
         bool exists() const { return number != 0 || detail != 0; }
         friend bool operator==(const Value&, const Value&) = default;
     };
-    static Value value_of(const ww_entry* entry);  // which may be null
+    static Value value_of(const ww_entry* entry);  // `entry` may be null
 
-    bool is_new() const { return is_new_; }  // until the first recovered()
+    bool is_new() const { return is_new_; }  // true until recovered() is first called
 
-    // Returns a number for keep() or give_up().
+    // Records that the store begins a save. Returns a number for keep() or give_up().
     std::uint64_t intend(const ww_save& change);
     void keep(std::uint64_t intent, const ww_save& change);
     void give_up(std::uint64_t intent) { std::erase(open_, intent); }
 
-    // Returns the first promise that the contents of the store break at a start.
+    // Compares what the store holds at a start with what it had reported as durable. Returns the
+    // first conflict, if any.
     std::optional<Broken> check(const ww_save& found) const;
     void recovered(const ww_save& found);
-    // Returns the promise that the result of a read breaks, if any.
+    // Compares the entry that a read returned with what the store had reported as durable. Returns
+    // the conflict, if any.
     std::optional<Broken> check_read(std::uint64_t index, Value found) const;
 
   private:
-    // A value that a place may hold, because an intent to write it was never confirmed.
+    // A value that the store may or may not hold, because the save that wrote it was never
+    // confirmed.
     struct Doubt {
         std::uint64_t intent = 0;
         Value value;
     };
-    // One entry, one key, the snapshot, or the term with its vote. `value` is what was promised.
+    // One entry, one key, the snapshot, or the term with its vote. `value` is what the store has
+    // reported as durable.
     struct Place {
         Value value;
         std::vector<Doubt> doubts;
@@ -80,7 +85,9 @@ class Promises {
     Place snapshot_;
     std::map<std::string, Place> keys_;
     std::map<std::uint64_t, Place> entries_;
-    std::uint64_t compacted_ = 0;  // many stores free only whole segments, so these may return
+    // Entries up to here were compacted. They may reappear, because many stores free only whole
+    // segments.
+    std::uint64_t compacted_ = 0;
 };
 
 }  // namespace whitewater::raft::guest

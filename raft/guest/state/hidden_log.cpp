@@ -1,4 +1,4 @@
-// Turns the status of a whole server into observations.
+// Reports the status of a guest whose log we can't see to the checkers.
 #include "raft/guest/state/hidden_log.hpp"
 
 #include <algorithm>
@@ -8,7 +8,7 @@ namespace whitewater::raft::guest {
 void start_hidden(Context& context) {
     context.observer.recovered({}, context.disk.log());
     context.observer.missing(Evidence::votes);
-    if (context.settings.incarnation > 1) return;  // the checkers know of the rest
+    if (context.settings.incarnation > 1) return;  // the first start reported what else is missing
     for (std::size_t i = 0; i < evidence_count; ++i)
         if (const auto each = static_cast<Evidence>(i);
             each != Evidence::roles && each != Evidence::members)

@@ -1,4 +1,4 @@
-// Describes a whole server to the checkers and the conditions, from nothing but its status.
+// Describes a guest whose log we can't see to the checkers, from nothing but its status.
 #pragma once
 
 #include "raft/guest/applier.hpp"

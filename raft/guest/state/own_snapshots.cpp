@@ -1,4 +1,4 @@
-// Wraps and unwraps a guest's own snapshots.
+// Converts a guest's own snapshots to the form that our disk and checkers need, and back.
 #include "raft/guest/state/own_snapshots.hpp"
 
 #include <fmt/format.h>

@@ -7,19 +7,20 @@
 
 namespace whitewater::raft::guest {
 
-// Our state carries what the checkers must know about the log that it replaces: see SealedState. A
-// guest's own bytes don't, so the servers of a run note that for each entry that one of them
-// applies. On the disk, the snapshot then holds our empty store, and the guest's bytes are in its
-// metadata.
+// Our own snapshots carry the hash and the configuration of the log that they replace, for the
+// checkers. A guest's own bytes don't, so the servers of a run note that for each entry that one of
+// them applies. On the disk, the snapshot then holds our empty store, and the guest's bytes are in
+// its metadata.
 class OwnSnapshots {
   public:
-    // Both must outlive this.
+    // Both arguments must outlive this object.
     OwnSnapshots(const StateMachine& machine, const Disk& disk);
 
+    // Records the log's hash and configuration at `index`, for later snapshots.
     // REQUIRES: the log has this index.
     void note_applied(Index index);
-    // The result is valid until the next call. Throws ConsensusFailure if nobody has applied its
-    // entry.
+    // Returns the guest's snapshot in our disk's form, valid until the next call. Throws
+    // ConsensusFailure if no server has applied its last entry.
     ww_snapshot wrapped(const ww_snapshot& own);
     static ww_snapshot unwrapped(ww_snapshot saved);
 

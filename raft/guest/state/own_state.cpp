@@ -20,7 +20,8 @@ void say(Call& call, std::variant<OwnAnswer, SequenceItem> said) {
 
 }  // namespace
 
-// We see no commands, so only the server's status tells how far it has got.
+// A guest with its own state machine shows us no commands, so only its status tells how far it has
+// applied.
 Index OwnState::skip_others(const Log& log, Index end) const {
     if (applied() < log.base().index) return applied();
     return std::max(applied(), std::min({end, log.last().index, said_applied_}));

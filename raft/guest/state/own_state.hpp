@@ -6,8 +6,9 @@
 
 namespace whitewater::raft::guest {
 
-// Our own state machine stays empty, but passes the same entries and snapshots as no-ops. So the
-// checkers still see whether the server applies only what is committed.
+// Follows a guest that has its own state machine. Ours stays empty, but applies the same entries
+// and snapshots as no-ops. So the checkers still see whether the server applies only what is
+// committed.
 class OwnState final : public Applier {
   public:
     // REQUIRES: the context has a machine.

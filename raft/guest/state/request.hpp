@@ -17,7 +17,8 @@ inline Bytes request_bytes(const ww_request& request) {
     return bytes;
 }
 
-// The result refers to the bytes. REQUIRES: request_bytes() has made them.
+// Decodes a client's request, which then points into `bytes`.
+// REQUIRES: request_bytes() made them.
 inline ww_request request_in(ByteView bytes) {
     ww_request request{};
     request.kind = load_le<std::uint32_t>(bytes.data());

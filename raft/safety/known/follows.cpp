@@ -1,4 +1,4 @@
-// Lists which rules break which others, and what each hazard puts at risk.
+// Lists which broken rules of Raft can break which others, and what each one puts at risk.
 #include "raft/safety/known/follows.hpp"
 
 #include <algorithm>
@@ -86,10 +86,10 @@ const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excus
     return nullptr;
 }
 
-// Once a known violation has made the logs diverge, it explains most later ones. There are two
-// exceptions. First, n1 commits entry 5 without a majority (quorum_recount), and that same event
-// replaces a committed entry (state_machine_safety). The missing majority caused the known
-// violation, so it is still reported. Second, a server has no excuse for breaking a rule that
+// Once a violation listed with `--known` has made the logs diverge, it explains most later ones.
+// There are two exceptions. First, n1 commits entry 5 without a majority (quorum_recount), and that
+// same event replaces a committed entry (state_machine_safety). The missing majority caused the
+// known violation, so it is still reported. Second, a server has no excuse for breaking a rule that
 // doesn't depend on the others.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
     if (check_of(violation) == read_covers_writes)
@@ -109,8 +109,8 @@ std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>
         if (cause.event > event || cause.gravity == Gravity::advice ||
             !can_lead_to(check_of(cause), linearizability))
             continue;
-        // `--known unobserved_violation` excuses a stale read index that no client noticed. It
-        // doesn't excuse a wrong answer that a client got.
+        // `--known unobserved_violation` covers a stale read index that no client noticed. It
+        // doesn't cover a wrong answer that a client got.
         if (is_early_warning(cause.property) && check_in(each.word) != cause.property) continue;
         const bool has_answered = std::any_of(servers.begin(), servers.end(),
                                               [&](NodeId id) { return each.servers.contains(id); });

@@ -17,31 +17,33 @@ namespace whitewater::raft {
 // property. For example, n2 acknowledges entry 7 before it is on disk, which risks
 // `promised_entries`.
 enum class AtRisk : std::uint8_t {
-    election,          // the result of an election in the server's current term
-    promised_vote,     // the same, but only if a restart makes the server forget its vote
+    election,  // the result of an election in the server's current term
+    // The result of an election, but only if a restart makes the server forget its vote.
+    promised_vote,
     promised_entries,  // the entries that the server has acknowledged
     removed_entries,   // the entries that the server has removed or lost
     commit,            // the entries that the server calls committed
     lease,             // the results of the reads that the involved servers answer
     everything,        // every later decision, as with a wrong configuration
 };
-using Stake = AtRisk;  // its name in earlier releases
+using Stake = AtRisk;  // the name of AtRisk in earlier releases
 
 // Returns the check that reported the violation. REQUIRES, like all functions here:
 // `violation.property` is the name of a Check.
 Check check_of(const Violation& violation);
-// Returns the thing that the hazard puts at risk.
+// Returns the thing that this broken rule puts at risk, such as an election or acknowledged
+// entries.
 AtRisk stake_of(const Violation& hazard);
 
 // Returns true if a violation of `cause` can lead to one of `effect`.
 bool can_lead_to(Check cause, Check effect);
 
-// Returns the first excused violation of a safety property after which the servers' logs or states
-// may differ, such as two leaders in one term; null if there is none. From then on, Raft promises
-// nothing, and the checkers no longer know what is committed.
+// Returns the first violation of a safety property that `--known` covers, and after which the
+// servers' logs or states may differ, such as two leaders in one term; null if there is none. From
+// then on, Raft promises nothing, and the checkers no longer know what is committed.
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused);
 
-// Returns the `--known` value that excused an earlier violation from which this one follows, or an
+// Returns the `--known` value that covers an earlier violation from which this one follows, or an
 // empty string.
 std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused);
 // Returns the `--known` value that explains a history that isn't linearizable, or an empty string.

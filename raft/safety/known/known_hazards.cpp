@@ -1,4 +1,5 @@
-// Compares the term and the entries of a violation with those that known hazards have put at risk.
+// Decides whether a violation concerns a term or an entry that a broken rule, listed with
+// `--known`, has put at risk.
 #include "raft/safety/known/known_hazards.hpp"
 
 #include <algorithm>
@@ -28,7 +29,7 @@ bool needed_copy_of(NodeId server, EntryId entry, const Violation& harm,
            std::find(harm.involved.begin(), harm.involved.end(), server) != harm.involved.end();
 }
 
-// Returns true if the main server of the violation is in this term, or in an earlier one.
+// Returns true if the first server that the violation names is in this term, or in an earlier one.
 bool is_up_to(Term term, const Violation& violation, const ObservedCluster& cluster) {
     return !violation.involved.empty() &&
            cluster.servers[violation.involved.front().value].term <= term;
@@ -71,9 +72,9 @@ std::string KnownHazards::cause_of(const Violation& violation,
     return {};
 }
 
-// n1 leads five voters, and commits entry 7 while only its own disk has it. A known early
-// acknowledgment of n2 doesn't explain that, because two copies are still no majority. Early
-// acknowledgments of both n2 and n3 do.
+// n1 leads five voters, and commits entry 7 while only its own disk has it. An early acknowledgment
+// of n2, listed with `--known`, doesn't explain that, because two copies are still no majority.
+// Early acknowledgments of both n2 and n3 do.
 bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
                                const ObservedCluster& cluster) const {
     if (hazard.stake == AtRisk::everything) return true;
@@ -133,8 +134,8 @@ std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& clust
 }
 
 // n2 acknowledges entry 7 too early, and loses it in a crash. Its leader believes that n2 has the
-// entry, so it may never send it again, or fail an assertion. Hazards that lose no entries never
-// explain a server that stops.
+// entry, so it may never send it again, or fail an assertion. Broken rules that lose no entries
+// never explain a server that stops.
 bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster) {
     const auto leader =
         std::find_if(cluster.servers.begin(), cluster.servers.end(),

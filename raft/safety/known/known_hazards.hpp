@@ -1,4 +1,5 @@
-// Remembers what each hazard that `--known` excuses has put at risk, to recognize its consequences.
+// Remembers what each broken rule listed with `--known` has put at risk, to recognize its
+// consequences.
 #pragma once
 
 #include <functional>
@@ -22,25 +23,26 @@ struct ObservedCluster {
     std::function<NodeSet(Index)> voters_from{};
 };
 
-// The excused hazards of one run. Most do no harm: n2 acknowledges entry 7 too early, but has it on
-// disk a moment later. So that hazard explains a later loss of entry 7 only if n2 still lacks the
-// entry.
+// The hazards of one run: broken rules that `--known` covers, and that may later break a safety
+// property. Most do no harm: n2 acknowledges entry 7 too early, but has it on disk a moment later.
+// So that hazard explains a later loss of entry 7 only if n2 still lacks the entry.
 class KnownHazards {
   public:
-    // Records the violation if it is a hazard. `word` is the `--known` value that excuses it.
+    // Records the violation if it is a broken rule that may do harm later. `word` is the `--known`
+    // value that covers it.
     void note(const Violation& violation, const std::string& word, const ObservedCluster& cluster);
     // Notes the term and the vote that a server has found on its disk.
     void restarted(NodeId server, CastVote found);
 
-    // These return the `--known` value of the latest hazard that explains the violation or the
-    // symptom, or an empty string.
+    // These return the `--known` value of the latest broken rule that explains the violation or the
+    // symptom (a stop, a stall, or an unexpected state), or an empty string.
     std::string cause_of(const Violation& violation, const ObservedCluster& cluster) const;
     std::string cause_of(Symptom symptom, const ObservedCluster& cluster) const;
 
   private:
     // All violations of one kind by one server in one term.
     struct Hazard {
-        std::string word;  // the `--known` value that excuses them
+        std::string word;  // the `--known` value that covers these violations
         Check check{};
         AtRisk stake{};
         NodeId server;
@@ -53,8 +55,8 @@ class KnownHazards {
         bool covers(EntryId other) const { return other.index <= reach && other.term <= term; }
     };
 
-    // These return true if the hazard explains a broken rule, a broken safety property, or a
-    // symptom.
+    // These return true if `hazard`, a broken rule listed with `--known`, explains another broken
+    // rule, a broken safety property, or a symptom such as a stall.
     bool breaks_rule(const Hazard& hazard, const Violation& rule,
                      const ObservedCluster& cluster) const;
     static bool does_harm(const Hazard& hazard, const Violation& harm,

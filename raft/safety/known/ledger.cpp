@@ -1,4 +1,4 @@
-// Applies raft/judge/table.cpp to violations, and finds those that follow from known ones.
+// Decides which violations are harmless, and which follow from ones listed with `--known`.
 #include "raft/safety/known/ledger.hpp"
 
 #include "raft/judge/table.hpp"
@@ -18,9 +18,9 @@ std::string early_request_behind(const Violation& violation, const Findings& fin
     return findings.word_for(violation_of(Check::persisted_before_sent, "vote_request", ""));
 }
 
-// Returns the event of the first violation that the hazard's server caused at the same instant. One
-// call into another Raft yields several events, and we only infer their order, so it says nothing
-// about causes.
+// Returns the event of the first violation that the server of `hazard` (a broken rule) caused at
+// the same instant. One call into another Raft yields several events, and we only infer their
+// order, so it says nothing about causes.
 std::uint64_t start_of_call(const Violation& hazard, const std::vector<Violation>& earlier) {
     std::uint64_t start = hazard.event;
     for (auto each = earlier.rbegin(); each != earlier.rend() && each->at == hazard.at; ++each) {
@@ -49,10 +49,10 @@ bool Ledger::wants(Check check, Excuse excuse) {
     return false;
 }
 
-// Within one call into the Raft, the checkers may report a broken property before the hazard that
-// caused it. So a known hazard may also explain the earlier violations of its call. But once a
-// property is broken without an excuse, that may be the cause of anything later, so no hazard
-// explains those.
+// Records a violation. Within one call into the Raft, the checkers may report a broken property
+// before the broken rule that caused it. So a rule listed with `--known` may also explain the
+// earlier violations of its call. But once a property is broken for no known reason, that may be
+// the cause of anything later, so no listed rule explains those.
 void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& cluster) {
     const Check check = check_of(violation);
     if (!excuse.empty()) violation.gravity = Gravity::advice;

@@ -17,7 +17,7 @@ struct QuorumSize {
 
     friend bool operator==(const QuorumSize&, const QuorumSize&) = default;
 };
-// The quorum sizes that a Raft declares. A number of voters without an element uses majorities.
+// The quorum sizes that a Raft declares. Cluster sizes that aren't listed use majorities.
 using QuorumSizes = std::vector<QuorumSize>;
 
 // Returns the sizes for these voters, which are majorities unless `sizes` has others.

@@ -58,7 +58,8 @@ struct FileChange {
     FileName new_name{};
     std::uint64_t offset = 0;
     Bytes data{};
-    // Identifies a sync when it ends. A sync with 0 fails only if `error` is set.
+    // The number by which the program learns that this sync has ended. With 0, the sync fails only
+    // if `error` is set.
     std::uint64_t ticket = 0;
     FileError error{};  // the call failed because of this fault
 
@@ -70,7 +71,8 @@ struct FileChange {
 // The simulated disk of a Raft that uses its own storage code, as our harness sees it.
 struct OwnDisk {
     const sim::FileTree* files = nullptr;  // with all unsynced changes; null: no such disk
-    // The active FileErrors. The bits from 16 on count the reads that succeed before `one_read`.
+    // The active FileErrors, as bits. Bits 16 and up count the reads that succeed before the fault
+    // `one_read` fails one.
     std::uint32_t errors = 0;
     std::any* memo = nullptr;  // the harness's data; wiped and backed up with the disk
 };

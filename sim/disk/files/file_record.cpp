@@ -1,4 +1,4 @@
-// Which changes a sync makes durable.
+// Decides which changes a sync makes durable.
 #include "sim/disk/files/file_record.hpp"
 
 #include <algorithm>
@@ -64,7 +64,8 @@ void FileRecord::add_resize(Pending added) {
 void FileRecord::add_write(const FileChange& write, Seq event, Time now, const std::string& words) {
     cached_.apply(write);
     Inode& inode = inodes_[write.file];
-    constexpr Duration tick = milliseconds(4);  // of the kernel's clock for files, with HZ=250
+    // The resolution of file timestamps in Linux, with HZ=250.
+    constexpr Duration tick = milliseconds(4);
     const std::int64_t timestamp = now.us / tick.us;
     if (std::exchange(inode.timestamp, timestamp) != timestamp) inode.timestamp_event = event;
 
@@ -87,7 +88,8 @@ bool FileRecord::is_overwrite(const Pending& write) const {
     return write.end <= file.size && file.blocks.contains(write.position());
 }
 
-// Returns the event up to which the sync must save the journal; 0 if it needs none of it.
+// Returns the event up to which the sync must save the file system's journal; 0 if it needs none of
+// it.
 Seq FileRecord::journal_forced_by(const Sync& sync) const {
     const FileTree::File* file = durable_.find(sync.file);
     if (file == nullptr) return 0;
@@ -176,8 +178,9 @@ void FileRecord::save(const Pending& pending) {
     durable_.resize(change.file, change.offset);
 }
 
-// A program writes 100 bytes to `log`, cuts it to 40, and syncs another file. That saves the new
-// size, so bytes 40 to 99 can never come back.
+// Trims the pending writes to a size that has become durable. A program writes 100 bytes to `log`,
+// cuts it to 40, and syncs another file. That saves the new size, so bytes 40 to 99 can never come
+// back.
 void FileRecord::truncate_writes(const Pending& resize) {
     const std::uint64_t size = resize.change.offset;
     auto& pages = inodes_[resize.change.file].pages;

@@ -36,8 +36,8 @@ enum class PowerLossEffect : std::uint8_t {
     lost,
     torn,         // a part of the write survived, or only the zeros of a truncation
     zeroed,       // the file has grown, but holds zeros there
-    sync_failed,  // its sync had failed, so it was never written back (rule 5 above)
-    posix,        // it is lost, although ext4 and XFS would have kept it
+    sync_failed,  // its sync had failed, so it was never written back
+    posix,        // the change is lost, as POSIX allows, although ext4 and XFS would have kept it
     kept,
 };
 
@@ -64,7 +64,8 @@ class FileRecord {
     };
     // Makes the changes that the sync covers durable.
     void end_sync(const Sync& sync);
-    // Marks the blocks that the sync covers, so that later syncs skip them (rule 5 above).
+    // Marks the blocks that a failed sync covers. Later syncs skip them until they are written
+    // again.
     void fail_sync(const Sync& sync);
 
     // A change that didn't survive a power loss whole.
@@ -84,10 +85,10 @@ class FileRecord {
     // A change that isn't durable. A write has one for each of its blocks.
     struct Pending {
         Seq event = 0;
-        FileChange change;  // without data
+        FileChange change;  // the call, without its data
         std::string words;
         std::uint64_t end = 0;    // the offset after the last changed byte
-        FileTree::Block block{};  // its contents after the change; null if it touched none
+        FileTree::Block block{};  // the block's contents after the change; null if it touched none
         FileNumber replaced = 0;  // the file that a rename has replaced; 0: none
         bool grows = false;
         bool shrinks = false;
@@ -104,7 +105,7 @@ class FileRecord {
     // The pending writes to one block, oldest first.
     struct Page {
         std::vector<Pending> writes;
-        bool has_failed = false;  // its sync has failed, so later ones skip it (rule 5 above)
+        bool has_failed = false;  // a sync of the block has failed, so later ones skip it
     };
     struct Inode {
         std::map<std::uint64_t, Page> pages;  // by position
@@ -148,8 +149,8 @@ class FileRecord {
 // The disk of a machine whose Raft uses its own storage code.
 struct OwnFiles {
     FileRecord record;
-    FileTree at_start{};  // as the program found them at its latest start
-    std::any memo{};      // see OwnDisk
+    FileTree at_start{};  // the files as the program found them at its latest start
+    std::any memo{};      // the harness's data, which is wiped and backed up with the disk
 };
 
 }  // namespace whitewater::sim

@@ -1,4 +1,4 @@
-// How each call changes files and folders.
+// Applies file calls to the files and folders in memory.
 #include "sim/disk/files/file_tree.hpp"
 
 #include <algorithm>

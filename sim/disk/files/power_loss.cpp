@@ -1,4 +1,4 @@
-// Which changes of files survive a power loss.
+// Decides which changes of files survive a power loss.
 #include <algorithm>
 #include <array>
 #include <set>
@@ -135,10 +135,11 @@ class FileRecord::PowerLoss {
     std::uint64_t decided_ = 0;
     std::uint64_t journal_end_ = 0;  // the count of pending changes that the journal has reached
     std::uint64_t data_end_ = 0;     // the count of pending changes whose data may survive
-    Ratio share_;                    // of the data that was written back
+    Ratio share_;                    // the share of the unsynced data that reached the disk
     // The sectors, by file and offset, that have missed a write, and so miss all later ones.
     std::set<std::pair<FileNumber, std::uint64_t>> stale_;
-    std::map<FileNumber, std::uint64_t> lost_cuts_;  // the shortest size of a lost truncation
+    // By file: the smallest size that a lost truncation set.
+    std::map<FileNumber, std::uint64_t> lost_cuts_;
     RelatedNames lost_names_;
 };
 
@@ -158,7 +159,8 @@ std::vector<FileRecord::Loss> FileRecord::lose_power(const CrashDraw& draw) {
         const PowerLossEffect fate = power_loss.decide(each);
         if (losses.empty() || losses.back().event != each.event)
             losses.push_back({each.event, each.change.kind, fate, each.words});
-        PowerLossEffect& of_all = losses.back().fate;  // the blocks of one write
+        // The combined outcome for all blocks of one write.
+        PowerLossEffect& of_all = losses.back().fate;
         if (fate == of_all) continue;
         const bool has_part = fate == PowerLossEffect::kept || fate == PowerLossEffect::torn ||
                               of_all == PowerLossEffect::kept || of_all == PowerLossEffect::torn;

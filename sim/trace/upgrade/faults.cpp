@@ -51,7 +51,7 @@ class FaultWords {
         if (!add_place(word) && !add_value(word)) form_ += " " + std::string(word);
     }
 
-    // Returns the label, or 0 if the fault has no known form.
+    // Returns the number (label) of the fault's kind, or 0 if its words fit no known kind.
     std::uint8_t finish(DetailList& details) const {
         const std::uint64_t label = position_in(forms, form_).value_or(0);
         if (label == 0) return 0;

@@ -13,11 +13,11 @@ namespace whitewater::sim {
 
 namespace {
 
-// The numbers of kv/trace_schema.hpp
+// The numbers of these kinds of events, copied from kv/trace_schema.hpp.
 constexpr Kind result_kind{81};
 constexpr Kind violation_kind{85};
 
-// The checks of format 3, in the order of their labels in format 4
+// The names of the checks in trace format 3, in the order in which format 4 numbers them.
 const std::vector<std::string> checks = {"election_safety",
                                          "leader_append_only",
                                          "log_matching",
@@ -55,7 +55,7 @@ std::string take_part(std::string_view& text) {
     return std::string(part);
 }
 
-// Reads "7^3". Returns nullopt for any other word.
+// Reads an entry written as index^term, such as "7^3". Returns nullopt for any other word.
 std::optional<TraceFinding::Entry> entry_in(std::string_view word) {
     TraceFinding::Entry entry;
     const char* end = word.data() + word.size();
@@ -148,7 +148,7 @@ std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
     return line;
 }
 
-// Reads "expectation: expect: the sentence".
+// Rebuilds a finding from an old verdict's text, such as "expectation: expect: the sentence".
 void read_verdict(Trace& trace) {
     std::string_view text = trace.verdict;
     std::string verdict = take_part(text);

@@ -22,14 +22,16 @@ std::optional<std::uint64_t> position_in(const List& list, std::string_view word
     return static_cast<std::uint64_t>(found - list.begin());
 }
 
-// These set the label of the event and add its details. They ignore other kinds of events.
+// These turn an old event's text into its label (its subtype) and its named values. They ignore
+// other kinds of events.
 void upgrade_fault(Record& event, std::string_view text, const Schema& schema, DetailList& details);
 void upgrade_step_or_request(Record& event, std::string_view text, DetailList& details);
 
 // Rebuilds the trace's findings from the texts of its violations and its verdict.
 void upgrade_findings(Trace& trace);
 
-// Adds the names of these labels and details. REQUIRES: the schema has no key above 34.
+// Adds to the schema the names of the labels and details of faults, steps, and requests.
+// REQUIRES: the schema has no key above 34.
 void upgrade_script_schema(Schema& schema);
 
 std::vector<std::string_view> split_at_spaces(std::string_view text);

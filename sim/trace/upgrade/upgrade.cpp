@@ -10,14 +10,14 @@ namespace whitewater::sim {
 
 namespace {
 
-// The numbers of kv/trace_schema.hpp
+// The numbers of these kinds of events, copied from kv/trace_schema.hpp.
 constexpr Kind configured_kind{91};
 constexpr Kind members_kind{96};
 constexpr DetailKey voters_key{32};
 constexpr DetailKey old_voters_key{33};
 constexpr DetailKey learners_key{34};
 
-// Reads "n1 n2 n3", or at most "n1 n2 -> n2 n3, learners n4".
+// Reads a configuration such as "n1 n2 n3", or a joint one such as "n1 n2 -> n2 n3, learners n4".
 void read_configuration(std::string_view text, DetailList& details) {
     const std::string_view voters = text.substr(0, text.find(','));
     const std::size_t arrow = voters.find("->") == std::string_view::npos ? 0 : voters.find("->");

@@ -26,10 +26,11 @@ struct Progress {
 
 // One start of a server's program.
 struct Start {
-    static constexpr std::size_t size = 36;  // of its bytes, with their checksum
+    static constexpr std::size_t size = 36;  // the bytes of an encoded Start, with its checksum
 
     std::uint64_t number = 0;
-    std::uint64_t token = 0;  // random, because a copy of the folder repeats the numbers
+    // Random, because a restored copy of the data folder would repeat a start's number.
+    std::uint64_t token = 0;
     // The most that the server has acknowledged during this start. The next start replaces it by
     // the term and the index that it has recovered from the disk.
     Progress progress{};
@@ -65,7 +66,8 @@ class Starts {
     // Compares the starts that a peer reports with its latest known one. Returns false if that one
     // is missing or has less progress. Otherwise, remembers the last. REQUIRES: `told` isn't empty.
     bool admit(NodeId peer, std::span<const Start> told);
-    Start latest_of(NodeId peer) const;  // its number is 0 if there is none
+    // The peer's latest known start; its number is 0 if there is none.
+    Start latest_of(NodeId peer) const;
     // Throws Refusal if a peer knows a start of this server, or a progress, that this folder lacks.
     // The folder is then refused at each later start, too, because the server might next meet only
     // peers that know less.

@@ -1,4 +1,4 @@
-// Decides whether a stall can be blamed on a server, and examines the duties of every role.
+// Decides whether a server is to blame for a cluster that makes no progress.
 #include "kv/explanation/builder/decisions/stall.hpp"
 
 #include <algorithm>
@@ -56,7 +56,7 @@ void find_ignored_term(Stall& stall, NodeId server) {
 }  // namespace
 
 bool Stall::repeats(const EventPattern& pattern) const {
-    // A sender may back off, so that few of its attempts fall into the second half.
+    // A sender may back off, so two attempts after the middle of the stall are enough.
     return run.count(pattern, middle).count > 1 && run.count(pattern, calm).count >= repetitions;
 }
 

@@ -1,4 +1,4 @@
-// A cluster that makes no progress, and the duties that its servers may have neglected.
+// Describes a cluster that makes no progress, and finds what a server has failed to do.
 #pragma once
 
 #include <map>
@@ -15,15 +15,16 @@ struct Stall {
     // been overtaken, or have met a full queue.
     static constexpr std::uint64_t repetitions = 3;
 
-    // Returns true if such events keep happening after `middle`.
+    // Returns true if matching events keep happening in the second half of the stall.
     bool repeats(const EventPattern& pattern) const;
-    // Returns true if no event after `middle` matches.
+    // Returns true if no event in the second half of the stall matches.
     bool lacks(const EventPattern& pattern) const;
     // Returns the last matching event, or the last start of the pattern's server if that is later.
     Seq since(const EventPattern& pattern) const;
-    // Returns the configuration that the server uses at the end.
+    // Returns the configuration that the server uses at the end of the run.
     raft::Configuration members_of(NodeId server) const;
-    // Records the decision in `found`, unless that has an earlier one, which may be its cause.
+    // Records a wrong decision in `found`, unless that holds an earlier one, which may be its
+    // cause.
     void blame(const Statement& decision);
 
     const TraceQueries& run;
@@ -38,15 +39,15 @@ struct Stall {
 // Blames the receiver of these requests if it has stopped sending these replies.
 void find_silence(Stall& stall, const EventPattern& requests, const EventPattern& replies);
 
-// Blames a server that keeps the cluster from electing or keeping a leader. REQUIRES: no server
-// leads from `middle` to the end.
+// Blames a server that keeps the cluster from electing or keeping a leader.
+// REQUIRES: no server leads in the second half of the stall.
 void examine_elections(Stall& stall);
 
-// Blames a server that keeps entries from being replicated, committed, or applied. REQUIRES: the
-// winner of `election` leads from `middle` to the end.
+// Blames a server that keeps entries from being replicated, committed, or applied.
+// REQUIRES: the winner of `election` leads throughout the second half of the stall.
 void examine_replication(Stall& stall, const Record& election);
-// Blames a server that never serves a client or the administrator. REQUIRES: the winner of
-// `election` leads from `middle` to the end.
+// Blames a server that never serves a client or the administrator.
+// REQUIRES: the winner of `election` leads throughout the second half of the stall.
 void examine_requests(Stall& stall, const Record& election);
 
 }  // namespace whitewater::kv::decisions

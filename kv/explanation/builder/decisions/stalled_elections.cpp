@@ -28,7 +28,8 @@ EntryId end_of(const ServerView& view) {
     return {view.term_at(view.last), view.last};
 }
 
-// Returns true if nothing between the two events allowed the candidate to give up its round.
+// Returns true if nothing between the two events allowed the candidate to give up its election
+// round.
 bool is_undisturbed(const TraceQueries& run, const Record& begin, Seq end) {
     for (Seq seq = begin.seq + 1; seq < end; ++seq) {
         const Record& event = run[seq];

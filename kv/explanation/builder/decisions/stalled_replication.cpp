@@ -99,8 +99,8 @@ class FollowerExchange {
                                    "it lacked entries."));
     }
 
-    // Blames a leader that sends nothing to a follower that is behind. It may leave one alone that
-    // is up to date.
+    // Blames a leader that sends nothing to a follower that is behind. A leader need not send
+    // anything to one that is up to date.
     void find_missing_heartbeats() {
         const ServerView& has = stall_.finally[follower_];
         const ServerView& due = stall_.halfway[leader_];

@@ -122,7 +122,7 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     const bool is_only = run.first(does(nobody, TraceKind::requested), 0) == asked;
     if (kind == RequestKind::transfer || kind >= RequestKind::snapshot) return;
     if (!is_only && change > asked) return;
-    // A leader may wait for a new server to catch up.
+    // A leader may delay a change of members until a new server has caught up.
     for (const NodeId member : stall.members_of(leader).members())
         if (stall.finally[member].last < stall.halfway[leader].last) return;
     const Seq idle = std::max(due, asked);

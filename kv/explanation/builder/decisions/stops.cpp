@@ -8,7 +8,8 @@ namespace whitewater::kv::decisions {
 
 namespace {
 
-// Returns the server's own words, without the time and the exit code that a finding begins with.
+// Returns the server's panic or exit message, without the time and the exit code that the finding
+// begins with.
 ExitMessage last_words(const sim::TraceFinding& finding) {
     constexpr std::size_t longest = 160;
     std::string_view text = finding.sentence;
@@ -65,7 +66,8 @@ Seq last_request(const TraceQueries& run, Seq until) {
     });
 }
 
-// Adds the rare events that have shaped the server's state, because a panic often goes back to one.
+// Adds rare events in the server's past, such as a restart, to `said`, because a panic often goes
+// back to one.
 void add_background(const TraceQueries& run, const Record& event, Statement& said) {
     const Seq start = run.last(does(event.node, TraceKind::recovered));
     if (const Seq crash = run.last({Kind::crash, event.node}, start); crash != 0)

@@ -1,4 +1,4 @@
-// The questions that the search for a wrong decision asks of a trace.
+// Searches the trace of a failed run for the evidence of a server's wrong decision.
 #pragma once
 
 #include <initializer_list>
@@ -48,7 +48,7 @@ class TraceQueries {
     // Returns the arrival, timer, or start that led to the server's event, even if a disk write
     // lies between them; 0 if there is none.
     Seq input_behind(Seq seq) const;
-    // Returns a detail of the event's message; 0 if there is none.
+    // Returns a field of the event's message, such as its commit index; 0 if there is none.
     std::uint64_t detail(Seq seq, TraceDetail key) const;
 
     // These return evidence for a Statement: an event, a server's state, that no event matches,

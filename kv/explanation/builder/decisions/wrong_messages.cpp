@@ -29,7 +29,8 @@ class MessageReader {
         const sim::Details details = run_.index().details(event.seq);
         if (event.kind != Kind::send || details.is_empty() || bad_disks_.contains(event.node))
             return {};
-        if (details.find(TraceDetail::retransmission)) return {};  // we checked the original
+        // The original message was already checked.
+        if (details.find(TraceDetail::retransmission)) return {};
         if (kind == append_entries) return wrong_append(event);
         if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
         if (kind == append_entries_reply && is_refusal(details)) return wrong_rejection(event);
@@ -65,8 +66,9 @@ class MessageReader {
         const Record& arrival = run_[reply.cause];
         const auto appends = gets(reply.node, append_entries).with(reply.peer).in_term(reply.term);
         if (!appends.reaching(1).matches(run_.trace(), arrival) || !must_accept(arrival)) return {};
-        // An adapter may let one write fail, which no trace shows. So new entries count only if the
-        // follower never stores any, and still rejects them in the second half of the time left.
+        // An adapter may let one write fail, which no trace shows. So rejecting new entries is
+        // wrong only if the follower never stores any, and still rejects them in the second half of
+        // the time left.
         if (arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index)) {
             if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
             const Time last =
@@ -160,7 +162,7 @@ class MessageReader {
     }
 
     const TraceQueries& run_;
-    NodeSet bad_disks_;                          // a server that can't write may reject anything
+    NodeSet bad_disks_;  // servers with a disk fault, which may reject any append
     std::map<NodeId, std::uint64_t> compacted_;  // the last index of each server's snapshot
     // By follower and leader: how many appends deserve a rejection that hasn't been sent yet.
     std::map<std::pair<NodeId, NodeId>, std::uint64_t> may_reject_;

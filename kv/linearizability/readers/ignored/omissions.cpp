@@ -14,7 +14,8 @@ void Omissions::note(const Ignored& ignored, std::string_view file, int line) {
         return all_.push_back({added.kind, std::string(added.name), added.doubt, added.why, 1,
                                std::string(file), line});
     ++known->count;
-    if (line < known->line && file == known->file) known->line = line;  // sorted by time, not line
+    // Events may come in order of time, not of line.
+    if (line < known->line && file == known->file) known->line = line;
 }
 
 Omission* Omissions::find(const Ignored& ignored) {

@@ -19,7 +19,8 @@ struct Ignored {
     Kind kind = Kind::line;
     std::string_view name;  // of the field, or of this sort of line or operation
     Doubt doubt = Doubt::none;
-    // The reason for the doubt, such as "may be the outcome". REQUIRES: it is a string literal.
+    // Why ignoring it could make the verdict wrong, such as "may be the outcome".
+    // REQUIRES: it is a string literal.
     std::string_view why{};
 };
 
@@ -40,7 +41,7 @@ class Omissions {
     // Beyond this many names, all further ones are counted as "other".
     static constexpr std::size_t max_names = 64;
 
-    // Counts one occurrence.
+    // Counts one occurrence of an ignored line, operation, or field.
     void note(const Ignored& ignored, std::string_view file, int line);
 
     // Returns the omissions in the order of their first occurrences.

@@ -19,10 +19,10 @@ namespace whitewater::linearizability {
 enum class FieldMeaning : std::uint8_t {
     unknown,
     remark,    // where, by whom, or how fast an operation ran
-    time,      // when it ran
-    error,     // why it failed
-    argument,  // its key or a condition
-    value,     // what it writes or reads
+    time,      // when an operation ran
+    error,     // why an operation failed
+    argument,  // an operation's key or condition
+    value,     // the value that an operation writes or reads
     result
 };
 FieldMeaning meaning_of_field(std::string_view name);
@@ -34,7 +34,7 @@ bool shows_nothing(const Logged& read);
 class OtherFields {
   public:
     // Records an unknown field of the latest event of `operation`, and returns how to count it. The
-    // result has a doubt if this value alone raises one, as "applied":false does in a cas.
+    // result says if this value alone makes the verdict doubtful, as "applied":false does in a cas.
     // `event_time` is the time of that event, if the reader found one.
     Ignored judge(std::string_view name, const Datum& value, const Logged& operation,
                   std::optional<std::int64_t> event_time);
@@ -45,7 +45,7 @@ class OtherFields {
     // An unknown field that has occurred, and the evidence on whether it holds times.
     struct Known {
         UnknownField field;
-        bool is_time = true;     // until a value shows that it isn't
+        bool is_time = true;     // false once a value shows that the field holds no times
         bool grows = false;      // some operation has a higher value at its end than at its call
         bool goes_back = false;  // some line has a lower value than the one before it
         ExactTime latest{};

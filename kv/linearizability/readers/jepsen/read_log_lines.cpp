@@ -160,7 +160,7 @@ class LogLines {
     const std::string_view text_;
     LogBuilder& builder_;
     std::string_view prefix_;    // the logger's text before the latest operation
-    bool follows_text_ = false;  // true if a line without an operation has come since then
+    bool follows_text_ = false;  // a line without an operation has followed the latest operation
     int last_reprint_ = 0;
     bool has_operations_ = false;
     bool has_logger_ = false;  // true in a log, false in history.txt

@@ -1,4 +1,4 @@
-// Flattens a map, and compares paths from their ends.
+// Flattens a nested record, and matches the paths of its fields against names from the end.
 #include "kv/linearizability/readers/records/field_finder.hpp"
 
 #include <fmt/format.h>
@@ -93,7 +93,8 @@ const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
         const Field* rival = nullptr;
         for (const Field& each : fields_) {
             const std::string_view name = each.name->text;
-            if (name.empty() || (name.back() | ' ') != (path.back() | ' ')) continue;  // for speed
+            // A quick test of the last letters, ignoring case.
+            if (name.empty() || (name.back() | ' ') != (path.back() | ' ')) continue;
             if (!has_path(each, path) || !is_eligible(each)) continue;
             if (best == nullptr || distance(each) < distance(*best))
                 best = &each;

@@ -44,7 +44,7 @@ class FieldFinder {
         const Datum* value;
         std::size_t parent;     // 1 + the index of the enclosing field; 0 at the top
         bool is_taken = false;  // true if a reader has used it
-        bool is_open = false;   // true if a reader has used a field in it
+        bool is_open = false;   // true if a reader has used a field nested in this one
     };
 
     explicit FieldFinder(const Renamings& renamings) : renamings_(renamings) {}
@@ -60,7 +60,7 @@ class FieldFinder {
     void make_home(const Field& field) { home_ = field.parent; }
 
     const std::vector<Field>& fields() const { return fields_; }
-    // Appends the names and values of the unused fields in turn.
+    // Appends the name, and then the value, of each field that no reader has used.
     void add_unused(std::vector<Datum>& unused) const;
     // Returns an error's text if two different fields have fitted a name equally well, or else "".
     const std::string& ambiguity() const { return ambiguity_; }

@@ -42,7 +42,8 @@ Problem RecordReader::take(const Datum& map) {
     LoggedEvent event;
     event.line = map.line;
     event.column = map.column;
-    // Any history may have an "input", so that alone doesn't show Porcupine's conventions.
+    // Any history may have a field "input", so that alone doesn't show that it comes from
+    // Porcupine.
     const bool has_client_id = map.field("ClientId") != nullptr;
     if (log.style.empty() && (has_client_id ? map.field("Input") : map.find("Input")) != nullptr)
         log.style = "porcupine-json";
@@ -243,7 +244,8 @@ Problem RecordReader::take_time(const Datum* time, LoggedEvent& event) {
                                                  "numbers, or all like 2026-03-01T10:00:00.25Z",
                                                  to_text(*time)));
     dialect_.has_dates = is_date;
-    event.time_text = name_in(*time, builder_);  // nobody knows the unit of a number
+    // Messages quote the time as written, because a number has no known unit.
+    event.time_text = name_in(*time, builder_);
     return std::nullopt;
 }
 

@@ -26,7 +26,7 @@ std::optional<ExactTime> exact_time(const Datum& datum) {
         whole == INT64_MIN)
         return std::nullopt;
     if (!text.starts_with('-') || rest.empty()) return ExactTime{whole, rest};
-    // -1.25 is -2 and 0.75.
+    // Make the fraction of a negative time positive: -1.25 becomes -2 + 0.75.
     for (char& digit : rest) digit = static_cast<char>('0' + '9' - digit);
     ++rest.back();
     return ExactTime{whole - 1, rest};
