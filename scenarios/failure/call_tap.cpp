@@ -70,8 +70,8 @@ CallTap::CallTap(RunOptions& options, Listener listener)
 }
 
 void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
-    // Skips the calls of a run without a trace, as an audited scenario makes first. In a traced
-    // run, an event precedes each call.
+    // Skips calls made before any event. They belong to an untraced trial run, which run() makes
+    // first if `raft audit` is on.
     if (last_ == 0) return;
     listener_({kind, node, last_, activity().now, in_terms_of(traits_, std::move(text)),
                std::move(words)});

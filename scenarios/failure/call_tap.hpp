@@ -16,9 +16,9 @@ namespace whitewater::scenarios {
 struct CallPart {
     enum class Kind : std::uint8_t {
         call,
-        change,   // of the server's disk or state
-        message,  // that it sends
-        remark,   // a line of its log
+        change,   // a change of the server's disk or state
+        message,  // a message that the server sends
+        remark,   // a line that the server logs
     };
 
     Kind kind{};

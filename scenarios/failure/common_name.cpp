@@ -12,7 +12,7 @@ namespace {
 // The names of failures. If two rows list the same finding, the first one is its default name, and
 // common_name() chooses the other for special cases, such as a stale read.
 constexpr CommonName common_name_rows[] = {
-    // Harm
+    // Harm: a guarantee is broken
     {"lost write", "durability", "a write was acknowledged to a client, and is gone"},
     {"wrong answer", "linearizability.no_order",
      "a client got an answer that no order of the operations explains"},
@@ -48,7 +48,7 @@ constexpr CommonName common_name_rows[] = {
     {"broken promise", "failure", "the library did something that its own interface rules out"},
     {"hang", "hang", "a call into the code under test didn't return"},
     {"broken store", "storage", "a server's own storage code broke a promise, or stopped working"},
-    // Hazards
+    // Hazards: a Raft rule is broken, which can lead to harm
     {"unsaved vote", "persisted_before_sent.vote", "a server sent a vote that wasn't on its disk"},
     {"false acknowledgement", "persisted_before_sent.other_entries",
      "a follower confirmed the leader's entries, but has other ones"},
@@ -114,7 +114,7 @@ std::string common_name(const Finding& finding) {
     if (check == "durability" && raft::tells_of_logged_read(finding.sentence)) return "lost commit";
     const CommonName* row = common_name_for(finding.id);
     if (row == nullptr) row = common_name_for(check);
-    // The only voter may lead one term twice. That is advice, and must not sound like the harm.
+    // The only voter may lead one term twice. That is harmless, so don't name it like two leaders.
     const std::optional<raft::Check> known = raft::check_named(check);
     const bool is_lighter = known && finding.gravity > check_row(*known).gravity;
     if (row != nullptr && !is_lighter) return std::string(row->name);

@@ -109,7 +109,8 @@ class ReportText {
         return loss.ends_with('.') ? loss : loss + ".";
     }
 
-    // Returns the rest of the findings and the whole decision, folded away.
+    // Returns a collapsed section with the rest of the findings, and the Raft's wrong decision in
+    // full.
     std::string details() const {
         std::string text;
         for (const Finding* each : leading_) {

@@ -12,12 +12,14 @@ namespace whitewater::scenarios {
 struct ReportContext {
     std::string scenario_file;  // the file that `command` runs; empty: it takes the folder
     std::string scenario_text;
-    std::string command{};    // the command line that repeats the failure
-    bool has_paths = false;   // the command names files of the Raft, so its directory matters
-    bool is_shrunk = true;    // false: this is the run as it was found
-    std::string cutoff{};     // says why the shrinking is incomplete; may be empty
-    std::string harm_note{};  // says that a search found no harm; may be empty
-    std::string harm_id{};    // of the harm that a search found in this run; may be empty
+    std::string command{};   // the command line that repeats the failure
+    bool has_paths = false;  // the command names files of the Raft, so its directory matters
+    bool is_shrunk = true;   // false: this is the run as it was found
+    std::string cutoff{};    // says why the shrinking is incomplete; may be empty
+    // A sentence saying that no run was found in which the broken rule does damage, or "".
+    std::string harm_note{};
+    // The ID of the damage that a broken rule led to in this run; may be empty.
+    std::string harm_id{};
     // If not empty, the folder is that of this broken rule, and the run is the one in its harm/.
     std::string rule_id{};
     std::vector<std::string> found_files{};  // the folders that exist, such as "files/n1"

@@ -10,7 +10,7 @@
 namespace whitewater::scenarios {
 
 // The version of the files in the folders of campaigns and failures. Their field "format" names it.
-// Version 1 has no IDs, exemptions, or times, and is still read.
+// Version 1 has no IDs, times, or lists of what went unchecked, and is still read.
 inline constexpr std::uint64_t folder_format_version = 2;
 
 // The ID of a failure that a test's own property found.
@@ -27,8 +27,9 @@ inline constexpr const char* plain = "plain.scenario";
 inline constexpr const char* shrunk = "shrunk.scenario";
 inline constexpr const char* shrunk_trace = "shrunk.trace";  // older folders lack it
 inline constexpr const char* harm_note = "harm.txt";  // one line: what a broken rule leads to
-inline constexpr const char* harm = "harm";  // a subfolder with the run that shows this harm
-// Where a base version first acted otherwise.
+// A subfolder with a run in which a broken rule does damage.
+inline constexpr const char* harm = "harm";
+// The first call in which the Raft acted differently from the version that it is compared with.
 inline constexpr const char* difference = "difference.txt";
 inline constexpr const char* report = "REPORT.md";
 inline constexpr const char* calls = "calls.txt";

@@ -87,8 +87,8 @@ void remove_earlier_failure(const FailureFolder& folder) {
         std::filesystem::remove(inner.path(), may_be_missing);
 }
 
-// Loads difference.txt into the run if the run has no first difference itself. `whitewater shrink`
-// has no base version to compare with, so its report reuses what `whitewater test` saved.
+// Loads difference.txt into the run if it has no first difference itself. `whitewater shrink` has
+// no second version of the Raft to compare with, so it reuses what `whitewater test` saved.
 void recall_difference(const FailureFolder& folder, RecordedRun& run) {
     if (!run.first_difference.empty() || !folder.has(failure_files::difference)) return;
     run.first_difference =
@@ -117,12 +117,12 @@ bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenari
     const FailureFolder place(
         folder.has(".") ? path : path.parent_path() / ("." + path.filename().string() + ".new"));
     std::error_code problem;
-    fs::create_directories(place.path(), problem);  // write() reports it
+    fs::create_directories(place.path(), problem);  // if this fails, write() reports it
     if (!write(place.file(failure_files::scenario), scenario)) return false;
     remove_earlier_failure(place);
     if (!write(place.file(failure_files::verdict), verdict)) return false;
     fs::rename(place.path(), path, problem);
-    // A failing write() reports the reason.
+    // If the rename failed, write to the final folder, so that write() reports the reason.
     return !problem || write(folder.file(failure_files::verdict), verdict);
 }
 

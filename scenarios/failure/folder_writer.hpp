@@ -36,8 +36,8 @@ class FolderWriter {
     virtual ~FolderWriter() = default;
 
     // Creates the folder for a run that failed, and removes the files of an earlier failure there.
-    // `symptom` is the ID with which the failure began, if the judge has been asked. Returns false
-    // if something could not be written.
+    // `symptom` is the finding ID with which the failure began, if that is known. Returns false if
+    // something could not be written.
     bool save(const FailureFolder& folder, const Scenario& scenario, const RunResult& result,
               const std::string& symptom = "");
     // Like save(), but writes only the files that other commands need to repeat the run. It doesn't
@@ -69,7 +69,7 @@ class FolderWriter {
     // Runs the scenario, and fills in the trace and the calls. Returns the trace in binary form,
     // which is empty if the first event ended the process.
     virtual Bytes record(RecordedRun& run) = 0;
-    // Runs the scenario once more, with the options of FoundFiles::watching().
+    // Runs the scenario once more, so that `files` can copy what each server finds at a restart.
     virtual void repeat(const Scenario& /*scenario*/, FoundFiles& /*files*/) {}
     // Returns the page that replays a run; empty if this program has none.
     virtual std::string page_of(const Bytes& /*trace*/, const RecordedRun& /*run*/,

@@ -60,7 +60,7 @@ bool tells_actions(const RecordedRun& run) {
 std::set<sim::Seq> faults_of_elect(const sim::Trace& trace) {
     using enum sim::Kind;
     std::set<sim::Seq> elect_faults;
-    std::set<std::uint64_t> faults;  // their ordinals
+    std::set<std::uint64_t> faults;  // the numbers of the faults that `elect` injected
     for (const sim::Record& event : trace.records) {
         if (event.kind == fault_on && event.cause != 0 &&
             kv::step_kind(trace.records[event.cause - 1]) == kv::StepKind::elect)

@@ -20,7 +20,8 @@ struct RecordedRun {
     sim::Trace trace{};  // if the run ended its process, this ends before the last call
     std::vector<CallPart> calls{};
     kv::Explanation explanation{};
-    std::string first_difference{};  // the first call that a base version answers differently
+    // The first call that another version of the Raft answers differently.
+    std::string first_difference{};
 };
 
 // Returns the index in `run.calls` of the call in which the event happened. If it happened at no

@@ -9,7 +9,7 @@
 
 namespace whitewater::scenarios {
 
-// In both functions, `guest` is null for our own Raft, which has no options.
+// Returns the default of each option. `guest` is null for our own Raft, which has no options.
 inline OptionValues defaults_of(const GuestRaft* guest) {
     OptionValues defaults;
     if (guest == nullptr) return defaults;

@@ -38,7 +38,7 @@ enum class Feature {
     catch_up,
     refusals,
     own_raft,
-    threads,  // that yield and stall; the only one that our own Raft lacks
+    threads,  // threads that yield and stall; the only feature that our own Raft lacks
     follower_reads,
     sessions,
     visible_log,

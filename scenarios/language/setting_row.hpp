@@ -103,17 +103,17 @@ struct SettingRow {
         std::uint64_t one_in = 0;   // 0: never, or by the code in swarm/random_setup.cpp
         std::string_view values{};  // as a scenario writes them: "1 1 2 5"
         Among among = Among::all;
-        std::string_view key{};  // of the random draw, if that isn't the setting's last word
+        std::string_view key{};  // names the random draw; empty: the setting's last word does
     };
 
-    // The feature that a guest (another Raft) needs to obey the setting. See feature_for().
+    // The feature that a guest (another Raft) needs to obey the setting.
     struct Guests {
         std::optional<Feature> need{};
         std::optional<Feature> if_off{};  // replaces `need` for the value "off"
         bool only_tunes = false;  // only affects speed; a step that relies on it must say so
     };
     enum class Shrinker { resets_it, keeps_it };
-    // How the other tools treat the setting.
+    // How the swarm, guests, and the shrinker treat the setting.
     struct Uses {
         Draw swarm{};
         Guests guests{};

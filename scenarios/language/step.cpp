@@ -1,4 +1,4 @@
-// Copies, moves, and compares actions. step.hpp says why this is compiled only here.
+// Copies, moves, and compares the actions of steps, so that this code is compiled only once.
 #include "scenarios/language/step.hpp"
 
 namespace whitewater::scenarios {

@@ -1,4 +1,4 @@
-// Lists and prints exemptions.
+// Lists and prints exemptions: the checks, findings, and demands that didn't count in a run.
 #include "scenarios/runner/exemption.hpp"
 
 #include <fmt/format.h>

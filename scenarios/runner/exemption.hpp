@@ -15,17 +15,17 @@ struct Exemption {
     std::string what;      // a check, a finding's ID, or a part of a demand: "the recovery of n3"
     std::string reason;    // for people; it may follow the word "because"
     std::string remedy{};  // what a guest can report to be checked, in the words of whitewater.h
-    std::string under{};   // the ID of the exemption that led to this one, if any
+    std::string under{};   // the ID of another entry of the list that led to this one, if any
     friend bool operator==(const Exemption&, const Exemption&) = default;
 };
 
-// These add one exemption for each check that lacked evidence, or for each known finding that was
-// ignored. They leave out what the list already has.
+// These add an entry to `list` for each check that was skipped for lack of evidence, or for each
+// known finding that was ignored. They leave out what the list already has.
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list);
 void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list);
 
-// These add an exemption that results from the known finding `word`: for a finding that follows
-// from it, or for the part of the run that it cut off.
+// These note what didn't count because of the known finding `word`: a finding that follows from it,
+// or the part of the run that it cut off.
 void exempt_consequence(const std::string& id, const std::string& word,
                         std::vector<Exemption>& list);
 void exempt_rest_of_run(const std::string& word, std::vector<Exemption>& list);

@@ -51,7 +51,7 @@ Finding finding_of(const linearizability::Violation& violation,
 // against the Raft, such as that of a vacuous run.
 std::string_view gravity_of(const Finding& finding);
 
-// Gives the trace its findings and the line of its verdict. REQUIRES: they are ranked.
+// Gives the trace its findings and the line of its verdict. REQUIRES: the worst finding is first.
 void set_findings(sim::Trace& trace, const std::vector<Finding>& findings);
 
 // Returns the findings in the trace's header, except those with an unknown verdict.

@@ -10,8 +10,8 @@
 
 namespace whitewater::scenarios {
 
-// A declared feature that never worked makes a search vacuous once it has had enough chances: when
-// the RunFigures::fairness of the runs that requested it adds up to this.
+// A search fails as vacuous if a declared feature never worked, although the runs that requested it
+// add up to this weight. A run weighs 5 without faults, 1 with random ones, and 0 with chosen ones.
 inline constexpr std::uint64_t enough_fairness = 10;
 
 // Returns a result with a vacuous finding for each reason why the runs prove too little: a known
@@ -22,7 +22,7 @@ RunResult judge_substance(const Tally& tally, const std::set<std::string>& known
 // Returns a line such as "checked 27 of 29", with the other checks and with the features that never
 // worked but can't be judged. Returns an empty string if no run says what it has checked.
 std::string coverage_line(const Tally& tally);
-// Returns that line, and one for each kind of advice.
+// Returns a line such as "checked 27 of 29", and one for each kind of advice.
 std::string coverage_and_advice(const Tally& tally,
                                 const std::function<std::string(RunId)>& name_of);
 

@@ -1,4 +1,4 @@
-// Adds runs to their groups, and turns failures that don't count into exemptions.
+// Adds runs to their groups, and lets runs pass whose failures don't count.
 #include "scenarios/runner/tally.hpp"
 
 #include <fmt/format.h>

@@ -1,5 +1,5 @@
-// Counts the results of many runs, and groups their failures and exemptions by ID. The order of the
-// results doesn't matter, and the memory doesn't grow with their number.
+// Counts the results of many runs, and groups their failures and exemptions (what didn't count) by
+// ID. The order of the results doesn't matter, and the memory doesn't grow with their number.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +17,11 @@ namespace whitewater::scenarios {
 // One of many runs. Runs are ordered by their seeds.
 struct RunId {
     std::uint64_t seed = 0;
-    std::size_t scenario = 0;  // an index, if there are several
+    std::size_t scenario = 0;  // the scenario's index, if there are several
     friend auto operator<=>(const RunId&, const RunId&) = default;
 };
 
-// The runs that have a finding or an exemption with the same ID.
+// The runs that share the ID of a finding, or of a note about something that didn't count.
 template <class Example>
 struct Group {
     Example example{};  // from the first run
@@ -33,7 +33,8 @@ struct Tally {
     // The runs that asked for a feature.
     struct Demand {
         std::uint64_t runs = 0;
-        std::uint64_t fairness = 0;  // the sum of RunFigures::fairness
+        // The runs' total weight as evidence: 5 for each without faults, else 1 or 0.
+        std::uint64_t fairness = 0;
     };
 
     std::uint64_t runs = 0;
@@ -43,13 +44,14 @@ struct Tally {
     std::uint64_t passed = 0;        // runs that passed and were not vacuous
     std::map<std::string, Group<Finding>> failures;  // each run counts with its first finding
     std::map<std::string, Group<Exemption>> exemptions;
-    std::vector<std::string> warnings;  // that every run had
+    std::vector<std::string> warnings;  // those that every run had, and an adapter's from any run
     Group<Finding> worst;               // the failure that outranks the others
     std::map<std::string, Group<Finding>> advice;
-    // The exemptions that result from another one, by the ID of that one and then by their own.
+    // The findings and parts of runs that didn't count because of a known finding. The keys are the
+    // ID of the note about that finding, and then their own ID.
     std::map<std::string, std::map<std::string, Group<Exemption>>> consequences;
 
-    // These add up the figures of the runs.
+    // The statistics of all runs together.
     std::uint64_t operations = 0;
     std::uint64_t answered = 0;
     std::optional<raft::CheckSet> checked;
@@ -61,20 +63,20 @@ struct Tally {
     bool add(const RunResult& result, std::size_t scenario = 0);
 };
 
-// Returns a line for each ID: how many runs had that exemption, and why the first one did. IDs
-// with the same runs and the same reason share a line. What a known finding led to is under it.
+// Returns a line for each kind of thing that didn't count: in how many runs, and why in the first.
+// Kinds with the same runs and reason share a line. A known finding's consequences are under it.
 std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of);
 
-// The IDs of exemptions that are added when many runs are judged together, and never by a run
-// itself.
+// The IDs of three reasons why a run doesn't count as failed: its violation was expected, it tested
+// nothing, or its scenario doesn't fit the Raft. Only a summary of many runs adds them.
 inline constexpr const char* expected_violation = "must.expected";
 inline constexpr const char* vacuous_run = "vacuous.run";
 inline constexpr const char* not_applicable = "not_applicable.scenario";
 
-// Lets a run pass that shows what the scenario's `must violate` expects or allows, and gives it an
-// exemption for that. Changes nothing if there is no such line.
+// Lets a run pass that shows what the scenario's `must violate` expects or allows, and notes that
+// in the result. Changes nothing if there is no such line.
 void excuse_expected(const Scenario& scenario, RunResult& result);
-// Lets a vacuous run pass with an exemption, because other runs of a search may test something.
+// Lets a run that tested nothing pass with a note, because other runs of a search may test more.
 void excuse_vacuous(RunResult& result);
 
 }  // namespace whitewater::scenarios

@@ -62,7 +62,7 @@ class TestFolderWriter final : public scenarios::FolderWriter {
         const scenarios::CallTap tap(
             options, [&run](const scenarios::CallPart& part) { run.calls.push_back(part); });
         run_here(run.scenario, options);
-        set_findings(run.trace, run.result.findings);  // also that of a property
+        set_findings(run.trace, run.result.findings);  // includes a failed test property
         run.trace.version = WHITEWATER_VERSION;
         return to_binary(run.trace);
     }
@@ -124,7 +124,7 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     const std::string text = writer.text_of(shrunk);
     found.result.raft = finder.raft;
     const scenarios::FailureFolder saved(folder);
-    // Scripts for older versions look for the two files beside the folder.
+    // Also write FOLDER.scenario and FOLDER.trace, which scripts for older versions look for.
     const bool is_saved =
         writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk) &&
         writer.write(folder + ".scenario", text) &&

@@ -76,7 +76,7 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
 void TestProject::apply_settings(scenarios::Swarm& swarm) const {
     scenarios::Scenario base = scenarios::parse("wait 1s", "").value();
     base.setup.options = options_;
-    override_setup(base, settings_, &swarm.fixed);  // read() has checked them
+    override_setup(base, settings_, &swarm.fixed);  // can't fail: read() checked them
     swarm.base.setup = base.setup;
 }
 

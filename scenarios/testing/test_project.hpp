@@ -24,7 +24,7 @@ class TestProject {
     void apply_settings(scenarios::Swarm& swarm) const;
 
     // Marks the run as ended by a known failure if each of its failures has a known cause.
-    // Otherwise, returns the IDs to excuse so that the new failure sets the verdict. A single run
+    // Otherwise, returns the IDs to ignore so that the new failure sets the verdict. A single run
     // can't show that a cause has become more frequent, so only `whitewater test` finds that.
     std::set<std::string> excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result);
     // Runs the kept failures that should be fixed. Returns the project's mistakes and the findings

@@ -1,4 +1,4 @@
-// Compares a run with a cause, and writes and reads a cause.
+// Compares a failed run with a cause (what the runs of one bug share), and saves a cause as JSON.
 #include "scenarios/failure/cause/cause.hpp"
 
 #include "scenarios/failure/files.hpp"

@@ -16,8 +16,9 @@ namespace whitewater::scenarios {
 
 struct Cause {
     std::set<std::string> symptoms{};  // IDs of first findings; only version 0.3 wrote several
-    Ingredients needs{};               // shared by all its failed runs, including the shrunk one
-    Rate rate{};                       // how often it occurred in the search that found it
+    // Features and conditions that all its failed runs have, including the shrunk one.
+    Ingredients needs{};
+    Rate rate{};  // how often it occurred in the search that found it
     friend bool operator==(const Cause&, const Cause&) = default;
 };
 
@@ -26,11 +27,12 @@ struct Cause {
 // from a leader, and two from a server that had just stepped down.
 Ingredients lacking(const FailurePattern& run, const Cause& cause);
 
-// Returns true if the failure has the symptom of the cause, and lacks nothing.
+// Returns true if the run began to fail with one of the cause's finding IDs, and has all the
+// features and options that the cause needs.
 bool has_cause(const FailurePattern& run, const Cause& cause);
 
-// Returns the cause that one shrunk run suggests: its symptom, and its ingredients except for
-// options that have their default.
+// Returns the cause that one shrunk run suggests: the ID of its earliest finding, and its features,
+// circumstances, and non-default options.
 Cause cause_of(const FailurePattern& shrunk);
 
 // The file with the cause in a failure's folder.

@@ -1,5 +1,5 @@
-// A sink that keeps only the events from which a run's ingredients are read (see ingredients.hpp).
-// That costs far less than a whole trace.
+// A sink that keeps only the events that show what a run went through, such as a snapshot. That
+// costs far less than a whole trace.
 #pragma once
 
 #include "kv/trace_schema.hpp"

@@ -12,12 +12,12 @@
 
 namespace whitewater::scenarios {
 
-// One failure of a run. A run may have several; see separation.hpp.
+// One failure of a run: a finding and those that follow from it. A run may have several.
 struct FailedRun {
     RunId run{};
     Finding finding{};  // the worst finding of this failure
     FailurePattern pattern{};
-    // The IDs that --known must excuse before `finding` sets the run's verdict.
+    // The finding IDs that must be passed to --known before `finding` sets the run's verdict.
     std::set<std::string> behind{};
     bool is_drawn = true;     // the swarm generated the whole scenario
     bool is_kept = false;     // a project's folder already has an example of it

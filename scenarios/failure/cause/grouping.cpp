@@ -1,4 +1,4 @@
-// Splits the runs of one symptom by the features that their shrunk examples need.
+// Splits runs with the same earliest finding by the features that their shrunk examples need.
 #include "scenarios/failure/cause/grouping.hpp"
 
 #include <algorithm>
@@ -22,9 +22,10 @@ bool has_ingredient(const FailedRun* run, const std::string& name) {
     return run->pattern.ingredients.contains(name);
 }
 
-// Returns the ingredients that can tell two causes of the symptom apart: features and options. If
-// the symptom is a broken rule, options don't count, because they are only different ways to reach
-// one bug. hashicorp/raft saves half of a vote after a crash, and also with `store-errors on`.
+// Returns those of `all` that can tell two bugs with the finding ID `symptom` apart: features and
+// options. For a broken Raft rule, options don't count, because they are only different ways to
+// reach one bug. hashicorp/raft saves half of a vote after a crash, and also with `store-errors
+// on`.
 Ingredients separating_ingredients(Ingredients all, const std::string& symptom) {
     std::erase_if(all, [is_rule = is_broken_rule(symptom)](const std::string& name) {
         const IngredientKind kind = kind_of_ingredient(name);
@@ -33,8 +34,8 @@ Ingredients separating_ingredients(Ingredients all, const std::string& symptom) 
     return all;
 }
 
-// Returns the separating ingredient of the group's shrunk example that most of `runs` have, or ""
-// if the example has none.
+// Returns the feature or option of the group's shrunk example that is most common among `runs`, or
+// "" if the example has none.
 std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
     std::string core;
     std::ptrdiff_t most = 0;
@@ -50,7 +51,8 @@ std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
     return core;
 }
 
-// Sets the group's cause to the symptom and the ingredients that all its runs share.
+// Sets the group's cause to what all its runs share: the earliest finding's ID, and features,
+// options, and circumstances.
 void describe(CauseGroup& group) {
     Cause& cause =
         group.cause = {{group.example->pattern.symptom}, group.example->pattern.ingredients};
@@ -69,7 +71,7 @@ void describe(CauseGroup& group) {
         });
 }
 
-// Divides runs into one group for each cause. REQUIRES: the runs have the same symptom.
+// Divides runs into one group for each cause. REQUIRES: their earliest findings have the same ID.
 std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shrink) {
     const std::string& symptom = runs.front()->pattern.symptom;
     // If one run breaks the rule without any optional feature, the bug needs none. Then all runs

@@ -1,4 +1,4 @@
-// The table of ingredients, and those that a setup has.
+// Lists the ingredients of failures (features, options, and circumstances), and finds a setup's.
 #include "scenarios/failure/cause/ingredients.hpp"
 
 #include <fmt/format.h>
@@ -14,16 +14,17 @@ namespace {
 
 constexpr std::string_view chosen_prefix = "option ";
 constexpr std::string_view default_prefix = "default ";
-constexpr std::string_view operation_prefix = "do ";  // as in its step
+constexpr std::string_view operation_prefix = "do ";  // as in the step "do compact"
 
 struct IngredientRow {
     std::string_view name;
     IngredientKind kind;
     std::string_view words;
-    std::string_view implied_by{};  // a report omits this row if the run also has that ingredient
+    // A report omits this row if the run also has the row of this name.
+    std::string_view implied_by{};
 };
 
-// The known ingredients, with those that tell a reader most at the top.
+// The features and circumstances that a failed run can have, the most informative first.
 constexpr auto ingredient_rows = [] {
     using enum IngredientKind;
     return std::to_array<IngredientRow>({
@@ -105,7 +106,7 @@ std::string ingredient_words(std::string_view name) {
 }
 
 std::vector<std::string> telling_words(const Ingredients& ingredients) {
-    constexpr std::size_t enough = 3;  // then further circumstances are left out
+    constexpr std::size_t enough = 3;  // no circumstance is added once there are this many phrases
     std::vector<std::string> words;
     for (const std::string& name : ingredients)
         if (name.starts_with(chosen_prefix) || name.starts_with(operation_prefix))

@@ -19,16 +19,16 @@ namespace whitewater::scenarios {
 // its meaning.
 using Ingredients = std::set<std::string>;
 
-// Returns the ingredients that occur in the trace up to the finding `first`.
+// Returns what the run went through up to the finding `first`, such as "snapshot".
 Ingredients ingredients_of(const sim::Trace& trace, const Finding& first);
-// Returns the ingredients that follow from the settings, such as leases and options. If `guest` is
-// null, the adapter's defaults are unknown, so it lists only the options that the setup names.
+// Returns the names of the notable settings, such as leases and options. If `guest` is null, the
+// adapter's defaults are unknown, so it lists only the options that the setup names.
 Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest);
 
 enum class IngredientKind : std::uint8_t {
     feature,         // a part of Raft with code of its own, which most runs never reach
     option,          // a setting or option with another value than its default
-    default_option,  // one with its default; shrinking can't tell whether that matters
+    default_option,  // an option with its default; shrinking can't tell whether that matters
     circumstance,    // anything else; many runs have it by chance
 };
 IngredientKind kind_of_ingredient(std::string_view name);

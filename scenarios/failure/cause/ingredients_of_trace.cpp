@@ -1,4 +1,4 @@
-// Reads a trace up to a finding, and notes each ingredient that it meets.
+// Reads a trace up to a finding, and notes what the run went through, such as a snapshot.
 #include <algorithm>
 #include <map>
 #include <utility>

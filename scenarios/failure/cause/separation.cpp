@@ -1,4 +1,4 @@
-// Repeats a failed run with one more of its findings excused each time, until none is left.
+// Repeats a failed run, each time with one more finding ignored as known, until none is left.
 #include "scenarios/failure/cause/separation.hpp"
 
 #include <algorithm>
@@ -15,9 +15,9 @@ bool has_id(const RunResult& result, const std::string& id) {
                        [&id](const Finding& each) { return each.id == id; });
 }
 
-// Returns true if repeating the run could reveal more. `rest` is its result with the latest symptom
-// excused. If no finding is left, only Reach::whole_run looks further. If the excused finding ended
-// the run, a repetition would end there, too.
+// Returns true if repeating the run could reveal more. `rest` is its result with one more finding
+// ignored as known. If no finding is left, only Reach::whole_run looks further. If the ignored
+// finding ended the run, a repetition would end there, too.
 bool is_worth_repeating(const RunResult& rest, Reach reach) {
     return rest.findings.empty() ? reach == Reach::whole_run : !was_ended_by_known(rest);
 }
@@ -48,7 +48,7 @@ ObservedRun repeated(const Repetition& repeat, const std::set<std::string>& know
     return run;
 }
 
-// Notes under each failure what the judge has excused as its consequence.
+// Adds to each failure the IDs of the findings that were ignored because they follow from it.
 void add_consequences(const RunResult& result, std::vector<FailedRun>& failures) {
     for (FailedRun& failure : failures)
         for (const ExcusedFinding& each : result.excused)
@@ -56,8 +56,8 @@ void add_consequences(const RunResult& result, std::vector<FailedRun>& failures)
                 failure.pattern.later.insert(each.finding.id);
 }
 
-// Returns the worst finding of a failure: its symptom or one of its consequences. `before` is the
-// run with the failure, and `after` is the same run with the symptom excused.
+// Returns the worst finding of a failure: its earliest one, or a consequence. `before` is the run
+// with the failure, and `after` is the same run with that earliest finding ignored as known.
 const Finding& worst_of(const FailurePattern& pattern, const RunResult& before,
                         const RunResult& after) {
     return *std::find_if(before.findings.begin(), before.findings.end(), [&](const Finding& each) {
@@ -66,8 +66,8 @@ const Finding& worst_of(const FailurePattern& pattern, const RunResult& before,
     });
 }
 
-// Adds a failure for each finding of the original run that no failure covers yet. A repetition can
-// lose a finding without excusing it, for example if the Raft keeps state between runs.
+// Adds a failure for each finding of the original run that no failure covers yet. A finding can
+// simply vanish in a repetition, for example if the Raft keeps state between runs.
 void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
     std::set<std::string> listed;
     for (const FailedRun& each : failures) listed.merge(ids_of(each));
@@ -87,7 +87,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
     std::uint64_t events = UINT64_MAX;
     for (ObservedRun now = run; !now.result.findings.empty() && !is_inconclusive(now.result);) {
         const std::string symptom = symptom_in(now.result);
-        // If the run is only vacuous once its failures are excused, that is no further failure.
+        // If the run tests nothing once its failures are ignored, that is no further failure.
         if (!known.empty() && now.result.verdict == Verdict::vacuous) break;
         const auto was_there = [&run](const Finding& each) { return has_id(run.result, each.id); };
         if (reach == Reach::as_run &&
@@ -97,7 +97,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
         if (was_interrupted(now.result) || !known.insert(symptom).second) break;
 
         events = std::min(events, events_to_repeat(now.result, reach));
-        // This excuses only the symptom itself. It takes a repetition to identify its consequences.
+        // This ignores only that one finding. It takes a repetition to identify its consequences.
         ObservedRun next = now;
         ignore_known(next.result, {symptom});
         if (repeat && is_worth_repeating(next.result, reach))
@@ -113,7 +113,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
         now = std::move(next);
     }
     if (!failures.empty()) add_unexplained(run, failures);
-    // The run's worst finding sets the verdict even if nothing is excused.
+    // The run's worst finding sets the verdict without any --known, so nothing hides it.
     for (FailedRun& each : failures)
         if (each.finding.id == run.result.findings.front().id) each.behind.clear();
     return failures;

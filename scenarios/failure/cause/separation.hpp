@@ -1,4 +1,4 @@
-// Divides the findings of a run into separate failures, and lets only the judge decide.
+// Divides the findings of a run into separate failures, by the same rules as --known.
 //
 // Does the stale read at 86 s follow from the unsaved vote at 4 s? To find out, this repeats the
 // run with that vote as a known finding. What the judge then excuses belongs to the vote. What

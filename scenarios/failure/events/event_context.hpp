@@ -11,7 +11,8 @@
 
 namespace whitewater::scenarios {
 
-// It keeps no reference to a record, because the page reads a trace part by part.
+// The requests, writes, and entries that later events refer to. It keeps no reference to a record,
+// because the trace viewer reads a trace part by part.
 class EventContext {
   public:
     struct Request {
@@ -28,8 +29,8 @@ class EventContext {
     // Follows the records that `trace` holds. REQUIRES: they continue those of the last call.
     void follow(const sim::Trace& trace);
 
-    // These return the request of an operation, and the subject of an event, or null if the trace
-    // lacks it.
+    // These return the request of an operation, and the write or entry that an event is about, or
+    // null if the trace lacks it.
     const Request* request_of(OperationId operation) const;
     const Subject* subject_of(sim::Seq seq) const;
     // Returns the client operation in the entry, or OperationId{} if it has none.

@@ -9,7 +9,7 @@ namespace whitewater::scenarios {
 // Decides at which level of detail events of a kind are shown.
 enum class Importance : std::uint8_t {
     milestone,        // shown at every level
-    standard,         // at the standard level
+    standard,         // shown at the standard level of detail
     unless_repeated,  // at the standard level, unless it repeats a message, as heartbeats do
     with_peer,        // at the standard level, if it names a peer; a cleared vote names none
     minor,            // only among all events, because other events imply it

@@ -29,7 +29,7 @@ struct RunPrefix {
 std::optional<RunPrefix> prefix_up_to(const Scenario& scenario, const sim::Trace& trace,
                                       const Finding& finding);
 
-// Returns the past with random further steps, which aim at what the finding has put at risk.
+// Returns the steps of `past` and random further ones, which aim at what its finding put at risk.
 Scenario continuation_of(const RunPrefix& past, const Draws& draws,
                          const std::set<Feature>& missing);
 

@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::uint64_t runs_per_round = 32;
 constexpr std::uint64_t continuations_per_lead = 16;
-// After harm that no client has seen, the search goes on for this many runs.
+// After damage that no client has seen, the search tries this many more runs for a clearer case.
 constexpr std::uint64_t runs_for_clearer_harm = 600;
 // The limit of events for each run of the search, because a diverged Raft may flood the network.
 constexpr std::uint64_t most_events_per_run = 100'000;
@@ -48,7 +48,8 @@ bool has_other_cause(const Finding& harm, const RunResult& result) {
     });
 }
 
-// Returns the clearest harm that follows from the known finding `word`, or null.
+// Returns the most convincing damage, such as a lost write, that follows from the broken rule which
+// `word` names. Returns null if there is none.
 const Finding* harm_in(const RunResult& result, const std::string& word) {
     // A server that returns without its disk can harm any Raft.
     if (has_forgetful_start(result)) return nullptr;
@@ -81,7 +82,8 @@ class HarmSearch {
     HarmSearch(const HarmQuestion& question, Executor& executor)
         : question_(question), executor_(executor), last_run_(question.most_runs) {
         for (Scenario& scenario : question_.failing) {
-            scenario.setup.raft.audit = false;  // it would end each run before the harm
+            // This self-check of our Raft would end each run too early.
+            scenario.setup.raft.audit = false;
             scenario.setup.must.reset();
         }
         // Don't use optional features that the failing scenario lacks. The broken rule doesn't need
@@ -135,7 +137,7 @@ class HarmSearch {
         try_all(std::move(others), {});
     }
 
-    // Returns a failing scenario with another seed, or a new opponent's game with similar settings.
+    // Returns a failing scenario with another seed, or new scripted faults with similar settings.
     Scenario other_run(const Draws& draws) const {
         const std::uint64_t seed = draws["seed"].between(1, 1'000'000'000);
         Scenario other = question_.failing[draws.index_below(question_.failing.size())];
@@ -163,8 +165,8 @@ class HarmSearch {
         return game_of_opponent(draws, setup, question_.missing);
     }
 
-    // Runs the scenarios, and notes their harm. Each rule that breaks after `since` becomes a new
-    // lead.
+    // Runs the scenarios, and notes any damage. Each rule that breaks after `since` becomes a new
+    // point to continue from.
     void try_all(std::vector<Scenario> scenarios, Time since) {
         std::erase_if(scenarios, [&](const auto& each) { return !executor_.is_applicable(each); });
         std::size_t next = 0;
@@ -197,8 +199,8 @@ class HarmSearch {
         if (rank == HarmRank::broken_property) leads_.push_front({scenario, *harm});
     }
 
-    // Queues the run's broken rules as leads. A rule that broke as a consequence of the searched
-    // one is closer to the harm, so it goes to the front.
+    // Queues the run's broken rules as points to continue from. A rule that broke as a consequence
+    // of the searched one is closer to real damage, so it goes to the front.
     void note_leads(const Scenario& scenario, const RunResult& result, Time since) {
         constexpr std::size_t most_leads = 8;
         for (const ExcusedFinding& each : result.excused) {
@@ -218,11 +220,12 @@ class HarmSearch {
     std::uint64_t last_run_;
     std::deque<Lead> leads_;
     HarmAnswer answer_;
-    // The best harm so far: its clarity, and `is_pure` of note_harm().
+    // The best damage so far: how convincing it is, and whether its run has neither initial logs
+    // nor another broken rule before it.
     std::pair<HarmRank, bool> best_{};
 };
 
-// Shows a shrinker only the harm that follows from a hazard.
+// An executor whose runs fail only if damage follows from one given broken rule. For shrinking.
 class HarmExecutor final : public Executor {
   public:
     HarmExecutor(Executor& executor, const std::string& word) : executor_(executor), word_(word) {}

@@ -26,7 +26,8 @@ struct KeptExample {
     std::string symptom{};          // the ID with which the failure began; empty if unknown
     OptionValues defaults{};        // the defaults of the adapter's options when it was found
 
-    // Adds what the example needs to fail, to RunOptions or SavedOptions.
+    // Adds the `known`, `strict`, and `fail_on` with which the example failed to `today`, which is
+    // a RunOptions or a SavedOptions.
     template <class Options>
     void add_options_to(Options& today) const {
         today.known.insert(options.known.begin(), options.known.end());

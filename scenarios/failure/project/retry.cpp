@@ -67,8 +67,8 @@ class Retrier {
         JudgedRun run = runner_.judge(form, result);
         std::erase_if(run.failures, [this](const auto& each) { return !counts(each.finding); });
         for (const FailedRun& each : run.failures) recognize(each, result);
-        // A lookalike has the kept symptom, but lacks a feature that the kept cause needs. It is
-        // reported only if no other run shows the kept cause.
+        // A lookalike begins with the same finding as the saved failure, but lacks a feature that
+        // the saved one needs. It is reported only if no other run shows the saved failure itself.
         const bool is_lookalike =
             example_.cause && !trial_.cause && run.failures.size() == 1 &&
             example_.cause->symptoms.contains(run.failures[0].pattern.symptom);
@@ -108,8 +108,8 @@ class Retrier {
         trial_.cause = cause;
     }
 
-    // Returns true if --known has ended the run or excused the kept finding, so that the run can't
-    // show whether the failure is fixed.
+    // Returns true if --known has ended the run or suppressed the saved failure's finding, so that
+    // the run can't show whether that failure is fixed.
     bool hides_it(const RunResult& result) const {
         return was_ended_by_known(result) ||
                std::any_of(result.excused.begin(), result.excused.end(),

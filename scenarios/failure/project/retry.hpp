@@ -1,4 +1,4 @@
-// Tries a kept failure with today's code.
+// Reruns a failure that a project has saved in its repository, with today's code.
 #pragma once
 
 #include <functional>
@@ -44,11 +44,12 @@ struct RetryResult {
 // example did. The other seeds matter because a change of the code may only have moved the failure.
 RetryResult try_again(const KeptExample& example, const RetryRunner& runner);
 
-// Returns the exemption that replaces a finding which has the cause of a known failure.
+// Returns the note that replaces a finding which has the same cause as a known failure.
 Exemption exemption_for(const Finding& finding, const KeptFailure& known);
 // Turns a failed run into one that the known failure has ended: it neither passes nor fails.
 void end_by_known(RunResult& result, const KeptFailure& known);
-// Like end_by_known(), but for any excused failure. `failure` names it in the message.
+// Marks a failed run as neither passed nor failed, because its failure is accepted. `failure` names
+// that failure in the message.
 void end_by(const std::string& failure, RunResult& result);
 
 }  // namespace whitewater::scenarios

@@ -27,7 +27,7 @@ constexpr std::size_t largest_cause = 6'000;  // in bytes, for the call that cau
 constexpr std::size_t neighbors = 4;  // calls of the same server to keep before and after the cause
 constexpr std::size_t gap_size = 70;  // bytes of a line that says how many calls were left out
 
-// Returns whether the event is part of the story, but no action of a Raft.
+// Returns true for an event that is listed between the Raft's calls, such as a fault or a crash.
 bool is_between_calls(const sim::Record& event) {
     using enum kv::TraceKind;
     using enum sim::Kind;

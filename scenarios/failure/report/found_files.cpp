@@ -22,7 +22,7 @@ RunOptions FoundFiles::watching(RunOptions options) {
 }
 
 void FoundFiles::on_record(const sim::Record& record, std::string_view /*text*/) {
-    if (record.seq == 1) cluster_ = nullptr;  // a new run begins, as after an audit
+    if (record.seq == 1) cluster_ = nullptr;  // the scenario is being run again
     if (record.kind != sim::Kind::boot || record.time > finding_.at || cluster_ == nullptr) return;
     const auto& blamed = finding_.servers;
     if (!blamed.empty() && std::count(blamed.begin(), blamed.end(), record.node) == 0) return;

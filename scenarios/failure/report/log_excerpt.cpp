@@ -25,7 +25,8 @@ bool mentions(std::string text, const std::string& word) {
     return (" " + text + " ").find(" " + word + " ") != std::string::npos;
 }
 
-// Returns the positions of the observations that show the failure.
+// Returns the positions in the guest's state machine, such as revisions, that the explanation
+// cites.
 std::vector<std::string> cited_positions(const RecordedRun& run) {
     std::vector<std::string> positions;
     for (const kv::Sentence& each : run.explanation.sentences)
@@ -44,7 +45,8 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
         if (part.kind == CallPart::Kind::remark && part.node == server && part.time <= until)
             lines.push_back(&part);
     std::set<std::size_t> chosen;
-    std::set<std::string> forms;  // of the chosen lines, since a retry differs only in its numbers
+    // The chosen lines without their digits, so that retries are quoted only once.
+    std::set<std::string> forms;
     const auto choose_last = [&](int count, const auto& fits) {
         for (std::size_t i = lines.size(); count > 0 && i-- > 0;) {
             const std::string form = without_digits(lines[i]->text);

@@ -20,7 +20,7 @@ struct MemberChange {
     const sim::Record* appended = nullptr;  // the event in which the first server appended it
     bool was_asked = false;                 // false for an entry with the initial members
     std::string members{};
-    std::string used{};       // "n1 at 0.200000s"
+    std::string used{};       // the first server to use the members: "n1 at 0.200000s"
     std::string committed{};  // the time at which they became the cluster's members
 };
 

@@ -135,7 +135,7 @@ class SmallDiagram {
         if (answer == answers_.end() || event.kind != sim::Kind::deliver)
             return diagram_words(formatter_, event);
         sim::Record result = at(answer->second);
-        result.a = 0;  // leaves out its entry
+        result.a = 0;  // so that the label omits the log index
         const std::string words = formatter_.describe(result);
         return words.substr(words.find(": ") + 2);
     }

@@ -129,7 +129,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
     std::vector<std::tuple<StoryRank, sim::Seq, std::size_t>> order;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
-        if (is_about_files(sentence, run.trace)) continue;  // they have their own section
+        if (is_about_files(sentence, run.trace)) continue;  // files have their own section
         std::string words = prose(without_findings(without_idle_steps(sentence, run.trace), above));
         if (&sentence == cause && run.explanation.is_decision)
             words = "**The wrong decision**, above.";
@@ -137,7 +137,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
             words = fmt::format("**Start here** (event {}): {}", center, words);
         else if (words.ends_with(" began to send it to the servers.") ||
                  words.ends_with(" began to ask the leader for it."))
-            continue;  // the scenario says as much
+            continue;  // the scenario's steps already show this
         if (words.empty()) continue;
         const StoryRank rank = is_beyond_raft(run) ? rank_beyond_raft(event, run)
                                                    : story_rank(sentence, run.trace, above);

@@ -14,9 +14,9 @@ struct Lookalike {
     std::string advice;  // "write \" instead"
 };
 
-// Returns the first such character outside of quotes that was probably not meant as part of a key
-// or value. The apostrophe in the middle of a word is no reason for doubt, unless that word is at
-// `mistake`, where the line could not be read.
+// Returns the first look-alike character, such as a smart quote, that is outside of quotes and was
+// probably not meant as part of a key or value. An apostrophe in the middle of a word counts only
+// if that word is at `mistake`, where the line could not be read.
 std::optional<Lookalike> first_lookalike(const LexedLine& line, const Spot& mistake = {});
 
 }  // namespace whitewater::scenarios

@@ -120,7 +120,7 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
     std::vector<const FaultRow*> rows = machine_faults_with(statement, use);
     CHECK(!rows.empty(), "'{}' is no fault of machines", statement);
     std::vector<std::string_view> choices;
-    if (std::erase(rows, &row_of(ClockStep{})) > 0) {  // a step writes "+200ms", a clause "offset"
+    if (std::erase(rows, &row_of(ClockStep{})) > 0) {  // a step has "+200ms", chaos has "offset"
         const bool is_step = use == FaultUse::step;
         if (is_step && has_sign(line.peek())) return ClockStep{line.duration(Cursor::Sign::either)};
         if (!is_step && line.accept("offset"))

@@ -62,14 +62,14 @@ struct ValueReader {
         must.seeds = line.count("the number of seeds", {1, values.most});
         line.expect("seeds", "within 1000 seeds");
     }
-    void operator()(InitialLogs*) const {}  // see parse_log()
+    void operator()(InitialLogs*) const {}  // parse_log() reads these lines instead
     void operator()(Requirements* value) const {
         std::set<Feature>& features = value->emplace();
         if (line.accept("nothing")) return;
         do features.insert(line.word<Feature>());
         while (!line.at_end());
     }
-    void operator()(OptionValues*) const {}  // see parse_option()
+    void operator()(OptionValues*) const {}  // parse_option() reads these lines instead
     template <class Enum>
     void operator()(Enum* value) const {
         *value = line.word<Enum>();

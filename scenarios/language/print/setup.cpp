@@ -36,7 +36,7 @@ struct ValuePrinter {
             properties += " or " + print_text(alternative);
         return fmt::format("violate {} within {} seeds", properties, must->seeds);
     }
-    std::string operator()(const InitialLogs*) const { return ""; }  // see log_phrase()
+    std::string operator()(const InitialLogs*) const { return ""; }  // log_phrase() prints them
     std::string operator()(const Requirements* value) const {
         if (!*value) return "";
         std::string words;

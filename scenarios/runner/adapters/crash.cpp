@@ -42,7 +42,7 @@ bool is_indented(Text line) {
     return line.starts_with(' ') || line.starts_with('\t');
 }
 
-// Returns the number of lines up to the last one that has a mark, or 1.
+// Returns the number of lines up to the last one that contains one of `marks`, or 1.
 std::size_t lines_through(Lines lines, std::initializer_list<Text> marks) {
     std::size_t count = lines.size();
     while (count > 1 && !has_any(lines[count - 1], marks)) --count;
@@ -153,7 +153,7 @@ std::optional<CrashReport> thrown_error(Lines lines) {
     if (is_indented(lines[0]) || lines.size() < 2 || !is_frame(lines[1])) return std::nullopt;
     Text reason = after(lines[0], "Caused by: ");
     if (reason.starts_with("Exception in thread ")) reason = after(reason, "\" ");
-    reason.remove_prefix(before(reason, ":").rfind('.') + 1);  // the package
+    reason.remove_prefix(before(reason, ":").rfind('.') + 1);  // drops the package name
     CrashReport crash{std::string(reason)};
     std::vector<std::string> frames;
     for (std::size_t i = 1; i < lines.size() && is_frame(lines[i]); ++i) {

@@ -32,8 +32,8 @@ struct CrashReport {
 // Returns the last panic, uncaught exception, failed assertion, or sanitizer's report in the text,
 // or nullopt. Knows the forms of Go, Rust, Python, Java, JavaScript, C, and C++.
 std::optional<CrashReport> crash_in(std::string_view text);
-// Returns that report only if the text ends with it. A server logs a TimeoutError that it has
-// handled, and later exits with "FATAL bad checksum". Then the exception isn't the reason.
+// Returns the crash report with which the text ends, or nullopt. A server logs a TimeoutError that
+// it has handled, and later exits with "FATAL bad checksum". Then the exception isn't the reason.
 std::optional<CrashReport> crash_at_end_of(std::string_view text);
 // Returns the last line, unless a shell or `go run` added it to say how the program ended.
 std::string_view last_words_in(std::string_view text);

@@ -18,7 +18,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns an exemption such as "setting.batch", for a Raft that lacks the feature.
+// Returns a note that `what` was left out because the Raft lacks the feature. `id` is, for example,
+// "setting.batch".
 Exemption for_lack_of(Feature feature, std::string id, std::string what) {
     return {std::move(id), std::move(what), std::string(row_of(feature).if_lacking)};
 }

@@ -30,10 +30,10 @@ class FittedScenario {
     // their time limits from it. The factory gives the other servers the original range.
     kv::ConsensusFactory with_timeouts(kv::ConsensusFactory factory) const;
 
-    // Returns facts for the judge about how the run differed from the written scenario, such as a
-    // refused request or an ignored setting.
+    // Returns how the run differed from the written scenario, such as by a refused request or an
+    // ignored setting. These facts help to decide whether a finding counts.
     raft::Facts differences(const Administrator& administrator, const kv::Cluster& cluster) const;
-    // Appends an exemption for each setting, step, or request that this Raft didn't get.
+    // Appends a note to `list` for each setting, step, or request that this Raft didn't get.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
 
   private:

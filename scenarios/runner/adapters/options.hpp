@@ -12,7 +12,7 @@ namespace whitewater::scenarios {
 
 // In both functions, `adapter` is null for our own Raft, which has no options.
 
-// Returns why the option can't have this value, with those that are known; empty if it can.
+// Returns why the option can't have this value, and lists the valid choices; empty if it can.
 std::string option_mistake(const raft::guest::Adapter* adapter, const std::string& name,
                            const std::string& value);
 // Returns an error for each option, value, or `do` operation of the scenario that the adapter

@@ -1,4 +1,4 @@
-// Compares each step with what an adapter knows and shows.
+// Finds the steps that a guest with its own state machine can't run.
 #include "scenarios/runner/adapters/own_state.hpp"
 
 #include <fmt/format.h>

@@ -17,14 +17,14 @@ class EachMember final : public ServiceCheck {
         : cluster_(cluster),
           limit_(setup, cluster, Patience::usual),
           waiting_(cluster.converging_members() - cluster.world().lost_disks().all()) {
-        // The leader has just shown that it serves.
+        // Don't ask the leader, which has just served the clients during the recovery.
         waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));
     }
 
     bool advance() override {
         if (is_open_) return false;
         const bool is_late = cluster_.world().now() >= limit_.deadline();
-        // The next check needs convergence.
+        // Once all members were asked, wait for convergence, which the next check needs.
         if (waiting_.is_empty()) return is_late || cluster_.is_converged();
         if (is_late)
             failure = found_now(silence(), cluster_.world());

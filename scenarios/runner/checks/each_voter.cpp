@@ -21,7 +21,7 @@ class EachVoter final : public ServiceCheck {
           limit_(std::in_place, setup, cluster, patience),
           probe_(cluster, Key(cluster.settings().seed).with("each voter"), limit_->usual() / 8),
           waiting_(cluster.up() - cluster.world().lost_disks().all()) {
-        // The present leader has just served.
+        // Skip the present leader, which has just served the clients during the recovery.
         waiting_.erase(cluster.leader(cluster.servers()).value_or(nobody));
         next_voter();
     }

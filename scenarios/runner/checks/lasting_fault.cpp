@@ -21,8 +21,8 @@ class LastingFault final : public ServiceCheck {
         : setup_(setup),
           cluster_(cluster),
           key_(Key(cluster.settings().seed).with("lasting fault")),
-          // If the judge would only give advice for this outage, don't grant the generous time
-          // limit.
+          // If an outage under this fault would only be advice and no failure, don't grant the
+          // longer time limit.
           limit_(setup, cluster,
                  raft::row_for(outage_id(), {}) == nullptr ? patience : Patience::usual),
           probe_(cluster, key_, limit_.usual() / 8),

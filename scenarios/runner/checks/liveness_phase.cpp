@@ -250,7 +250,7 @@ bool LivenessPhase::is_over() const {
            !cluster_.has_idle_leader() && cluster_.is_converged() && missing_members().is_empty();
 }
 
-// Returns the variant of the finding, and a clause that describes it.
+// Returns what the cluster has not achieved: the suffix of the finding's ID, and a clause.
 std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
     if (const NodeSet gone = missing_members() & cluster_.departed(); !gone.is_empty())
         return {"refused_files", list_of(gone) + " called leave(), although still a member"};

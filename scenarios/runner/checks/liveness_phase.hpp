@@ -30,9 +30,9 @@ inline constexpr std::array<std::string_view, 7> recovery_ids{
 // other servers are crashed. The cluster must then elect a leader, serve a write and a read of each
 // client, and converge.
 //
-// A server that has lost its disk may stay down, and is never in the quorum. All other members
-// must start. Open requests of the administrator must take effect, except with `liveness core`.
-// Wherever the phase demands less than that, it notes an exemption.
+// A server that has lost its disk may stay down, and is never in the quorum. All other members must
+// start. Open requests of the administrator must take effect, except with `liveness core`. Wherever
+// the phase demands less than that, the result says so.
 class LivenessPhase {
   public:
     enum class Clients : std::uint8_t { start, wait };
@@ -54,15 +54,15 @@ class LivenessPhase {
     bool is_over() const;
     // The phase has failed if it is not over by this time.
     Time deadline() const { return limit_.deadline(); }
-    // Returns true if the judge would excuse failure() for any Raft. It remains only for programs
-    // written against an earlier release.
+    // Returns true if a failure to recover would not count against any Raft. It remains only for
+    // programs written against an earlier release.
     bool is_excused() const;
     // Returns a finding that says what the cluster has not achieved. Call it at the deadline.
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().
     Duration recovery() const { return cluster_.world().now() - began_; }
     const RecoveryClients& clients() const { return clients_; }
-    // Returns the exemptions that the phase has granted so far, such as an extended time limit.
+    // Returns the demands that the phase has relaxed so far, such as an extended time limit.
     std::vector<Exemption> exemptions() const;
 
   private:
@@ -85,7 +85,7 @@ class LivenessPhase {
     RecoveryLimit limit_;
     RecoveryClients clients_;
     NodeSet required_;  // the servers that must be up at the end, if they are members then
-    NodeSet stopped_;   // by stop_removed_servers(), or by themselves after their removal
+    NodeSet stopped_;   // servers that were shut down, or left by themselves, after their removal
     NodeSet ever_stopped_;
     std::vector<Exemption> exemptions_;
 };

@@ -31,8 +31,8 @@ class RecoveryLimit {
     // Restarts the limit at the current time, with the same length.
     void restart() { began_ = cluster_.world().now(); }
     Time deadline() const;
-    // Returns the extensions as exemptions, but only if the usual limit has passed and they were
-    // needed.
+    // Returns a note for each extension of the time limit, but only if the usual limit has passed
+    // and they were needed.
     std::vector<Exemption> exemptions() const;
 
   private:

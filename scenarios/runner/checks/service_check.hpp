@@ -16,7 +16,7 @@
 
 namespace whitewater::scenarios {
 
-// The IDs of these checks' findings.
+// The IDs of the findings that a recovered cluster has stopped serving.
 inline constexpr std::array<std::string_view, 9> service_ids{
     "recovery.outage_cut_off",     "recovery.outage_bad_links",   "recovery.outage_stalled_disk",
     "recovery.needs_check_quorum", "recovery.needs_pre_vote",     "recovery.cannot_lead",
@@ -35,8 +35,8 @@ class ServiceCheck {
     // Returns a time at which advance() must be called even if no event happens before.
     virtual Time wakes_at() const { return Time::never(); }
 
-    // Continues the check after the judge has excused its failure. Returns false if nothing is left
-    // to do.
+    // Continues the check after a failure that doesn't count against the Raft. Returns false if
+    // nothing is left to do.
     virtual bool resume() { return false; }
 
     std::optional<Finding> failure;

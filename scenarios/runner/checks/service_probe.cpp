@@ -1,4 +1,4 @@
-// Submits the operations of a probe, and follows their results.
+// Sends a write and a read to one server, and follows their results.
 #include "scenarios/runner/checks/service_probe.hpp"
 
 #include <string>

@@ -79,7 +79,7 @@ struct Evaluator {
         look.needs(test.who, Running::all);  // the term of a node that is down can't change
         const auto base = at.named.terms.find(test.base);
         const bool has_base = base != at.named.terms.end();
-        if (!has_base && !test.base.empty()) {  // `lenient on` has skipped its `let`
+        if (!has_base && !test.base.empty()) {  // `lenient on` skipped the `let` of this name
             look.saw([&] { return fmt::format("'{}' names no term", test.base); });
             return false;
         }

@@ -1,4 +1,5 @@
-// Repeats a run without the audit, which changes no event, to see whether harm follows.
+// Repeats a run without the audit, our Raft's check of its own steps, to see whether a safety
+// violation follows. The audit changes no event.
 #include "scenarios/runner/judge/audit_order.hpp"
 
 #include "scenarios/runner/findings.hpp"
@@ -7,8 +8,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns true if the first finding is a safety violation from a regular check. Only that may
-// replace the audit's finding, because another verdict would change the exit code.
+// Returns true if the first finding is a safety violation from a regular checker. Only that may
+// outrank a failed self-check of our Raft, because another verdict would change the exit code.
 bool is_led_by_real_check(const RunResult& result) {
     return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
 }

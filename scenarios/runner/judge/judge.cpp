@@ -1,4 +1,4 @@
-// Carries out the rulings of the table, and finds the known findings and what follows from them.
+// Decides which findings fail a run, by the table in raft/judge and the list of known findings.
 #include "scenarios/runner/judge/judge.hpp"
 
 #include <fmt/format.h>
@@ -33,7 +33,7 @@ std::set<std::string> words_for(const Finding& finding, const std::set<std::stri
     return words;
 }
 
-// Returns the known word that excused a wrong answer before the failed step, or "". The step may
+// Returns the --known entry that covers a wrong answer before the failed step, or "". The step may
 // have expected the answer that the known bug got wrong.
 std::string wrong_answer_before(const Finding& step, const RunResult& result) {
     for (const ExcusedFinding& each : result.excused) {
@@ -51,8 +51,8 @@ bool repeats(const Finding& violation, const Finding& of_store) {
            violation.servers == of_store.servers && raft::check_named(violation.name);
 }
 
-// Returns the known word from which the finding follows, or "". It skips safety violations, whose
-// causes the checkers have already looked for.
+// Returns the --known entry for the bug from which the finding follows, or "". It skips safety
+// violations, whose causes the checkers have already looked for.
 std::string known_cause_of(const Finding& finding, const RunResult& result,
                            const raft::Findings& violations, const SymptomCause& cause_of) {
     const Verdict verdict = finding.verdict;
@@ -89,7 +89,7 @@ void excuse_named(RunResult& result, const std::set<std::string>& known,
     });
 }
 
-// Lists the exemptions for known findings, and says if one has ended the run.
+// Notes in the result which known findings were ignored, and whether one has ended the run.
 void list_known(RunResult& result) {
     exempt_known(result.known, result.exemptions);
     for (const ExcusedFinding& each : result.excused) {
@@ -175,7 +175,8 @@ void Judge::admit(Finding finding, RunResult& result) const {
             finding.name = raft::check_in(finding.id);
             return result.findings.push_back(std::move(finding));
         case blameless:
-            return result.findings.push_back(std::move(finding));  // see gravity_of()
+            // It fails the run, although the Raft isn't to blame.
+            return result.findings.push_back(std::move(finding));
         case advice:
             finding.sentence += fmt::format(". That is advice, because {}", row->reason);
             [[fallthrough]];

@@ -12,7 +12,7 @@
 
 namespace whitewater::scenarios {
 
-// A function that returns the known word which explains a symptom, such as a stall, or "".
+// A function that returns the --known entry which explains an effect, such as a stall, or "".
 using SymptomCause = std::function<std::string(raft::Symptom)>;
 
 // Decides which findings fail a run. It keeps no state besides these four settings.
@@ -22,16 +22,17 @@ struct Judge {
     bool is_strict = false;
     raft::Traits traits{};
 
-    // Adds a finding to the result: as a failure, as advice, as a warning, or as an exemption.
+    // Adds a finding to the result: as a failure, as advice, as a warning, or as a note that it
+    // doesn't count.
     void admit(Finding finding, RunResult& result) const;
-    // Excuses the known findings, and sets the verdict. It may be called again after admit().
+    // Sets the known findings aside, and sets the verdict. It may be called again after admit().
     void conclude(RunResult& result) const;
-    // Like conclude() above, but also excuses the findings that follow from a known violation.
+    // Sets the known findings and those that follow from them aside, and sets the verdict.
     void conclude(RunResult& result, const raft::Findings& violations,
                   const SymptomCause& cause_of) const;
 
-    // Copies these settings to a cluster's checkers. It switches the audit off unless advice fails
-    // a run, because the audit gives only advice.
+    // Copies these settings to a cluster's checkers. Our Raft's self-check (`audit`) gives only
+    // advice, so this switches it off unless advice fails a run.
     void instruct(kv::ClusterSettings& cluster) const {
         cluster.known = known;
         cluster.fail_on = fail_on;
@@ -45,14 +46,14 @@ struct Judge {
     // limit unless advice fails a run.
     Patience patience() const { return fails_on_advice() ? Patience::usual : Patience::generous; }
     bool knows(const Finding& finding) const;
-    // Returns true if no known word explains the timeout of a step yet, but a failure of the
+    // Returns true if no --known entry explains the timeout of a step yet, but a failure of the
     // liveness phase is known. If the phase then fails in that way, the timeout follows from it.
     bool suspects_known_stall(const Finding& timeout, const raft::SafetyChecker& safety) const;
 };
 
 Judge judge_for(const RunOptions& options);
 
-// Adds what the checkers have found to the result. Their ledger has judged it already.
+// Adds the safety checkers' findings to the result. They have already decided which ones count.
 void add_violations(const raft::Findings& violations, RunResult& result);
 
 // If a step may have failed for lack of a feature, the run has neither failed nor passed. It is

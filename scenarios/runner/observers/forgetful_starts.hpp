@@ -6,10 +6,11 @@
 
 namespace whitewater::scenarios {
 
-// Names these servers in each later finding about the Raft, and in an exemption.
+// Names the servers that restarted with an empty or older disk in each later finding about the
+// Raft. Also notes in the result that their earlier promises don't count.
 void note_forgetful_starts(const sim::World& world, RunResult& result);
 
-// Returns true if the run had such a server.
+// Returns true if a server of the run restarted with an empty or older disk.
 bool has_forgetful_start(const RunResult& result);
 
 }  // namespace whitewater::scenarios

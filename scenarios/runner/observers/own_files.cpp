@@ -1,4 +1,4 @@
-// Hands the judge the facts about a guest's own files.
+// Adds what happened to a guest's own files to the result of a run.
 #include "scenarios/runner/observers/own_files.hpp"
 
 #include <fmt/format.h>

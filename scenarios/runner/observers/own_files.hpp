@@ -19,8 +19,8 @@ inline std::string remedy_in(const std::string& warning) {
     return warning.substr(std::min(warning.rfind(';'), warning.size()));
 }
 
-// Adds the warnings and halts of the servers, and lets the judge know which findings follow a loss
-// that only POSIX allows.
+// Adds the servers' warnings and halts to the result. Judges findings again if they came after a
+// loss of data that only POSIX allows.
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result);
 
 }  // namespace whitewater::scenarios

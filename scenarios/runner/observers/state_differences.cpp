@@ -67,7 +67,7 @@ void StateDifferences::look(const kv::Cluster& cluster) {
             differences_.push_back(
                 {each.id, each.event, difference_at(each.involved.front(), cluster)});
     }
-    seen_ = all.size();  // the list shrinks if violations are excused
+    seen_ = all.size();  // the list shrinks when known violations are set aside
 }
 
 void StateDifferences::add_to(std::vector<Finding>& findings) const {

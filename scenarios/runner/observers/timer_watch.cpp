@@ -1,4 +1,5 @@
-// Collects the evidence for each hint. The Raft may be at fault, too, so a hint decides nothing.
+// Looks for signs that an adapter mishandles timers. The Raft may be at fault, too, so the result
+// is only a hint, and fails no run.
 #include "scenarios/runner/observers/timer_watch.hpp"
 
 #include <fmt/format.h>

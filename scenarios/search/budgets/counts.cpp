@@ -1,4 +1,4 @@
-// Lists all budgets, and judges their sums.
+// Lists all budgets (limits on how often a Raft may waste work), and judges their sums.
 #include "scenarios/search/budgets/counts.hpp"
 
 #include <algorithm>

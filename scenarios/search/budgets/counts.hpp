@@ -1,4 +1,4 @@
-// The counts of all budgets, for one run and for many.
+// The counts for each budget, a limit on how often a Raft may waste work or neglect a task.
 #pragma once
 
 #include <span>
@@ -10,7 +10,7 @@
 
 namespace whitewater::scenarios {
 
-// Returns `budgets`, and then those of duties/table.hpp.
+// Returns the limits on wasted work (`budgets`), and then those on neglected tasks (duties/).
 std::span<const Budget> all_budgets();
 
 struct Count {
@@ -24,7 +24,7 @@ using Counts = std::vector<Count>;  // in the order of all_budgets(); empty: not
 struct BudgetSum {
     Cost total;
     Count worst;             // the count of the worst run
-    std::uint64_t runs = 0;  // that were measured
+    std::uint64_t runs = 0;  // the number of runs that were measured
     std::uint64_t bad_runs = 0;
 
     // Adds the count of one run. Returns true if it is worse than all earlier ones.
@@ -34,7 +34,7 @@ struct BudgetSum {
 
     // Returns whether the budget is exceeded by more than bad luck explains.
     bool is_over(const Budget& budget) const;
-    // Returns whether it is exceeded so clearly that more runs would hardly change that.
+    // Returns whether the budget is exceeded so clearly that more runs would hardly change that.
     bool is_far_over(const Budget& budget) const;
 };
 

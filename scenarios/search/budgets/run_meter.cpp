@@ -1,4 +1,4 @@
-// Puts each event together with its details, and shows it to the duties.
+// Joins each event with its details, and passes it to the checks of the servers' behavior.
 #include "scenarios/search/budgets/run_meter.hpp"
 
 #include <fmt/ranges.h>
@@ -46,7 +46,7 @@ class RunMeter::Duties {
         if (what_ != duties::Trigger::nothing) last_ = event;
     }
 
-    // Passes the last event to the duties, now that its details are known. A second call does
+    // Passes the last event to the checks, now that its details are known. A second call does
     // nothing.
     void finish(sim::Details details) {
         if (what_ == duties::Trigger::nothing) return;
@@ -62,7 +62,7 @@ class RunMeter::Duties {
         const auto* change = std::get_if<raft::ChangeMembers>(&input);
         const auto* transfer = std::get_if<raft::TransferLeadership>(&input);
         if (is_over_ || (change == nullptr && transfer == nullptr)) return;
-        if (last_.seq == 0) return;  // an audited run first takes place without a recording
+        if (last_.seq == 0) return;  // no event yet, so this is an unrecorded trial run
         finish({});
         advance_to(std::max(model.now(), model[id].clock.true_time(now)));
         if (change != nullptr) duties::on_asked_to_change(model, model[id], *change);
@@ -90,8 +90,8 @@ class RunMeter::Duties {
     bool is_over_ = false;
 };
 
-// A wrapper that shows the administrator's requests to the duties. The trace doesn't say when a
-// request is repeated, or to which server.
+// A wrapper that shows requests for transfers and changes of members to the meter. The trace
+// doesn't say when a request is repeated, or to which server.
 class RunMeter::AskedServer final : public raft::Consensus {
   public:
     AskedServer(Duties& all, NodeId id, std::unique_ptr<raft::Consensus> inner)

@@ -1,4 +1,4 @@
-// Counts the cases of all budgets in one run: its needless work, and the duties that it neglects.
+// Counts how often the Raft does needless work or neglects a task in one run.
 //
 //     RunMeter meter(scenario.setup, {});
 //     run(scenario, {.recording = &meter, .consensus = meter.watching(kv::our_raft)});
@@ -18,8 +18,8 @@ namespace whitewater::scenarios {
 
 class RunMeter final : public sim::Sink {
   public:
-    // `setup` must be fitted to the Raft, and outlive the meter. `lacking` has the features that
-    // the Raft lacks.
+    // `lacking` has the features that the Raft lacks. REQUIRES: `setup` has only settings that the
+    // Raft obeys, and outlives the meter.
     RunMeter(const Setup& setup, std::set<Feature> lacking, raft::Traits traits = {});
     ~RunMeter() override;
 

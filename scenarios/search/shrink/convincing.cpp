@@ -1,4 +1,4 @@
-// Compares findings, and proposes the drafts that are easier to believe.
+// Compares findings, and proposes variants of a failing scenario that are easier to believe.
 #include "scenarios/search/shrink/convincing.hpp"
 
 #include <algorithm>

@@ -13,11 +13,11 @@ namespace whitewater::scenarios {
 // where that is harmless, and again where it isn't. REQUIRES: the run has a finding.
 const Finding& gravest_of_failure(const RunResult& result);
 
-// Returns true if `finding` has a lighter gravity, or is about a read where `other` is about a
-// write.
+// Returns true if `finding` is less severe than `other`, or is about a read where `other` is about
+// a write.
 bool matters_less(const Finding& finding, const Finding& other);
 
-// Returns the ID of the earliest hazard, which an explanation would blame; empty if there is none.
+// Returns the ID of the earliest broken Raft rule, which an explanation would blame, or "".
 std::string first_hazard_in(const RunResult& result);
 
 // Returns the finding about a client's wrong answer, or null.

@@ -18,7 +18,7 @@ namespace {
 // The number of drafts that differ only in the values that they write.
 constexpr std::uint64_t sets_of_values = 6;
 
-// Returns the event with which the phase began, or null.
+// Returns the event with which the liveness phase began, or null.
 const sim::Record* start_of_phase(const sim::Trace& trace) {
     for (const sim::Record& event : trace.records)
         if (kv::step_kind(event) == kv::StepKind::closing) return &event;
@@ -68,7 +68,7 @@ struct Repairs {
     }
 };
 
-// Returns the steps that do what the phase did at its start.
+// Returns steps for the repairs with which the liveness phase began.
 std::string repairs_at(const sim::Record& start, const sim::Trace& trace) {
     Repairs repairs;
     std::string faults;
@@ -105,8 +105,8 @@ std::string wait_for(Duration pause) {
     return pause > Duration{} ? fmt::format("wait {}\n", to_text(pause)) : "";
 }
 
-// Returns the steps for what the phase did after its repairs. The clients write the numbers after
-// `value`.
+// Returns the steps for what the liveness phase did after its repairs. The clients write the
+// numbers after `value`.
 std::string rest_of_phase(const Scenario& plain, const sim::Trace& trace, const Finding& failure,
                           std::uint64_t value) {
     const sim::Record& start = *start_of_phase(trace);

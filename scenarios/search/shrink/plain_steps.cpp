@@ -139,7 +139,7 @@ class RunWriter {
         return !has_step || kept_loads_.contains(event.cause);
     }
 
-    StepSequence steps_;  // follows the events of steps
+    StepSequence steps_;  // matches the trace's events to the scenario's steps
     const sim::Trace& trace_;
     const Finding& failure_;
     Loads loads_;

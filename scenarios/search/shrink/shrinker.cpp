@@ -30,7 +30,7 @@ constexpr std::size_t readable_steps = 10;
 // The last attempt to do without the liveness phase tries this many seeds for each draft.
 constexpr std::uint64_t most_seeds_without_phase = 1'000;
 
-// A run may grow by this much to show a wrong answer.
+// A run may grow by this many events if it then ends with a read that gets a wrong answer.
 constexpr std::uint64_t events_of_final_read = 10'000;
 
 // The number of candidates that are prepared at a time. Those after the first success are wasted.
@@ -189,7 +189,7 @@ void Shrinker::find_earlier_failure() {
             return false;
         });
     }
-    // Those runs ended early and had no liveness phase, so the whole ones may fail differently.
+    // The trial runs ended early and had no liveness phase, so whole runs may fail differently.
     most_events_ = default_max_events;
     adopt_first(earlier);
 }
@@ -228,7 +228,7 @@ bool Shrinker::write_phase(std::uint64_t other_seeds) {
     drafts.insert(drafts.begin(), draft())->setup.liveness = LivenessScope::off;
     for (Draft& each : drafts) each = with_cautious_repairs(each);
     if (adopt_first(drafts, 0)) return true;
-    drafts.resize(std::min<std::size_t>(drafts.size(), 3));  // the others only have other values
+    drafts.resize(std::min<std::size_t>(drafts.size(), 3));  // the rest write other values
     const std::uint64_t affordable = executor_.events_for_other_seeds() / (best_.events + 1);
     return adopt_first(drafts, std::min(other_seeds, affordable)).has_value();
 }
@@ -280,7 +280,7 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
         while (adopt_first(variants_of(draft(), step...), seeds)) {
         }
     };
-    // There are many such variants.
+    // Small changes of single steps are numerous, so each gets at most one other seed.
     const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);
     remove_steps(other_seeds);
     exhaust(other_seeds, with_fewer_machines);

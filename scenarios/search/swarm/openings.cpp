@@ -1,4 +1,4 @@
-// Picks a scenario of the library as an opening, and varies its settings, its steps, and its end.
+// Picks a handwritten scenario to begin a run with, and varies its settings, steps, and end.
 #include "scenarios/search/swarm/openings.hpp"
 
 #include <algorithm>
@@ -16,8 +16,8 @@ namespace {
 constexpr Duration longest_step = seconds(2);
 constexpr Duration shortest_think_time = milliseconds(20);
 
-// Returns a random opening, by rendezvous hashing. Adding a scenario to the library therefore
-// changes the choice of very few seeds.
+// Returns a random handwritten scenario, by rendezvous hashing. Adding a scenario to the library
+// therefore changes the choice of very few seeds.
 const Opening& choose_opening(const Draws& draws) {
     const auto lot = [&](const Opening& each) { return draws[each.name].between(0, 1U << 30U); };
     return *std::max_element(openings().begin(), openings().end(),
@@ -59,7 +59,7 @@ std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
         return std::nullopt;
     if (swarm.has_files && !suits_own_files(opening)) return std::nullopt;
     Setup given = std::exchange(swarm.base, opening).setup;
-    swarm.base.setup.requirements.reset();  // only the checks needed them, and we drop those
+    swarm.base.setup.requirements.reset();  // only its assertions needed them, and we drop those
     for (const Feature feature : features_of(swarm.base))
         if (swarm.missing.contains(feature)) return std::nullopt;
     const std::set<Setting> harmless{mutation, option, raft_audit};

@@ -17,12 +17,12 @@ struct Opening {
     std::string_view text;
 };
 
-// Returns all openings. They are compiled into the program, so that a seed needs no files
-// (tools/cmake/openings.cmake).
+// Returns the handwritten scenarios with which a random one can begin. They are compiled into the
+// program (tools/cmake/openings.cmake), so a seed gives the same scenario without any file.
 std::span<const Opening> openings();
 
-// Returns a scenario that begins like a random opening. Returns nullopt if that opening conflicts
-// with the swarm's settings or its Raft.
+// Returns a scenario that begins like a randomly chosen handwritten one. Returns nullopt if that
+// one conflicts with the swarm's settings or its Raft.
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed);
 
 }  // namespace whitewater::scenarios

@@ -1,4 +1,4 @@
-// Puts a random setup, random steps, and the steps of the base together.
+// Combines a random setup and random steps with the base, the scenario that the user gave.
 #include "scenarios/search/swarm/random_scenario.hpp"
 
 #include <fmt/format.h>
@@ -14,14 +14,14 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns the base's steps with the random ones inserted at the end, or between two top-level
-// steps.
+// Returns the user's steps, `base`, with the random ones inserted at the end, or between two
+// top-level steps.
 std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
                               const Draws& draws) {
     const auto size = static_cast<std::uint32_t>(base.size());
     std::uint32_t at = draws.one_in(2) ? size : draws.between(0, size);
     while (at < size && base[at].depth > 0) ++at;
-    if (at < size) random.pop_back();  // so the base goes on during the last faults
+    if (at < size) random.pop_back();  // so the user's steps go on during the last faults
     base.insert(base.begin() + at, random.begin(), random.end());
     return base;
 }
@@ -36,7 +36,8 @@ bool claim(Swarm& swarm, Setting setting) {
     return swarm.fixed.insert(setting).second;
 }
 
-// Returns a setup for a game: three to five voters, and clients that soon give up on a lost leader.
+// Returns a setup for a scripted attack: three to five voters, and clients that soon give up on a
+// lost leader.
 Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
     if (claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
@@ -106,8 +107,8 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     return script;
 }
 
-// Returns a game with one fault. It keeps the base's `liveness`, because checking service under a
-// lasting fault would take longer than the game.
+// Returns a script with one fault. It keeps the given `liveness` setting, because checking service
+// under a lasting fault would take longer than the script.
 Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     if (claim(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
@@ -175,8 +176,8 @@ Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     return game_of(script);
 }
 
-// Returns false if the user's base scenario has steps or forbids `lenient`. A game would change
-// what those steps mean, so such a swarm draws only chaos.
+// Returns false if the user's scenario has steps or forbids `lenient`. A scripted attack would
+// change what those steps mean, so such a swarm draws only random faults.
 bool allows_games(const Swarm& swarm) {
     return swarm.base.steps.empty() &&
            (!swarm.fixed.contains(Setting::lenient) || swarm.base.setup.is_lenient);
@@ -230,7 +231,7 @@ Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t see
     return parse(print(head), name);
 }
 
-// Fixes the cluster's size and timeouts if the base gives one server its own election timeout,
+// Fixes the cluster's size and timeouts if the user gives one server its own election timeout,
 // since that was chosen to fit them. It also rules out leases, which such a timeout breaks.
 Swarm around_own_election(Swarm swarm) {
     using enum Setting;
@@ -245,7 +246,7 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
         return std::move(*game);
-    // The other games need elections and kinds of messages.
+    // The remaining scripted attacks need a Raft that shows its elections and kinds of messages.
     if (swarm.missing.contains(Feature::visible_log)) return chaos(draws, swarm, seed);
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
@@ -256,8 +257,8 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 
 }  // namespace
 
-// A base with its own steps may name voters or change clocks, so it gets neither changes of members
-// nor leases.
+// A user's scenario with its own steps may name voters or change clocks, so it gets neither changes
+// of members nor leases.
 bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
     if (swarm.missing.contains(feature)) return false;
     if (feature == Feature::snapshots) return draws["snapshots"].one_in(3);
@@ -285,7 +286,7 @@ Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Featur
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
     Swarm fitted = around_own_election(swarm);
     Result<Scenario> scenario = draw(seed, fitted);
-    if (!scenario) {  // the base names a machine that the random cluster lacks
+    if (!scenario) {  // the user's scenario names a machine that the random cluster lacks
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
         scenario = draw(seed, fitted);
     }

@@ -68,7 +68,7 @@ class SetupDraw {
         avoid_overload();
         if (draws_["own election"].one_in(8)) draw_own_election(draws_["own election"]);
         if (swarm_.has_threads) draw_interruptions();
-        // The base's time limit doesn't allow for the random steps, so extend it.
+        // The time limit of the user's scenario doesn't allow for the random steps, so extend it.
         const Duration random_steps = setup_.raft.election.max * 150 + seconds(150);
         if (is_fixed(Setting::limit) || random_steps > setup_.limit)
             setup_.limit = std::min(setup_.limit + random_steps, longest_duration);
@@ -255,7 +255,7 @@ class SetupDraw {
     // A Raft that doesn't obey `inflight` is assumed to have a window of one message.
     void avoid_overload() {
         RaftSettings& raft = setup_.raft;
-        const Duration round = longest_trip() + raft.heartbeat / 4;  // after a loss, it waits
+        const Duration round = longest_trip() + raft.heartbeat / 4;  // allows for lost messages
         const std::uint64_t window =
             lacks(Feature::inflight) ? 1 : std::min(raft.inflight, 1 + raft.inflight_bytes / 200);
         const Duration least =

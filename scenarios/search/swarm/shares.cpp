@@ -68,7 +68,8 @@ std::int64_t events_of_one_server(const Scenario& scenario, const Swarm& swarm) 
 
 bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm) {
     const Setup& setup = scenario.setup;
-    // If the user has chosen a large cluster, no other scenario is smaller.
+    // If the user has fixed the cluster's size, count three voters, because no smaller scenario
+    // could take this one's place.
     const std::int64_t servers = (swarm.fixed.contains(Setting::nodes) ? 3 : setup.nodes) +
                                  setup.learners + setup.spares / 2;
     const std::int64_t for_chaos =

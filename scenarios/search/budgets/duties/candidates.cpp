@@ -1,4 +1,4 @@
-// The duties of candidates: when to begin an election, and when to go on with it.
+// Checks that candidates begin an election at the right time, and go on with it.
 #include "scenarios/search/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {

@@ -15,7 +15,7 @@
 
 namespace whitewater::scenarios::duties {
 
-// Each of these checks one group of duties. It sees an event before the model is updated with it.
+// Each of these checks one area of a server's behavior. It sees an event before the model does.
 void watch_labels(Model& at, const Event& event);
 void watch_candidates(Model& at, const Event& event);
 void watch_voters(Model& at, const Event& event);
@@ -32,7 +32,8 @@ inline constexpr std::array watchers = {watch_labels,    watch_candidates, watch
 
 void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request);
 void on_asked_to_transfer(Model& at, Server& s, NodeId to);
-// Checks the duties that depend only on time, such as heartbeats. Call it about once per heartbeat.
+// Checks the actions that are due by time alone, such as heartbeats. Call it about once per
+// heartbeat.
 void look_at_timers(Model& at, Server& s);
 void look_at_election_timer(Model& at, Server& s);
 

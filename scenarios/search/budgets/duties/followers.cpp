@@ -1,4 +1,4 @@
-// The duties of followers: to answer, to accept what matches, and to commit.
+// Checks that followers answer, accept the entries that match, and commit.
 #include "scenarios/search/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {

@@ -1,4 +1,4 @@
-// The duties of leaders: to send entries within their limits, to repair logs, and to commit.
+// Checks that leaders send entries within their limits, repair logs, and commit.
 #include "scenarios/search/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
@@ -91,7 +91,7 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
         s.clock.is_accurate();
     const bool is_double =
         at.now() == s.role_began && s.disturbed < at.now() && peer.may_have_heard < at.now();
-    // It handles this answer, not the previous.
+    // True if the follower's previous answer is too old to be the one that the leader reacts to.
     const bool is_clear = at.now() - peer.heard_before > at.at_once;
     const bool has_them = m.prev < std::min(peer.match, at[event.record.peer].last());
     at.count("needless_resends", s,

@@ -23,7 +23,7 @@ void read_detail(const sim::Detail& detail, Message& m) {
     if (key == Key::offset) m.offset = detail.value;
     if (key == Key::end) m.end = detail.value;
     if (key == Key::size) m.size = detail.value;
-    // The transport repeats a message of unknown age, so it can't be the news that a duty awaits.
+    // The transport repeats a message of unknown age, so it can't count as an expected reaction.
     if (key == Key::retransmission) m.sent = long_ago;
     if (key == Key::leader) m.leader = {static_cast<std::uint32_t>(detail.value)};
 }
@@ -71,7 +71,7 @@ void Model::read_sent(Event& event, sim::Details details) {
     by_seq_[seq_] = &m;
     m.previous = s.links[record.peer.value].sent;
     if (m.sent == long_ago)
-        event.what = Trigger::nothing;  // its transport acts, and not the server
+        event.what = Trigger::nothing;  // the transport resent it, not the server
     m.is_for_transfer = m.kind == MessageKind::request_vote && m.term == s.candidacy.transfer_term;
     const Message* cause = s.cause_of(record);
     if (cause == nullptr || s.got_from != record.peer) return;
@@ -99,7 +99,7 @@ void Model::read_delivered(Event& event) {
 }
 
 // Updates the link for a sent message. If its kind, term, or answer is unknown, it counts as
-// whatever reply a duty waits for, so that we never blame a server wrongly.
+// whatever reply we expect of the server, so that we never blame it wrongly.
 void Model::follow_sent(const Event& event) {
     const Message& m = *event.message;
     Link& link = event.server.links[event.record.peer.value];

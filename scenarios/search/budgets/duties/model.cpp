@@ -90,8 +90,8 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
         for (Server& s : servers_) s.download = {};
 }
 
-// Marks servers with a slow state machine as disturbed, which suspends their duties. With `apply n1
-// slow by 1s`, n1 can have a quorum for a read and still not answer it, and a guest may not even
+// Marks servers with a slow state machine as disturbed, so nothing is expected of them. With `apply
+// n1 slow by 1s`, n1 can have a quorum for a read and still not answer it, and a guest may not even
 // send heartbeats. An entry that begins to wait now is delayed even after the fault ends.
 void Model::disturb_slow_servers() {
     if (slow_applying_.empty()) return;

@@ -1,4 +1,5 @@
-// Follows the servers of a run, and counts the cases of the duties.
+// Follows the servers of a run, and counts how often each does or neglects a duty: something that
+// it should do, such as answering a request.
 #pragma once
 
 #include <bitset>
@@ -16,8 +17,8 @@
 namespace whitewater::scenarios::duties {
 
 enum class Trigger : std::uint8_t {
-    nothing,  // an event that no duty needs
-    other,    // an event that updates the model, but triggers no duty
+    nothing,  // an event that is ignored
+    other,    // an event that updates the model, but demands nothing of a server
     sends,
     gets,
     answers_client,
@@ -34,7 +35,7 @@ enum class Trigger : std::uint8_t {
 };
 Trigger trigger_of(const sim::Record& record);
 
-// One event of the trace, prepared for the duties.
+// One event of the trace, prepared for the checks of a server's behavior.
 struct Event {
     Trigger what;
     const sim::Record& record;
@@ -51,12 +52,12 @@ struct Event {
     }
 };
 
-// One occasion on which a server had a duty. It is bad if the server neglected it.
+// One occasion on which a server should have acted in some way. It is bad if the server didn't.
 struct DutyCase {
     bool is_bad = false;
 };
 
-// The state of all servers as the trace shows it, and the duties that they have yet to fulfill.
+// The state of all servers as the trace shows it, and the actions still expected of them.
 class Model {
   public:
     Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_traits);
@@ -99,13 +100,13 @@ class Model {
     // Returns true if a transfer may be keeping the leader from other work.
     bool may_be_transferring(const Server& s) const;
 
-    // Counts one case of a duty, which is good by default.
+    // Counts one occasion for the expected behavior `duty`: as met, unless `one` says otherwise.
     void count(Duty duty, const Server& s, DutyCase one = {});
     // Expects `is_done` to become true before the server has been unblocked for `within`, and
     // counts a good or a bad case. If a fault disturbs the server before then, it counts nothing.
     void expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done);
-    // Like expect(), but a change of the server's role, term, or configuration also fulfills the
-    // duty.
+    // Like expect(), but a change of the server's role, term, or configuration also meets the
+    // expectation.
     template <class Test>
     void expect_in_role(Duty duty, const Server& s, Duration within, Test is_done) {
         expect(duty, s, within,
@@ -161,12 +162,13 @@ class Model {
     std::vector<Message*> by_seq_;
     Message to_client_;
     std::set<std::uint64_t> damaging_;  // the ordinals of the `damage` faults in force
-    std::map<std::uint64_t, SlowApplying> slow_applying_;  // by ordinal
+    std::map<std::uint64_t, SlowApplying> slow_applying_;  // by the number of the fault
     bool snapshot_wanted_ = false;                         // the administrator has asked for one
     std::array<OperationId, max_addresses> invoked_{};
     std::array<OperationId, max_addresses> reads_{};
     std::array<sim::Seq, max_addresses> answers_{};
-    std::vector<Expectation> fresh_;  // those begun at this instant; most are met within it
+    // The expectations begun at this instant; most are met within it.
+    std::vector<Expectation> fresh_;
     std::multimap<Time, Expectation> open_;
     std::array<Count, table.size()> counts_{};
 };

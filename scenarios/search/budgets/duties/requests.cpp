@@ -1,4 +1,4 @@
-// The duties towards the administrator: transfers (§3.10) and changes of members (§4).
+// Checks how leaders handle requests for transfers (§3.10) and changes of members (§4).
 #include "scenarios/search/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
@@ -93,7 +93,7 @@ void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request
     s.leading.change = request;
     s.leading.asked_to_change = at.now();
     if (request.target == s.members || at.may_be_transferring(s)) return;
-    if (!request.target.voters().contains(s.id)) return;  // it may leave that to a successor
+    if (!request.target.voters().contains(s.id)) return;  // a leader needn't remove itself
     for (const NodeId id : request.target.voters() - s.members.voters()) {
         const Time caught_up = s.peer(id).caught_up;
         if (!s.members.learners().contains(id) || !at.is_recent(s, caught_up) ||

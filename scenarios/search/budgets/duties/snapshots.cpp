@@ -1,4 +1,4 @@
-// The duties around snapshots: to take them, to compact the log, and to transfer them (§5).
+// Checks that servers take snapshots, compact their logs, and transfer snapshots (§5).
 #include "scenarios/search/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {

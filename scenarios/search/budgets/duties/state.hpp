@@ -1,4 +1,4 @@
-// The state that the duties remember about servers and messages.
+// The state of servers and messages that is needed to tell what a server should do next.
 #pragma once
 
 #include <algorithm>
@@ -78,14 +78,14 @@ struct Link {
 
 // A leader's knowledge of one member, as far as the messages of its term show it.
 struct Peer {
-    // When it became a member, or the leader was elected.
+    // When the peer became a member, or the leader was elected.
     Time added;
-    // When any message from it last arrived, even a damaged or outdated one.
+    // When any message from the peer last arrived, even a damaged or outdated one.
     Time may_have_heard = long_ago;
     Time heard_before = long_ago;  // the previous value of `may_have_heard`
-    // When the leader last got an intact reply from it.
+    // When the leader last got an intact reply from the peer.
     Time heard = long_ago;
-    // When it last acknowledged the leader's whole log.
+    // When the peer last acknowledged the leader's whole log.
     Time caught_up = long_ago;
     Time confirmed = long_ago;  // the send time of the newest request that it has answered
     // The highest and the lowest match index that the leader can have, and the one in its status.
@@ -93,7 +93,7 @@ struct Peer {
     Number match = 0;
     Number reported_match = 0;
     sim::Seq advanced = 0;    // the event that last raised `may_match` and `match`
-    bool is_flowing = false;  // since that event, no append was rejected or sent again
+    bool is_flowing = false;  // no append was rejected or resent since the match index last rose
 
     Number prev = 0;                // the prevLogIndex of the last append
     Number sent = 0;                // the last entry of the last append that had any
@@ -106,10 +106,11 @@ struct Peer {
     sim::Seq went_back = 0;
 
     const Message* chunk = nullptr;  // the last chunk of a snapshot that it was sent
-    bool was_given_up = false;  // it was silent when the leader took a snapshot after that chunk
+    // The peer was silent when the leader took a snapshot after its last chunk.
+    bool was_given_up = false;
     bool gets_snapshot = false;
 
-    // It was a member before, so the leader may ignore answers to old requests.
+    // The peer was a member before, so the leader may ignore answers to old requests.
     bool has_returned = false;
 };
 
@@ -129,7 +130,7 @@ struct LeaderState {
     // When it last had a read open. Time::never(): that is unknown.
     Time had_reads = long_ago;
     Time lease_end;
-    // It has stayed in office too long without a quorum, and that has been counted.
+    // The leader has gone too long without a quorum, and that has been counted.
     bool is_stale = false;
 
     Time asked_to_transfer = long_ago;
@@ -137,7 +138,7 @@ struct LeaderState {
     NodeId successor;  // the target of the last transfer that it was able to begin
     Time transfer_began = long_ago;
     sim::Seq transfer_seq = 0;
-    // Its last message that may be a TimeoutNow.
+    // The leader's last message that may be a TimeoutNow.
     sim::Seq handed_over = 0;
     NodeSet called;                             // the servers to which it has sent TimeoutNow
     std::optional<raft::ChangeMembers> change;  // the last request that it could act on
@@ -161,7 +162,7 @@ struct Candidacy {
 struct Download {
     const Message* chunk = nullptr;  // the last one that arrived
     Number end = 0;                  // the bytes that it has, by its last reply; 0: unknown
-    bool is_written = false;         // it wrote to its disk when it got that far
+    bool is_written = false;         // the follower wrote to its disk when it reached `end`
     bool has_restarted = false;
 };
 
@@ -208,7 +209,7 @@ struct VolatileState {
     Number saved_snapshot = 0;
     sim::Seq snapshot_step = 0;
 
-    int syncs = 0;  // in progress
+    int syncs = 0;  // the number of disk syncs in progress
     Time sync_began;
     Time synced;
     Time slow_sync_ended;   // the end of the last sync so long that a blocked server missed ticks
@@ -237,7 +238,7 @@ struct Server : VolatileState {
     Time restarted = long_ago;
     bool is_paused = false;
     bool is_replacement = false;  // it may abstain, because it has forgotten its votes
-    sim::Seq duties_began = 0;    // the last change of its role, term, or members
+    sim::Seq duties_began = 0;    // the event that last changed its role, term, or members
     sim::Seq sent = 0;
     sim::Seq served = 0;      // its last successful answer to a client
     std::vector<Link> links;  // by NodeId

@@ -1,4 +1,5 @@
-// The budget of each duty. Their names are in IDs and saved results, so they never change.
+// The limits on how often a server may neglect each kind of task. Their names are in IDs and saved
+// results, so they never change.
 #pragma once
 
 #include <array>
@@ -107,7 +108,7 @@ inline constexpr std::array table = {
            "changes of a server's role, leader, lease, or match index were missing in its status"},
 };
 
-// A row of the table. A wrong name doesn't compile.
+// A kind of expected behavior, named by its row in the table above. A wrong name doesn't compile.
 struct Duty {
     consteval Duty(const char* name) {
         while (table.at(row).name != name) ++row;

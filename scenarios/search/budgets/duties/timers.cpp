@@ -1,4 +1,4 @@
-// The duties that come with time: elections, heartbeats, and the end of a leader's office.
+// Checks that servers begin elections, send heartbeats, and step down on time.
 #include "scenarios/search/budgets/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {

@@ -1,4 +1,4 @@
-// The duties of voters, and of any server that sees another term.
+// Checks how servers vote, and how they react to another term.
 #include <utility>
 
 #include "scenarios/search/budgets/duties/duties.hpp"
@@ -38,7 +38,7 @@ void on_vote_request(Model& at, const Event& event) {
     const bool has_vote = m.term > s.term || (!is_pre_vote && s.leader == nobody &&
                                               (s.vote == nobody || s.vote == candidate));
     if (!is_free || !has_vote || may_be_behind) return;
-    if (s.leader != nobody && !m.is_for_transfer) return;  // it may wait for its own timeout
+    if (s.leader != nobody && !m.is_for_transfer) return;  // a voter with a leader may refuse
     // With priorities, a voter may prefer itself or a third server to this candidate.
     if (at.traits.has_priorities) return;
     // It may have handled another message first, so a newer term, log, or vote also excuses a

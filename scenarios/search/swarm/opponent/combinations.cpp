@@ -30,7 +30,8 @@ void bring_leader_back(Script& script) {
     const NodeSet others = voters - few;
     const NodeId rival = script.one_of(others);
     const bool holds_answers = few != alone && draws["late answers"].one_in(2);
-    const bool is_slow = draws["slow disk"].one_in(3);  // so it is still writing what gets replaced
+    // A slow first leader is still writing the entries that get replaced.
+    const bool is_slow = draws["slow disk"].one_in(3);
     script.confine(few);
     if (is_slow) script.delay_syncs(first, script.timeout() * 2);
     if (holds_answers)

@@ -12,23 +12,22 @@
 
 namespace whitewater::scenarios {
 
-// The number of clients with which an opponent works best.
+// The number of clients with which the scripted attacks work best.
 inline constexpr std::uint32_t clients_of_opponent = 6;
 
-// Writes a full game for a fresh cluster: an opening attack, and several random terms.
+// Writes the steps of a full attack on a fresh cluster: a first move, and several random terms.
 void play_game(Script& script);
 
-// Writes a game for a fresh cluster that tests one subject, such as a repeated read or a full
-// window.
+// Writes steps for a fresh cluster that test one subject, such as a repeated read or a full window.
 void play_short_game(Script& script);
 
 // Lets one fault hit an ordinary task, from the start of a run. REQUIRES: at least two voters.
 void play_single_fault(Script& script);
 
-// Writes a game for a fresh cluster that crashes and disturbs a guest's own storage code.
+// Writes steps for a fresh cluster that crash and disturb a guest's own storage code.
 void play_against_stores(Script& script);
 
-// Ends a game with a write whose messages are lost, so the leader must send them again by itself.
+// Ends the script with a write whose messages are lost, so the leader must resend them by itself.
 void lose_last_write(Script& script);
 
 // Writes `count` random terms, each with an election, starting from `script.position`.

@@ -57,7 +57,7 @@ class Script {
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
     Duration trip() const;  // the time for a request and its answer, with syncs
-    // Until all followers have news.
+    // Returns the time in which all followers hear from the leader: a heartbeat and a round trip.
     Duration round() const { return setup_.raft.heartbeat + trip(); }
     Duration timeout() const { return setup_.raft.election.max; }
 

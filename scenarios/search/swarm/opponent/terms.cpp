@@ -1,4 +1,4 @@
-// One term of an opponent's game: an election, the leader's work, and its end.
+// Writes the steps of one term of a scripted attack: an election, the leader's work, and its end.
 
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 
@@ -16,7 +16,7 @@ class TermOfGame {
         // A correct Raft refuses a hopeless candidate, and a broken one may not.
         const bool is_hopeless = script_.tries("hopeless candidates", 4);
         if (candidate == position_.leader) script_.reboot(alone);
-        if (!is_hopeless && !can_win(candidate))  // so it first catches up
+        if (!is_hopeless && !can_win(candidate))  // let the candidate catch up first
             write_to(script_.reached() | leader() | alone, 0, script_);
         const std::uint32_t size =
             position_.majority_for(candidate) - (script_.tries("too few voters", 8) ? 1 : 0);
@@ -188,7 +188,7 @@ void play_game(Script& script) {
     if (!draws["unsettled"].one_in(6)) TermOfGame(script).settle(script.servers());
     const bool may_change = script.may_use(Feature::membership);
     if (may_change && script.setup().liveness == LivenessScope::core && draws["ends"].one_in(2))
-        return leave_change_open(script);  // a mere majority must recover from that
+        return leave_change_open(script);  // only a majority will run, and must recover from it
     if (may_change && script.setup().raft.reads == ReadMode::index && draws["demotions"].one_in(2))
         read_during_demotions(script);
     if (script.may_use(Feature::transfers) && draws["transfer"].one_in(3)) {
