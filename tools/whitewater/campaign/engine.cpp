@@ -1,4 +1,4 @@
-// Takes the outcomes of a pool, and adds what only the main process knows.
+// Takes the results from the worker processes, and adds what only the main process knows.
 #include "tools/whitewater/campaign/engine.hpp"
 
 #include <algorithm>
@@ -104,7 +104,8 @@ Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
 
 void run_campaign(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
     Pool pool = pool_of(campaign, options);
-    std::set<std::pair<std::size_t, std::string>> confirmed;  // scenarios and IDs
+    // The scenario and ID of each failure that was already checked in a process of its own.
+    std::set<std::pair<std::size_t, std::string>> confirmed;
     for (Next next = Next::run; next != Next::nothing;) {
         const Stopwatch waited;
         std::optional<Outcome> outcome = pool.next();

@@ -21,10 +21,11 @@ struct Campaign {
     std::function<Next(const RunId&, ScenarioAnswer)> take;  // gets each result, even after Ctrl-C
     std::function<void(const Activity&)> show_progress;
     // Translates a seed and a scenario of `work` into the real ones. A search needs this, because
-    // its `work` counts positions in its plan.
+    // its `work` numbers the runs instead of naming their seeds.
     std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
     std::chrono::seconds slow_run_after{};  // the least time before a run is reported as slow
-    scenarios::Reach reach = scenarios::Reach::as_run;  // the same as `task` uses
+    // How far `task` looks for further failures in a run.
+    scenarios::Reach reach = scenarios::Reach::as_run;
 };
 
 // Executes the runs in workers, and passes each result to `campaign.take`, in the order of the

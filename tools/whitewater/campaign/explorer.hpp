@@ -1,4 +1,4 @@
-// A campaign with a folder: runs its plan, logs each result, and saves and shrinks new failures.
+// Runs a campaign in a folder: logs each result, and saves and shrinks new failures.
 #pragma once
 
 #include <string>
@@ -12,8 +12,8 @@ struct ExploreOptions : SimulationOptions {
     bool has_coverage = false;  // --coverage: the adapter counts the statements that run
 };
 
-// Runs the plan, skipping the runs that the folder has already logged. Prints the report and
-// returns the exit code. REQUIRES: the folder is locked.
+// Runs the scenarios and seeds of `plan`, except the runs that the folder has already logged.
+// Prints the report and returns the exit code. REQUIRES: the folder is locked.
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options);
 

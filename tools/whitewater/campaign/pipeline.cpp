@@ -173,7 +173,7 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_alone(scenario, options);
     result.raft = options.raft();
-    if (result.findings.empty()) {  // the Raft isn't deterministic, so keep the original finding
+    if (result.findings.empty()) {  // it passed this time, so keep the original finding
         result.verdict = failed.finding.verdict;
         result.findings = {failed.finding};
     }

@@ -26,7 +26,7 @@ namespace whitewater::tools {
 struct PipelineOptions {
     // Returns the command that repeats a failure.
     std::function<std::string(const scenarios::FailedRun&)> command_for;
-    // Returns the folder for a failure. If it is empty, nothing is saved.
+    // Returns the folder for a failure, or an empty string if it should not be saved.
     std::function<std::string(const scenarios::Finding&)> folder_for{};
     // These return what is needed to repeat a run. They are empty for `merge`, which only reads
     // logs.
@@ -34,15 +34,15 @@ struct PipelineOptions {
     std::function<SimulationOptions(const RunId&)> options_of{};
     // Takes the failures that a project knows out of a run, before it is counted.
     std::function<void(RunRecord&)> apply_known = [](RunRecord&) {};
-    // Returns true if the run must not be counted yet, because a comparison with the base has to
-    // decide on its failures. The caller passes it to Pipeline::admit() later.
+    // Returns true if the run must not be counted until a comparison with the version before the
+    // change has shown which failures are new. The caller passes it to Pipeline::admit() later.
     std::function<bool(const RunRecord&)> holds_back = [](const RunRecord&) { return false; };
 
     // True if a folder's name follows from its failure alone, so that `merge` can find it.
     // Otherwise, a name that is taken gets a number, so that an earlier command's folder stays.
     bool has_fixed_names = false;
     bool is_resumed = false;  // folders may be there from an earlier process
-    bool has_causes = true;   // false: list failures by ID, and don't search for harm
+    bool has_causes = true;   // false: group by ID only, and don't look for consequences
     bool shrinks = true;
     std::optional<PageFile> page{};
 };
@@ -60,20 +60,22 @@ class Pipeline {
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
 
-    // Adds the commands that repeat the run's failures, takes out the known ones, and calls
-    // admit(), unless the options hold the run back.
+    // Adds the commands that repeat the run's failures, and takes out the known ones. Then calls
+    // admit(), unless PipelineOptions::holds_back postpones that.
     void count(RunRecord record);
-    // Adds the run to the summary. Queues each failure with a new ID or symptom for save_new().
+    // Adds the run to the summary. Queues a failure for save_new() if its ID is new, or the ID of
+    // the finding with which it began.
     void admit(RunRecord record);
     // Saves the failures that admit() has queued, and returns them. `found` is the result of the
     // run that was counted last, or null if that run came from a log.
     std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
     // Calls save_new(), and prints a line such as "seed 7 fails: ID" for each failure.
     void save_and_announce(const scenarios::RunResult* found);
-    // Gives each saved failure its report, its page, and its calls, without waiting for the end.
+    // Writes the report, the replay page, and the calls to the Raft for each saved failure, without
+    // waiting for the campaign's end.
     void add_reports();
-    // Saves a failure that doesn't count for the verdict, such as an unattributed one. Returns its
-    // folder, whose path begins with `stem`.
+    // Saves a failure that doesn't count for the verdict, such as one that may be older than the
+    // change under test. Returns its folder, whose path begins with `stem`.
     std::string save_apart(scenarios::FailedRun failed, const std::string& stem);
     void announce(const scenarios::FailedRun& failed);
 
@@ -85,7 +87,7 @@ class Pipeline {
     std::vector<FoundCause> find_causes(const std::function<bool()>& has_time);
 
     void write_page(Summary::Stage stage = Summary::Stage::running);
-    // Writes the page and JUnit, prints the digest, and returns the exit code.
+    // Writes the HTML page and JUnit, prints the summary, and returns the exit code.
     int finish(const Digest& digest, const DigestOptions& options);
 
   private:
@@ -112,8 +114,8 @@ class Pipeline {
     Summary summary_;
     PipelineOptions how_;
     ProgressLine line_;
-    // By ID and symptom: the folder of the first such failure. It becomes empty once find_causes()
-    // has reused it for an example.
+    // By a failure's ID and the ID with which it began: the folder of the first such failure. It
+    // becomes empty once find_causes() has reused it for an example.
     std::map<std::pair<std::string, std::string>, std::string> first_folders_;
     std::set<std::string> taken_folders_;
     std::map<std::string, Example> examples_;  // by the folders that were saved

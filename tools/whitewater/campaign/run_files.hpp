@@ -69,8 +69,8 @@ std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);
 
-// Returns the result without what only --verbose prints: the signatures, the stacks of threads, and
-// the exemptions.
+// Returns the result without what only --verbose prints: the findings' older names (signatures),
+// the stacks of threads, and the notes on relaxed or skipped checks (exemptions).
 scenarios::RunResult without_bookkeeping(scenarios::RunResult result);
 
 }  // namespace whitewater::tools

@@ -25,8 +25,8 @@ using scenarios::Verdict;
 
 namespace {
 
-// Returns the result without its exemptions for skipped checks. They are the same in each run, so
-// the summary lists them once.
+// Returns the result without its notes on skipped checks. They are the same in each run, so the
+// summary lists them once.
 RunResult without_skipped(RunResult result) {
     std::vector<scenarios::Exemption> skipped;
     exempt_skipped(result.skipped, skipped);
@@ -69,7 +69,7 @@ class Runner {
                 .has_causes = false};
     }
 
-    // Returns the digest with a suggested command for its first failure, and a note on --twice.
+    // Returns the summary with a suggested command for its first failure, and a note on --twice.
     Digest completed(Digest digest) const {
         if (prints_runs()) digest.next = next_;
         if (options_.twice && digest.verdict == Verdict::passed)
@@ -325,8 +325,9 @@ class Runner {
     RunFiles files_{options_};
     bool has_printed_json_ = false;
     std::size_t current_ = 0;
-    std::optional<RunResult> first_expected_;  // of the current scenario
-    std::string next_;                         // the suggestion after the first failure
+    // The current scenario's first run with the violation that it expects.
+    std::optional<RunResult> first_expected_;
+    std::string next_;  // the command to suggest after the first failure
     Stopwatch watch_;
 };
 

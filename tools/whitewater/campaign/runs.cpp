@@ -30,8 +30,8 @@ let planned_failure = n1
 expect planned_failure is down
 )";
 
-// Returns true for the third of all seeds whose runs count toward the budgets. Counting slows a run
-// down, and a sample is enough.
+// Returns true for the third of all seeds whose runs are measured for wasted work, such as needless
+// elections. Measuring slows a run down, and a sample is enough.
 bool is_measured(std::uint64_t seed) {
     return mix(seed) % 3 == 0;
 }
@@ -72,8 +72,8 @@ bool is_failed_step(const scenarios::Finding& finding) {
            finding.name != "recovery";
 }
 
-// Returns true if the run had harm, such as a lost write, that is excused. The rest of such a run
-// proves nothing.
+// Returns true if the run had harm, such as a lost write, that was tolerated and didn't fail it.
+// The rest of such a run proves nothing.
 bool has_excused_harm(const RunResult& result) {
     return std::any_of(result.excused.begin(), result.excused.end(), [](const auto& each) {
         return each.finding.gravity == raft::Gravity::harm;
@@ -92,8 +92,8 @@ void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std:
     result.verdict = failures.empty() ? Verdict::passed : result.findings.front().verdict;
 }
 
-// If the run was repeated past its failures, the figures, the advice, and the exemptions come from
-// that longer run. The verdict and the findings are always those of the first run.
+// If the run was repeated with its failures ignored, the statistics, the advice, and the notes on
+// relaxed checks come from that longer run. The verdict and the findings are the first run's.
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     RunRecord record;
     record.run = run;
@@ -151,7 +151,7 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     task.options.recording = &features;
     task.options.consensus = meter.watching(task.options.consensus);
     ScenarioAnswer answer = simulate(scenario, task, assignment);
-    // A search records no trace, so these values travel in its place; record_of() reads them.
+    // A search records no trace, so the field carries the measurements instead, for record_of().
     answer.trace = serialized(features.worked(), meter.exemptions(), meter.counts());
     return answer;
 }
@@ -190,9 +190,9 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     if (record.has_feature_sample) record.result.figures.worked = worked;
     for (scenarios::Exemption& each : read_value<std::vector<scenarios::Exemption>>(reader))
         result.exemptions.push_back(std::move(each));
-    // Count the run toward the budgets only if it passed. Another Raft's known findings don't
-    // prevent that, unless one is harm. Otherwise, a frequent known hazard would hide needless
-    // work.
+    // Count the run's wasted work only if it passed. Another Raft's known findings don't prevent
+    // that, unless one is harm, such as a lost write. Otherwise, a frequent known finding would
+    // hide needless work.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
     if ((result.verdict == Verdict::passed || record.passes_otherwise) &&

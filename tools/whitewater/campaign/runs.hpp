@@ -1,4 +1,4 @@
-// The runs of a plan: the scenario of each, and what the campaign keeps of its result.
+// Provides the runs of a campaign: the scenario of each, and what is kept of its result.
 #pragma once
 
 #include <optional>
@@ -16,21 +16,21 @@ namespace whitewater::tools {
 // The result of one run, as a campaign counts it. A search logs it as one line of JSON.
 struct RunRecord {
     RunId run;
-    // Only the verdict, the words of the first finding and of advice, warnings, exemptions, and the
-    // figures that a Tally adds up are saved.
+    // Only the verdict, the words of the first finding and of advice, warnings, notes on relaxed
+    // checks, and the figures that a Tally adds up are saved.
     scenarios::RunResult result;
     Words faults;  // the kinds of faults that took effect
     scenarios::Counts counts;
-    bool is_conclusive = false;       // --fail-fast ended the search here, far over a budget
-    bool has_feature_sample = false;  // FeatureMeter has watched this run of our own Raft
+    bool is_conclusive = false;  // --fail-fast ended the search here, for far too much wasted work
+    bool has_feature_sample = false;  // this run of our own Raft noted which features worked
     std::optional<Duration> elapsed;  // real time so far; only set with --for
     std::vector<scenarios::FailedRun> failures;
     bool passes_otherwise = false;  // the run passes once its failures are ignored
     bool is_of_search = false;
 
-    // Keeps only the failures in `rest`, because the others are excused. If none is left, the run
-    // passes if `passes_otherwise`. If not, it counts as ended by `excused`, and neither passes nor
-    // fails.
+    // Keeps only the failures in `rest`, because the others are known or old. If none is left, the
+    // run passes if `passes_otherwise`. If not, it neither passes nor fails, and `excused` names
+    // what ended it.
     void fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused);
 
     // Returns true if the run counts as failed. In a search, a vacuous run doesn't: it is enough
@@ -47,8 +47,8 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 class Runs {
   public:
-    // Returns the runs of the plan, or the mistakes in its scenarios and settings. Both arguments
-    // must outlive the result.
+    // Returns the runs that `plan` lists, or the mistakes in its scenarios and settings. Both
+    // arguments must outlive the result.
     static Result<Runs> of(const Plan& plan, const SimulationOptions& options);
 
     const Plan& plan() const { return plan_; }
@@ -56,7 +56,8 @@ class Runs {
     // Returns the scenario with the run's seed.
     scenarios::Scenario scenario(const RunId& run) const;
 
-    // Returns the task for a pool that counts positions in the plan instead of seeds.
+    // Returns the task for the workers. In place of a seed, it takes the run's number in the
+    // campaign.
     Task task() const;
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 

@@ -1,4 +1,5 @@
-// Runs the plan of `explore` or `test`, and logs each result, so that another process can go on.
+// Runs the scenarios and seeds of `explore` or `test`, and logs each result, so that another
+// process can resume.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +15,15 @@ class Search {
     // shrinks only one example of each cause.
     enum class Shrinking : std::uint8_t { meanwhile, afterwards };
 
-    // The arguments must outlive the search. The plan's scenarios are the pipeline's first ones.
-    // REQUIRES: the folder is locked.
+    // The arguments must outlive the search.
+    // REQUIRES: the folder is locked, and the pipeline's list of scenarios begins with those of
+    // `runs`, in the same order.
     Search(const Runs& runs, CampaignFolder& folder, Pipeline& pipeline, Shrinking shrinking)
         : runs_(runs), folder_(folder), pipeline_(pipeline), shrinking_(shrinking) {}
 
-    // Counts the results that the folder has already logged, and runs the rest of the plan. `task`
-    // is Runs::task(), or a wrapper of it. Returns an exit code if the folder can't be read or
-    // written.
+    // Counts the results that the folder has already logged, and executes the remaining runs.
+    // `task` is Runs::task(), or a wrapper of it. Returns an exit code if the folder can't be read
+    // or written.
     std::optional<int> run(const Task& task);
 
     bool is_complete() const { return progress_.is_complete(plan_); }

@@ -102,7 +102,7 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
     }
 }
 
-// Returns null if the command line names no Raft.
+// Opens the Raft that the command line names. Returns null if it names none.
 Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
                                         const std::string& directory) {
     if (const std::string name = text_of(parsed, "raft"); names_library(name))

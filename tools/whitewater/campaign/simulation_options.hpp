@@ -36,7 +36,7 @@ using scenarios::raft_option_in;
 
 struct SimulationOptions : VerdictOptions, DigestOptions {
     std::shared_ptr<Guest> guest;  // the Raft to test; null: ours
-    std::shared_ptr<Guest> base;   // the version to compare it with; may be null
+    std::shared_ptr<Guest> base;   // the version to compare `guest` with; may be null
     std::shared_ptr<PersistentWorkers> persistent_workers;  // null unless the guest is a program
     Guest::Terms terms;                                     // --beyond-needs and --saves-first
     unsigned jobs = 1;                                      // the number of runs at the same time
@@ -53,7 +53,7 @@ void add_simulation_options(boost::program_options::options_description& options
 
 // Returns the values of --known.
 std::set<std::string> known_given(const Parsed& parsed);
-// Reads the values of these options, except for the Raft to test. Returns the mistakes.
+// Reads the command line into `options`, except for the Raft to test. Returns the mistakes.
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
 
 // Returns true if the command line names a Raft to test.

@@ -99,7 +99,8 @@ scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
                         {std::string(budget.name)});
 }
 
-// Returns a finding or advice for each budget that is exceeded, or an exemption if that is known.
+// Returns a finding or advice for each exceeded limit on wasted work, such as needless elections.
+// One that is marked as known is only noted.
 RunResult Summary::judge_budgets(IsExceeded is_exceeded) const {
     RunResult all;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
@@ -113,8 +114,8 @@ bool Summary::is_far_over_a_budget() const {
     return !judge_budgets(&BudgetTotals::is_far_over).findings.empty();
 }
 
-// If runs are missing, only the budgets are judged. The missing runs might have exercised what the
-// others never did.
+// If runs are missing, only the limits on wasted work are judged. The missing runs might have
+// exercised what the others never did.
 RunResult Summary::judge_whole_campaign() const {
     RunResult all = judge_budgets(&BudgetTotals::is_over);
     if (missing_runs_) return all;

@@ -21,9 +21,9 @@ struct Problem {
     scenarios::Finding finding;
     std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
     Words command_and_folder{};             // how to repeat it; the folder may be missing
-    std::uint64_t runs = 0;       // that have it; 0 if it is about all runs, as a budget is
-    std::uint64_t seed = 0;       // of the first run
-    std::set<std::string> ids{};  // of all findings that belong to it
+    std::uint64_t runs = 0;                 // that have it; 0 if only all runs together show it
+    std::uint64_t seed = 0;                 // of the first run
+    std::set<std::string> ids{};            // of all findings that belong to it
 };
 
 class Summary {
@@ -55,17 +55,18 @@ class Summary {
 
     const Plan& plan() const { return plan_; }
     scenarios::RunList failed_runs() { return failed_runs_.all(); }
-    // Returns true if no earlier run has a failure with this ID and this symptom.
+    // Returns true if no earlier run has a failure that has this ID and began in the same way.
     bool is_first(const scenarios::FailedRun& failed) const {
         return first_runs_.at({failed.finding.id, failed.pattern.symptom}) == failed.run;
     }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
     const std::vector<Duration>& times() const { return times_; }
-    // Returns true if a budget fails the campaign, and more runs would hardly change that.
+    // Returns true if wasted work, such as needless elections, fails the campaign, and more runs
+    // would hardly change that.
     bool is_far_over_a_budget() const;
 
-    // Returns "seed 3 of the swarm".
+    // Returns a name for the run, such as "seed 3 of the swarm".
     std::string run_name(const RunId& run) const;
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
@@ -92,10 +93,10 @@ class Summary {
     scenarios::Finding finding_of_budget(std::size_t row) const;
     scenarios::Judge judge() const;
     scenarios::RunResult judge_budgets(IsExceeded is_exceeded) const;
-    // Returns the findings, the advice, and the exemptions that only all runs together have.
+    // Returns what only all runs together show: findings, advice, and notes on relaxed checks.
     scenarios::RunResult judge_whole_campaign() const;
     void judge_scenarios(std::vector<Problem>& problems) const;
-    // Returns the failures by their first runs, then the other problems.
+    // Returns the failures, in the order of their first runs, and then the other problems.
     std::vector<Problem> problems() const;
     scenarios::Verdict verdict() const;
     ListedFailure listed(const Problem& problem) const;
@@ -118,7 +119,7 @@ class Summary {
 
     const Plan& plan_;
     scenarios::Tally total_;
-    // These two have an item for each scenario, and one for the planned failure.
+    // These two have an item for each scenario, and one for that of --planned-failure.
     std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
     std::map<std::pair<std::size_t, std::string>, Problem> failed_;         // by scenario and ID
@@ -130,9 +131,9 @@ class Summary {
     std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
     bool is_search_ = false;        // true for a search, whose runs report faults and costs
-    bool has_ended_early_ = false;  // --fail-fast stopped a shard at a budget
+    bool has_ended_early_ = false;  // --fail-fast stopped a shard for too much wasted work
     std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
-    std::uint64_t sampled_runs_ = 0;               // the runs that FeatureMeter has watched
+    std::uint64_t sampled_runs_ = 0;               // the runs that noted which features worked
     std::uint64_t simulated_us_ = 0;
 };
 

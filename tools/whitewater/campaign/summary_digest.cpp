@@ -1,5 +1,5 @@
-// Builds the summary of a campaign: its failures, and a few lines on checks, exemptions, and
-// advice.
+// Builds the summary of a campaign: its failures, and a few lines on advice and on which checks ran
+// or were relaxed.
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -42,8 +42,8 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
     return known;
 }
 
-// Returns "ran 30 of 34 checks, excused 7 things, saw 5 harmless oddities". A newcomer knows
-// neither exemptions nor advice, but must see that there were some.
+// Returns "ran 30 of 34 checks, excused 7 things, saw 5 harmless oddities". The "things" are
+// relaxed checks and the "oddities" are advice. A newcomer must see that there were some.
 std::string counts_of(const scenarios::Tally& tally, const Digest& digest) {
     Words parts;
     if (tally.checked)
@@ -172,7 +172,7 @@ void Summary::add_notes(Digest& digest) const {
     if (plan_.scenarios.empty() && !plan_.left_out.empty())
         digest.notes.push_back(fmt::format("not applicable to {}: {}: {}", plan_.raft_title,
                                            plan_.left_out[0].what, plan_.left_out[0].reason));
-    Words warned;  // those about scenarios, of which several are only counted
+    Words warned;  // warnings about scenarios; if there are several, only their number is shown
     for (const std::string& each : warnings())
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
     if (warned.size() == 1) digest.notes.push_back(warned.front());

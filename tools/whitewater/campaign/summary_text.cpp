@@ -39,7 +39,7 @@ std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
 }
 
-// These return the line for an exemption or an advice that concerns the campaign as a whole.
+// These return the line for a relaxed check, or for advice, that concerns the whole campaign.
 std::string line_for(const scenarios::Exemption& exemption) {
     return printable(fmt::format("exempt in all runs together: {}: {}, because {}", exemption.id,
                                  exemption.what, exemption.reason)) +

@@ -19,7 +19,7 @@ namespace whitewater::tools {
 
 namespace {
 
-// Returns the command that shows a planted bug violate the check; empty if the library has none.
+// Returns a command in which a planted bug violates the check; empty if @bugs has no such scenario.
 std::string example_of(const std::string& check) {
     if (check.empty()) return {};
     const Result<std::vector<ScenarioFile>> files = find_scenarios({"@bugs"});

@@ -79,7 +79,7 @@ std::vector<Diagnostic> report_file_errors(const Parsed& parsed, Words inputs) {
     return output_errors(inputs, outputs);
 }
 
-// Adds the scenarios and the Raft to the plan. Returns the exit code if there is nothing to run.
+// Reads the scenarios and the Raft to test. Returns the exit code if there is nothing to run.
 std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options, Plan& plan) {
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
@@ -96,7 +96,7 @@ std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options,
     return std::nullopt;
 }
 
-// Returns the mistakes if the plan doesn't fit what the folder already holds.
+// Returns the mistakes if the requested campaign doesn't fit the one that the folder already holds.
 std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
     if (parsed.has("resume")) {
         const CampaignFolder folder(text_of(parsed, "resume"));

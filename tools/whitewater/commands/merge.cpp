@@ -26,12 +26,13 @@ struct FoundShards {
     std::vector<Diagnostic> skipped;
 };
 
-// Adds the shards at or below `path`, and the outermost things there that have none.
+// Adds the shards' folders at or below `path`, and the outermost files and folders that have none.
 void add_shards(const std::string& path, int depth, FoundShards& found) {
     const auto skip = [&](const std::string& reason) {
         found.skipped.push_back(about(path, reason));
     };
-    // A folder with results but no plan is a damaged shard, which must cause an error.
+    // A folder with results but no description of its campaign is a damaged shard. That must cause
+    // an error.
     if (const CampaignFolder folder(path); folder.has_plan() || folder.has_results())
         return found.folders.push_back(path);
     std::error_code unknown;

@@ -51,7 +51,7 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
 }
 
 // Returns an error if --junit or --markdown would replace a file of the project, such as a scenario
-// or a kept failure.
+// or a failure that `whitewater keep` has saved.
 std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan) {
     Words inputs{plan.project.file, baseline_file};
     for (const scenarios::Scenario& each : plan.scenarios) inputs.push_back(each.source.file);
@@ -62,8 +62,8 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
 
-// Returns true if the folder has a report or failures that `test` didn't write, or is the home of
-// the kept failures. A folder that `test` has used has a file .lock.
+// Returns true if the folder has a report or failures that `test` didn't write, or is where
+// `whitewater keep` saves failures. A folder that `test` has used has a file .lock.
 bool has_foreign_files(const fs::path& folder) {
     std::error_code none;
     return !fs::exists(folder / ".lock", none) &&

@@ -1,4 +1,5 @@
-// Builds the glossary from the tables of checks, budgets, common names, the judge, and Markdown.
+// Builds the glossary from this folder's Markdown, and from the program's tables of checks and
+// names.
 #include "tools/whitewater/glossary/glossary.hpp"
 
 #include <fmt/ranges.h>

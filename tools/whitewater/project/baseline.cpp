@@ -1,8 +1,8 @@
 // Counts advice by runs, and compares the counts.
 //
-// For a budget, it counts the runs that exceed it, and not single cases, because the cases of one
-// run aren't independent. Some budgets are exceeded a little in nearly every run. So a second row
-// counts the runs in which most cases were needless.
+// For a limit on wasted work, it counts the runs that exceed it, and not single cases, because the
+// cases of one run aren't independent. Some limits are exceeded a little in nearly every run. So a
+// second row counts the runs in which most cases were needless.
 #include "tools/whitewater/project/baseline.hpp"
 
 #include "sim/base/hash.hpp"

@@ -1,7 +1,7 @@
 // How often a project's search gets each kind of advice, so that `test` can report what got worse.
 //
-// Even a correct library may exceed eight budgets in every search. Without a baseline, nobody would
-// notice a ninth.
+// Even a correct library may exceed eight limits on wasted work in every search. Without a
+// baseline, nobody would notice a ninth.
 #pragma once
 
 #include <map>
@@ -33,9 +33,9 @@ class Baseline {
     scenarios::Rate rate_of(const std::string& row) const;
 
     std::uint64_t runs_ = 0;
-    std::uint64_t measured_ = 0;                        // the runs that count for budgets
-    std::map<std::string, std::uint64_t> rows_;         // by ID of advice: the runs that had it
-    std::map<std::string, std::uint64_t> first_seeds_;  // the first seed with each; not saved
+    std::uint64_t measured_ = 0;                 // the runs that were measured for wasted work
+    std::map<std::string, std::uint64_t> rows_;  // by ID of advice: the runs that had it
+    std::map<std::string, std::uint64_t> first_seeds_;  // by ID: its first seed; not saved
     bool is_edited_ = false;
 };
 

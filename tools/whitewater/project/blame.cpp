@@ -1,4 +1,5 @@
-// Makes a suspect of each failure, and applies the verdicts to the records.
+// Has each failure compared with the version before the change, and keeps only the new ones in the
+// runs' records.
 #include "tools/whitewater/project/blame.hpp"
 
 #include <fmt/format.h>
@@ -15,11 +16,12 @@ using scenarios::Verdict;
 
 namespace {
 
-// The passed runs that are remembered for the base to repeat. A long search has millions.
+// The most passed runs to remember for the old version to repeat. A long search has millions.
 constexpr std::size_t most_runs_to_repeat = 10'000;
 
-// Returns false if the failure counts whatever the base does. That holds for a kept failure that is
-// back, and for verdicts such as `nondeterministic`, which make a comparison meaningless.
+// Returns false if the failure counts even if the version before the change has it. That holds for
+// a failure saved by `whitewater keep` that is back, and for verdicts such as `nondeterministic`,
+// which make a comparison meaningless.
 bool needs_comparison(const FailedRun& failed) {
     const Verdict verdict = failed.finding.verdict;
     return !failed.is_kept && verdict != Verdict::usage && verdict != Verdict::internal_error &&
@@ -35,7 +37,7 @@ Suspect suspect_of(const FailedRun& failed) {
             .events = failed.pattern.events};
 }
 
-// Returns the run and the symptom, which together identify a failure.
+// Returns the run and the ID with which the failure began, which together identify a failure.
 std::pair<RunId, std::string> key_of(const FailedRun& failed) {
     return {failed.run, failed.pattern.symptom};
 }
@@ -51,8 +53,9 @@ bool Blame::holds_back(const RunRecord& record) {
         held_.push_back(record);
         return true;
     }
-    // Remember the run only if its fingerprint can be compared. A run from a resumed log has none.
-    // A run with a known failure has that of a repetition that ignored the failure.
+    // Remember the run only if its fingerprint, the hash of its events, can be compared. A run from
+    // a resumed log has none. A run with a known failure has that of a repetition that ignored the
+    // failure.
     const bool is_plain = result.verdict == Verdict::passed && !record.passes_otherwise;
     if (is_plain && result.fingerprint != 0 && passed_.size() < most_runs_to_repeat)
         passed_.push_back({record.run, result.fingerprint, result.figures.records});
@@ -78,9 +81,9 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
     return std::exchange(held_, {});
 }
 
-// Returns further suspects for the findings that followed at least three failures. A new bug may
-// begin with the same finding as an old one, but then go on to lose a write. Comparing only first
-// findings would call it old.
+// Returns the findings that followed at least three failures, so that they are compared, too. A new
+// bug may begin with the same finding as an old one, but then go on to lose a write. Comparing only
+// first findings would call it old.
 std::vector<std::pair<Suspect, Blame::SuspectedFailure*>> Blame::frequent_consequences() {
     constexpr std::size_t often = 3;
     std::map<std::string, std::multimap<std::uint64_t, SuspectedFailure*>>
@@ -168,8 +171,8 @@ std::string Blame::evidence_against(const std::string& symptom) const {
 
 std::string Blame::alteration() const {
     const AlteredRuns of_failed = altered_failed_runs();
-    // If only a sample of the passed runs was repeated, count the failed runs apart. They are
-    // altered more often, and would distort the share.
+    // If the old version repeated only a sample of the passed runs, count the failed runs apart.
+    // They differ between the versions more often, and would distort the share.
     if (altered_passed_.repeated < passed_.size() && of_failed.altered > 0)
         return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
                            of_failed.altered, counted(of_failed.repeated, "failed run"),

@@ -1,5 +1,5 @@
-// Holds back the failed runs of `whitewater test`, until a comparison with the base has shown which
-// failures are new.
+// Holds back the failed runs of `whitewater test`, until a comparison with the version before the
+// change has shown which failures are new.
 #pragma once
 
 #include <map>
@@ -11,10 +11,10 @@
 
 namespace whitewater::tools {
 
-// The failures with the same ID and attribution.
+// The failures with the same ID, and the same verdict on whether the change has brought them.
 struct AttributedFailures {
     scenarios::FailedRun example;
-    std::string evidence;  // a sentence on why the example has this attribution
+    std::string evidence;  // a sentence on why the example is new, old, or undecided
     ListedFailure entry;
 };
 
@@ -30,10 +30,11 @@ class Blame {
 
     // The functions below need decide() to have run.
 
-    // Returns the failures that are old or unattributed, grouped by ID. Each group's example is its
-    // most urgent failure.
+    // Returns the failures that the change isn't shown to have brought, grouped by ID. Each group's
+    // example is its most urgent failure.
     std::vector<AttributedFailures> excused() const;
-    // Returns why the failures with this symptom are new; empty if they weren't compared.
+    // Returns why the failures that began with the ID `symptom` are new; empty if they weren't
+    // compared.
     std::string evidence_against(const std::string& symptom) const;
     // Returns "the change altered 6 of 1000 runs".
     std::string alteration() const;
@@ -50,7 +51,8 @@ class Blame {
 
     std::vector<RunRecord> held_;
     std::vector<PassedRun> passed_;
-    std::map<std::pair<RunId, std::string>, SuspectedFailure> failures_;  // by run and symptom
+    // By run, and the ID with which the failure began.
+    std::map<std::pair<RunId, std::string>, SuspectedFailure> failures_;
     AlteredRuns altered_passed_;
     std::uint64_t runs_ = 0;
     bool has_kept_causes_ = false;  // a run had a known failure, so its fingerprint wasn't compared

@@ -1,4 +1,4 @@
-// Chooses the folder of a kept failure, and appends its entry to the project's file.
+// Chooses a folder in the project for a failure, and appends its entry to whitewater.toml.
 #include "tools/whitewater/project/keep.hpp"
 
 #include <unistd.h>
@@ -29,7 +29,7 @@ std::string first_free(std::string first, const std::string& stem) {
     return first;
 }
 
-// Returns the kept failure that already has this example, or null.
+// Returns the failure in the project that already has this example run, or null.
 const KeptFailure* kept_failure_with(const KeptExample& example,
                                      const std::vector<KeptFailure>& all) {
     const auto original_in = [](const std::string& folder) {

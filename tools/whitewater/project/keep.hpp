@@ -10,7 +10,7 @@ namespace whitewater::tools {
 
 struct KeepRequest {
     std::string folder{};  // of the failure
-    std::string name{};    // empty: its common name; if it is taken, this adds an example
+    std::string name{};    // empty: one such as stale-read; a taken name gets another example
     std::string reason{};  // for --known; empty if the failure should fail the test
     std::string link{};
 };

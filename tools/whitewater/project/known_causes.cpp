@@ -14,9 +14,9 @@ using Status = ListedFailure::Status;
 
 namespace {
 
-// A new bug may look just like a known one, and only make it more frequent. So a known cause stops
-// excusing runs once they are this much more frequent than when it was kept. That is tested at each
-// run, so the chance of a false alarm has to be small.
+// A new bug may look just like a known one, and only make it more frequent. So runs with a known
+// cause fail again once they are this much more frequent than when it was saved. That is tested at
+// each run, so the chance of a false alarm has to be small.
 constexpr scenarios::RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
 
 }  // namespace
@@ -43,8 +43,8 @@ void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& exa
 }
 
 const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
-    // The run of a kept example belongs to that kept failure first. Otherwise, a known failure with
-    // a similar cause could excuse a regression.
+    // A rerun of a saved failure belongs to that failure first. Otherwise, a known failure with a
+    // similar cause could hide a regression.
     for (const StillFailing& each : still_failing_)
         if (each.kept->folder == plan_.name_of_scenario(failed.run.scenario) &&
             has_cause(failed.pattern, each.cause))

@@ -15,33 +15,34 @@ namespace whitewater::tools {
 
 class KnownCauses {
   public:
-    // The plan has a scenario for each kept failure, with the name of its folder, and must outlive
-    // this object.
+    // `plan` must outlive this object.
+    // REQUIRES: it lists a scenario for each failure that `whitewater keep` has saved, named after
+    // that failure's folder.
     explicit KnownCauses(const Plan& plan) : plan_(plan) {}
 
-    // Notes the result of running a kept example again. If it no longer fails, its cause excuses no
-    // other run.
+    // Notes the result of running a saved failure's example again. If it no longer fails, other
+    // runs with its cause don't count as known.
     void add(const scenarios::KeptFailure& kept, const scenarios::KeptExample& example,
              const scenarios::RetryResult& trial);
 
     // Removes the failures that a [[known]] entry covers. The others still fail the run.
     void apply_to(RunRecord& record);
 
-    // Returns an entry for each kept failure that is known, gone, or back.
+    // Returns a summary entry for each saved failure that is known, gone, or back.
     std::vector<ListedFailure> listed() const;
-    // Returns a sentence on how a new failure differs from a kept one with the same symptom.
-    // Returns an empty string if none has that symptom.
+    // Returns a sentence on how a new failure differs from a saved one that began with the same ID.
+    // Returns an empty string if there is none.
     std::string difference_of(const scenarios::FailurePattern& pattern) const;
 
   private:
-    // A kept example that still fails as it did.
+    // An example, saved by `whitewater keep`, that still fails as it did.
     struct StillFailing {
         const scenarios::KeptFailure* kept = nullptr;
         scenarios::Cause cause;
-        std::uint64_t drawn_runs = 0;  // the random runs that were attributed to it
+        std::uint64_t drawn_runs = 0;  // the random runs that failed with its cause
     };
-    // The summary's entry for a kept failure, and the IDs and scenarios of the runs attributed to
-    // it.
+    // The summary's entry for a saved failure, and the IDs and scenarios of the runs with its
+    // cause.
     struct CoveredRuns {
         ListedFailure entry;
         std::set<std::string> ids{};

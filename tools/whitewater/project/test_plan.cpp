@@ -88,8 +88,8 @@ class TestPlanner {
         if (!errors_.empty()) return;
 
         Project::Profile profile = profiles[chosen];
-        // Use the base of whitewater.toml only if its Raft is tested, and not one from the command
-        // line.
+        // Compare with the version that whitewater.toml names only if that file's Raft is tested,
+        // and not one from the command line.
         if (leaves_raft_to_file(parsed_)) base_ = profile.base;
         base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;

@@ -1,4 +1,4 @@
-// The plan of `whitewater test`, by the project's file and the command line.
+// Works out what `whitewater test` runs, from whitewater.toml and the command line.
 #pragma once
 
 #include <optional>
@@ -26,14 +26,14 @@ struct TestPlan {
     bool has_fresh_seeds = false;
     bool is_resumed = false;
 
-    // These are about `options.base`, if there is one.
+    // These describe `options.base`, the version to compare with, if there is one.
     std::string base_name;  // as for --base
     std::string base_title;
     bool fails_unattributed = false;
 };
 
 // Reads all files, builds the adapter, and opens it. Returns the exit code if that fails.
-// REQUIRES: the plan has its project, whose folder is the working directory.
+// REQUIRES: `plan.project` is set, and its folder is the working directory.
 std::optional<int> complete(TestPlan& plan, Parsed parsed);
 
 }  // namespace whitewater::tools

@@ -30,8 +30,8 @@ std::string title_of_test(const TestPlan& plan) {
                                 : fmt::format("{}, {}", title, to_text(seeds));
 }
 
-// Returns the entries for the new causes, and then those for the kept failures. It first shrinks an
-// example of each new cause, except after Ctrl-C.
+// Returns the entries for the new causes, and then those for the failures that `whitewater keep`
+// has saved. It first shrinks an example of each new cause, except after Ctrl-C.
 std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
     Pipeline& pipeline = runs.pipeline();
     const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
@@ -46,7 +46,7 @@ std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
     return entries;
 }
 
-// Returns the lines about the comparison as a whole.
+// Returns the summary's lines about the comparison with the version before the change.
 Words notes_on_base(const TestPlan& plan, const Blame& blame,
                     const std::vector<ListedFailure>& excused) {
     if (plan.options.base == nullptr) return {};
@@ -68,8 +68,8 @@ Words notes_on_base(const TestPlan& plan, const Blame& blame,
 }
 
 // Adds the reason and the link from whitewater.toml to each failure that is known by its ID.
-// Removes the IDs that only a kept example's saved --known has, because they apply to its runs
-// alone.
+// Removes the IDs that are known only in the options of a saved example, because they apply to its
+// runs alone.
 void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entries) {
     const auto is_word = [](const ListedFailure& each) {
         return each.status == Status::known && each.folder.empty();

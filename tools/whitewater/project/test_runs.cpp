@@ -1,4 +1,4 @@
-// Runs the three parts of a test, one after the other.
+// Runs the saved failures, the scenario files, and the search of a test, one after the other.
 #include "tools/whitewater/project/test_runs.hpp"
 
 #include "tools/whitewater/campaign/engine.hpp"
@@ -99,8 +99,8 @@ std::optional<int> TestRuns::run_all() {
     return std::nullopt;
 }
 
-// Runs each kept example again. The run of one kept failure may also show another, so no run is
-// counted until all kept failures have been tried.
+// Runs each example that `whitewater keep` has saved again. The run of one saved failure may also
+// show another, so no run is counted until all have been tried.
 void TestRuns::retry_kept() {
     std::vector<std::tuple<std::size_t, const KeptExample*, scenarios::JudgedRun>> runs;
     const auto& is_interrupted = test_.options.is_interrupted;
@@ -208,8 +208,8 @@ std::vector<ListedFailure> TestRuns::list_excused() {
     for (auto& [example, evidence, entry] : blame_.excused()) {
         entry.first_run = pipeline_.summary().run_name(example.run);
         entry.command = without_comment(plan_, entry.command);
-        // Save an unattributed failure for a closer look, except after Ctrl-C, when --resume may
-        // still decide it.
+        // If it is undecided whether the failure is new, save it for a closer look. Don't after
+        // Ctrl-C, when --resume may still decide it.
         if (entry.status == ListedFailure::Status::unattributed &&
             !test_.options.is_interrupted()) {
             entry.folder = pipeline_.save_apart(

@@ -13,18 +13,20 @@ namespace whitewater::tools {
 
 class TestRuns {
   public:
-    // Both must outlive this object. REQUIRES: the folder is locked.
+    // Both arguments must outlive this object. REQUIRES: the folder is locked.
     TestRuns(const TestPlan& plan, CampaignFolder& folder);
 
-    // Runs the kept failures, the scenarios, and the search, and then compares with the base. Ends
-    // early after Ctrl-C. Returns an exit code if the folder can't be read or written.
+    // Runs the saved failures, the scenarios, and the search, and then compares with the version
+    // before the change, if any. Ends early after Ctrl-C. Returns an exit code if the folder can't
+    // be read or written.
     std::optional<int> run_all();
 
     Pipeline& pipeline() { return pipeline_; }
     const KnownCauses& known() const { return known_; }
     const Blame& blame() const { return blame_; }
     const Baseline& advice() const { return advice_; }
-    // Returns the entries for the failures that are old or unattributed, and saves the latter.
+    // Returns the entries for the failures that are older than the change, or may be. Saves the
+    // latter.
     std::vector<ListedFailure> list_excused();
 
   private:
@@ -41,8 +43,8 @@ class TestRuns {
     const TestPlan& test_;
     CampaignFolder& folder_;
     const Runs search_;
-    // One plan for the whole test. Its scenarios are the random one, if there is a search, then the
-    // files, and then one for each kept failure.
+    // The settings and scenarios of the whole test: the random scenario, if there is a search, then
+    // the files, and then one for each failure that `whitewater keep` has saved.
     const Plan plan_;
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
@@ -50,7 +52,7 @@ class TestRuns {
     Blame blame_;
     Pipeline pipeline_{plan_, pipeline_options()};
     Baseline advice_;
-    // For each run of a kept failure: the scenario that ran, and the example that it came from.
+    // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
     std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_forms_;
     Stopwatch watch_;
     Duration last_log_line_;

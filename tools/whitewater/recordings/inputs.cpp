@@ -107,7 +107,7 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
             advice);
 }
 
-// Returns the folder of the report with this file, such as r for r/client-1/operations.json.
+// Returns the folder of the etcd report with this file, such as r for r/client-1/operations.json.
 std::string report_with(const std::string& file) {
     std::error_code none;
     const std::filesystem::path client =

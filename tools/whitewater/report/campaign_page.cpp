@@ -21,7 +21,7 @@ using StorySource = std::function<const FailureStory&(const std::string&)>;
 // The most bytes of HTML for each part of the page. A part may exceed its share by its last item,
 // but the page still stays below a million bytes.
 constexpr std::size_t share_of_stories = 400'000;
-constexpr std::size_t share_of_kind = 60'000;  // for the findings of one kind, without stories
+constexpr std::size_t share_of_kind = 60'000;  // for one kind of findings, without explanations
 constexpr std::size_t share_of_list = 10'000;
 constexpr std::size_t share_of_steps = 20'000;
 constexpr std::size_t longest_name = 300;

@@ -22,12 +22,12 @@ struct CampaignPage {
         Kind kind{};
         std::string id;
         std::string sentence;
-        std::uint64_t runs = 0;   // that have it; 0 if it is about all runs, as a budget is
+        std::uint64_t runs = 0;   // that have it; 0 if only all runs together show it
         std::string first_run{};  // "seed 2"
         std::string command{};    // that repeats the first run
         std::string folder{};
-        std::string title{};  // its common name
-        Words facts{};        // about its cause
+        std::string title{};  // its plain name, such as "stale read"
+        Words facts{};        // sentences about its cause
         std::string label{};  // if set, shown instead of the name of its kind
     };
 
@@ -48,7 +48,7 @@ struct CampaignPage {
     State state{};
     std::string verdict;  // "FAILED: safety"
     std::string figures;
-    Words facts;  // about the plan
+    Words facts;  // lines about what the campaign ran
     std::uint64_t runs = 0;
     std::vector<Finding> findings;
     std::vector<Coverage> coverage;
@@ -73,7 +73,8 @@ inline constexpr std::string_view start_of_campaign_page =
     "<meta name=\"generator\" content=\"whitewater campaign\">\n";
 
 // Returns less than a million bytes of HTML, which has no scripts and loads nothing. To stay that
-// small, it cuts long texts and lists short, and says so. It asks only for the stories that fit.
+// small, it cuts long texts and lists short, and says so. It asks for the details of a failure only
+// if they fit.
 std::string to_html(const CampaignPage& page,
                     const std::function<const FailureStory&(const std::string& folder)>& story_in);
 

@@ -1,4 +1,4 @@
-// The order and the words that all forms of a digest share, and its JSON.
+// Orders and words the entries of a command's final summary, and writes it as JSON.
 #include "tools/whitewater/report/digest.hpp"
 
 #include <fmt/format.h>
@@ -131,7 +131,8 @@ Words facts_about(const ListedFailure& failure, Length length) {
     add("It needs: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? short_harm_note(failure.harm) : failure.harm);
-    add("It also fails: ", failure.other_ids, Length::complete);  // never cut: any may be harm
+    // Never cut, because any of these may be as grave as a lost write.
+    add("It also fails: ", failure.other_ids, Length::complete);
     add("Also in: ", failure.other_scenarios, length);
     if (length == Length::complete) add("Advice on the same rule: ", failure.advice, length);
     facts.insert(facts.end(), failure.resembles.begin(), failure.resembles.end());

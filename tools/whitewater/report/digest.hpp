@@ -17,31 +17,32 @@ namespace whitewater::tools {
 // One entry of the summary: the failed runs with one cause. Several entries may have the same ID.
 struct ListedFailure {
     // `found` is for commands such as `run` and `explore`, which can't tell new failures from
-    // earlier ones. Only a comparison with a base gives `unattributed` and `old`.
+    // earlier ones. Only a comparison with the version before a change gives `old`, or
+    // `unattributed` if it can't decide.
     enum class Status : std::uint8_t { found, is_new, unattributed, old, known, gone };
     Status status{};
-    scenarios::Finding finding{};  // for an ID from --known: only that, and Verdict::passed
+    scenarios::Finding finding{};  // for an ID from --known: only the ID, and Verdict::passed
     Words other_ids{};             // of findings that follow from the same cause
     Words advice{};                // the IDs of advice about the rules that failed here
     Words needs{};                 // what the failure needs, such as "a snapshot"
-    std::uint64_t runs = 0;        // that have it; 0 also if it is about all runs, as a budget is
+    std::uint64_t runs = 0;        // that have it; 0 also if only all runs together show it
     std::string first_run{};       // "seed 3 of X"
     std::string command{};         // that repeats the first run
     std::string folder{};
-    std::string harm{};    // what a broken rule leads to; see FailureFolder::harm_note()
+    std::string harm{};    // what the broken rule leads to, such as a lost write
     std::string reason{};  // why it is known
     std::string link{};
     Words notes{};                   // more lines, which are never cut, such as a command
     Words other_scenarios{};         // in which it happened, too
     bool was_printed = false;        // the terminal already shows its sentence
-    std::string first_difference{};  // where the base first acts differently, as lines
-    Words resembles{};               // a sentence for each known bug of the library
+    std::string first_difference{};  // where the version before the change first acts differently
+    Words resembles{};               // a sentence for each similar known bug of the library
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_a_look() const { return fails() || status == Status::unattributed; }
 };
 
-// Advice, an exemption, or a scenario that doesn't apply.
+// Advice, a check that was relaxed or skipped, or a scenario that doesn't apply.
 struct ListedRemark {
     std::string id;
     std::string sentence;

@@ -1,4 +1,4 @@
-// Lays out a digest for a pull request, and keeps each part within its share of the size.
+// Lays out the final summary for a pull request, and keeps each part within its share of the size.
 #include <fmt/format.h>
 
 #include "scenarios/failure/markdown.hpp"

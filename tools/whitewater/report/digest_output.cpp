@@ -1,4 +1,4 @@
-// Prints and writes a digest.
+// Prints a command's final summary, and writes it as Markdown.
 #include "tools/whitewater/report/digest_output.hpp"
 
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// The options --verbose, --json, and --markdown, which choose the forms of a digest.
+// Defines --verbose, --json, and --markdown, which choose the forms of a command's final summary.
 #pragma once
 
 #include <string>
@@ -21,7 +21,7 @@ void add_verbose_option(boost::program_options::options_description& options);
 // Adds --verbose, --json, --markdown, and --junit. `json` is the help for --json.
 void add_digest_options(boost::program_options::options_description& options,
                         const char* json = "print the summary as JSON on standard output");
-// Returns the values of these options. One that the command lacks gets its default.
+// Returns the values of the options for the summary, or defaults for those that the command lacks.
 DigestOptions digest_options_in(const Parsed& parsed);
 
 // Writes the Markdown file, if there is one. The file that GITHUB_STEP_SUMMARY names keeps what it

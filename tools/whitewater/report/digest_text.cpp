@@ -1,4 +1,4 @@
-// Lays out a digest for a terminal: the failures, the bookkeeping, and the verdict.
+// Lays out the final summary for a terminal: the failures, the notes and counts, and the verdict.
 #include <fmt/format.h>
 
 #include "scenarios/failure/files.hpp"
@@ -86,7 +86,8 @@ class DigestText {
         std::string name = title_of(failure);
         if (name != failure.finding.id) name += " (" + failure.finding.id + ")";
         std::string runs = in_runs(failure);
-        // In the brief form, a failure with a command names its first run there instead.
+        // In the brief form, a failure with a command names its first run beside that command
+        // instead.
         if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
             runs += (runs.empty() ? "first with " : ", first with ") + failure.first_run;
         const std::string whole = runs.empty() ? name : name + ", " + runs;

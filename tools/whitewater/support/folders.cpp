@@ -58,7 +58,7 @@ bool is_system_junk(const std::string& path) {
     for (const char* known : {"lost+found", "__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini",
                               "$RECYCLE.BIN", "System Volume Information", ".snapshot", ".zfs"})
         if (name == known) return true;
-    // These come from macOS, from Emacs, and from desktops.
+    // Files with these names come from macOS, from Emacs, and from desktops.
     return name.starts_with("._") || name.starts_with(".#") || name.starts_with(".Trash");
 }
 

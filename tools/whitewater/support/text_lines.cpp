@@ -16,7 +16,7 @@ namespace {
 
 // Returns the size of the first word of a command, as a shell reads it.
 std::size_t size_of_shell_word(std::string_view command) {
-    char quote = 0;  // the character that began it: ', ", or $ for $'
+    char quote = 0;  // the open quote: ', ", or $ for $'
     std::size_t at = 0;
     for (; at < command.size() && (quote != 0 || command[at] != ' '); ++at) {
         const char c = command[at];

@@ -27,7 +27,7 @@ std::string part_of(int file, off_t begin, off_t size) {
 
 CapturedOutput::CapturedOutput() : file_(::memfd_create("output", MFD_CLOEXEC)) {
     if (file_ < 0) throw std::system_error(errno, std::generic_category(), "cannot capture output");
-    ::fcntl(file_, F_SETFL, O_APPEND);  // so writers start over after take()
+    ::fcntl(file_, F_SETFL, O_APPEND);  // so writers start over once take() empties the file
 }
 
 CapturedOutput::~CapturedOutput() {

@@ -57,7 +57,7 @@ class Child {
     std::unique_ptr<Transport> transport_;
     std::optional<ReportedCrash> reported_crash_;
     Bytes received_;
-    std::size_t taken_ = 0;  // bytes of `received_` that were returned
+    std::size_t taken_ = 0;  // bytes of `received_` that read() has returned
 };
 
 }  // namespace whitewater::tools

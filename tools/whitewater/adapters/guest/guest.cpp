@@ -48,7 +48,7 @@ ww_raft with_terms(const ww_raft& raft, Guest::Terms terms) {
     if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
     if (!terms.is_beyond_needs) return changed;
     changed.needs &= WW_NEEDS_SAVES_FIRST;
-    // Version 1 implies a need: see GuestRaft::has().
+    // Version 1 of whitewater.h implies WW_NEEDS_NEW_IDS, so claim version 2 to clear that need.
     if (changed.header_version == 1) changed.header_version = 2;
     changed.min_election_timeout_ms = 0;
     changed.min_heartbeat_interval_ms = 0;
@@ -177,7 +177,7 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         }
         if (drop_mutation(scenario))
             changes.insert("'mutation' lines are ignored: they only apply to Whitewater's Raft");
-        // Only to learn the changes; each run adjusts its own copy.
+        // Fit a copy, only to learn which settings change for this Raft. Each run fits its own.
         scenarios::Scenario fitted = scenario;
         changes.merge(raft_.fit(fitted));
         return false;

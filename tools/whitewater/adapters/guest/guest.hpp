@@ -44,7 +44,7 @@ class Guest {
     static Result<std::shared_ptr<Guest>> build(const std::string& name,
                                                 const BuildRequest& request, Terms terms);
 
-    // Returns "libmine 1.4.0".
+    // Returns the Raft's name and version, such as "libmine 1.4.0".
     std::string title() const { return raft_.title(); }
     // Returns "libmine 1.4.0, 5f0c21ab". The digits identify the file, or the files that the
     // command names.
@@ -63,8 +63,9 @@ class Guest {
     // Returns the function that creates this Raft's servers. The guest must outlive them.
     kv::ConsensusFactory factory() { return raft_.factory(); }
 
-    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Drops
-    // `mutation` lines from the others, and prints which settings are adjusted for this Raft.
+    // Removes the scenarios that this Raft can't run, and returns the reason for each. Drops
+    // `mutation` lines (planted bugs) from the others, and prints which settings are adjusted for
+    // this Raft.
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:

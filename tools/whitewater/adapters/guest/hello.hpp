@@ -45,7 +45,8 @@ class Hello {
     }
     Hello(const Hello&) = delete;
 
-    // Returns an adapter without functions. Its pointers are valid as long as this object.
+    // Returns the Raft's description, with null function pointers. Its other pointers are valid as
+    // long as this object.
     const ww_raft& raft() const { return raft_; }
     bool has_first_entry() const { return has_first_entry_; }
 

@@ -30,7 +30,7 @@ struct Slot {
 std::array<Slot, 2> slots;
 std::size_t latest_slot = 1;
 std::uint64_t servers_started = 0;
-std::string counters_folder;  // empty: nobody wants the coverage
+std::string counters_folder;  // for coverage counters; empty: don't save them
 
 bool needs_own_process(const Program& program) {
     return (program.description().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
@@ -127,8 +127,8 @@ void step(void* to, const ww_event* event) {
         write_as_pairs<ww_change>(out, event->data);
     else
         out.bytes(event->data);
-    // The last two fields go only to programs whose features use them. The frames of other programs
-    // stay short.
+    // The frame's last two fields go only to programs whose features use them. The frames of other
+    // programs stay short.
     const auto asks_for = [&server](std::uint64_t features) {
         return (server.program->description().raft().supports & features) != 0;
     };

@@ -8,7 +8,7 @@
 namespace whitewater::tools {
 
 ww_entry read_entry(FrameReader& frame) {
-    // Braces evaluate their items in order.
+    // The fields are read in order, because braces evaluate their items from left to right.
     return {.term = frame.number(),
             .kind = frame.number32(),
             .tag = frame.number32(),

@@ -25,7 +25,8 @@ std::string_view leading_text(ByteView bytes) {
     return as_text(bytes.first(static_cast<std::size_t>(end - bytes.begin())));
 }
 
-// Any four printable characters read as a larger size.
+// The limit on a frame's size. Four printable characters, read as a size, always exceed it, so
+// stray text can't pass for a frame.
 constexpr std::uint32_t largest_frame = 1U << 27;
 
 bool starts_too_large_frame(ByteView bytes) {

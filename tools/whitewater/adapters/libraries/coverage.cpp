@@ -44,7 +44,7 @@ Result<std::string> coverage_summary(std::string_view table, const Words& replac
     std::uint64_t statements = 0;
     std::uint64_t executed = 0;
     std::uint64_t left_out = 0;
-    std::map<std::string, Words> never_ran;  // by file
+    std::map<std::string, Words> never_ran;  // the functions that never ran, by file
     std::istringstream rows{std::string(table)};
     for (std::string row; std::getline(rows, row);) {
         const std::optional<CoveredFunction> function = function_in(row);

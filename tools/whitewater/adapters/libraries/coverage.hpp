@@ -13,8 +13,8 @@ namespace whitewater::tools {
 // Files that match a pattern in `replaced` don't count.
 Result<std::string> coverage_summary(std::string_view table, const Words& replaced);
 
-// Adds up the counters that programs have saved in the folder, writes that table to the file, and
-// returns its summary.
+// Adds up the coverage counters that programs have saved in the folder, and writes a table with a
+// line for each function to the file. Returns coverage_summary() of that table.
 Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
                                     const std::string& table_file);
 

@@ -17,7 +17,7 @@ struct Manifest {
     std::string name;               // as for --raft: "@etcd", or the path of a folder
     std::filesystem::path folder;   // of the adapter
     std::filesystem::path builder;  // the program that builds the adapter
-    std::string library{};          // "go.etcd.io/raft/v3"
+    std::string library{};          // its package, such as "go.etcd.io/raft/v3"
     std::string version{};          // built unless --raft-version names another
     std::string toolchain{};        // a command that prints what else a build depends on
     Words replaced{};               // patterns of the library's files that the adapter replaces

@@ -55,7 +55,7 @@ Words resemblances(const std::string& raft, const std::string& id, const Words& 
     }
     Words sentences;
     for (const auto& each : closest) sentences.push_back(each.second);
-    // An ID that many bugs have, such as that of a stall, says too little.
+    // If many known bugs match, as for a stalled cluster, the match says too little, so name none.
     return sentences.size() > most_bugs ? Words() : sentences;
 }
 

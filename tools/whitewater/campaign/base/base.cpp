@@ -1,4 +1,5 @@
-// Decides what the name of a base means, and which adapter runs it.
+// Finds and opens the base, the version that a changed Raft is compared with, by the value of
+// --base.
 #include "tools/whitewater/campaign/base/base.hpp"
 
 #include <fmt/format.h>
@@ -122,13 +123,13 @@ class BaseOpener {
         Result<Project> base = has_project ? scenarios::read_project(own_file) : project_;
         if (!base) return base.errors();
         if (const auto mistake = absolute_path_in(base.value())) return *mistake;
-        // A base without whitewater.toml is older than the adapter, so it borrows that of the
-        // change.
+        // If the version to compare with has no whitewater.toml, it is older than the adapter. It
+        // then borrows the adapter of the changed version.
         const auto copy =
             built_copy(files, base.value().build.text, has_project ? fs::path() : folder_);
         if (!copy) return copy.errors();
-        // Build the change again. If both builds install to one place, the base has just
-        // overwritten it, and the test would never run the change.
+        // Build the changed version again. If both builds install to one place, the older version
+        // has just overwritten it, and the test would never run the change.
         if (copy.value().is_fresh && project_.build && !run_build(project_.build.text, folder_))
             return project_.build.mistake("this command has failed");
         base.value().file = copy.value().folder / scenarios::project_file;
@@ -147,8 +148,8 @@ class BaseOpener {
             {.file = is_shipped ? change_.file : adapter.string(), .checkout = checkout});
     }
 
-    // Builds the base's library with the change's adapter if they fit. A newer adapter may report
-    // more, so with two different adapters, an old bug could look new.
+    // Builds the older version of the library with the changed version's adapter, if they fit. A
+    // newer adapter may report more, so with two different adapters, an old bug could look new.
     OpenedRaft open_library(const RaftSource& raft) const {
         const BuildRequest request{raft.version, raft.checkout};
         OpenedRaft guest = Guest::build(change_.file, request, terms_);
@@ -157,8 +158,8 @@ class BaseOpener {
         return Guest::build(raft.file, request, terms_);
     }
 
-    // Returns an error if the base's settings have an absolute path into the change's folder. The
-    // base would then build or run the change's files.
+    // Returns an error if the settings of `base`, the version to compare with, have an absolute
+    // path into the changed version's folder. It would then build or run the changed files.
     std::optional<Diagnostic> absolute_path_in(const Project& base) const {
         const std::string here = (fs::weakly_canonical(folder_) / "").string();
         for (const scenarios::ProjectValue& each : {base.build, base.command, base.raft})
@@ -186,10 +187,10 @@ class BaseOpener {
     Guest::Terms terms_;
     const RaftSource change_ = raft_of(project_);
     const bool is_library_ = !change_.file.empty() && names_library(change_.file);
-    // True if the change is a library's checkout without a `build`. The base is then another
-    // checkout of that library.
+    // True if the changed Raft is a library's checkout without a `build` script. The version to
+    // compare with is then another checkout of that library.
     const bool is_checkout_ = is_library_ && !change_.checkout.empty() && !project_.build;
-    // The change's sources: the library's checkout, or else the project's folder.
+    // The changed Raft's sources: the library's checkout, or else the project's folder.
     const fs::path folder_ = fs::absolute(is_checkout_ ? change_.checkout : project_.path_of("."));
 };
 

@@ -24,8 +24,9 @@ scenarios::Project project_with(const scenarios::RaftSource& raft);
 // Opens the Raft that the project names, without running the project's `build`.
 Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);
 
-// Builds the base of the project's Raft, unless the cache has it, and opens it. `name` is a git
-// revision, a folder, a shared object, or a released version, in this order of preference.
+// Opens the base, the version to compare the project's Raft with, and builds it unless the cache
+// has it. `name` is a git revision, a folder, a shared object, or a released version, in this order
+// of preference.
 // REQUIRES: the project's own Raft is open.
 Result<Base> open_base(const std::string& name, const scenarios::Project& project,
                        Guest::Terms terms);

@@ -47,8 +47,8 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
         const std::size_t tab = entry.find('\t');
         const std::size_t hash = entry.rfind(' ', tab) + 1;
         const fs::path path = entry.substr(tab + 1);
-        // Skip a submodule that isn't checked out. The change builds without it, so the base
-        // probably does, too.
+        // Skip a submodule that isn't checked out. The working tree builds without it, so this
+        // commit probably does, too.
         if (!entry.starts_with("160000") || !fs::exists(repository / path / ".git")) continue;
         if (auto error =
                 export_commit(repository / path, entry.substr(hash, tab - hash), target / path))
@@ -102,9 +102,9 @@ std::string content_of(const fs::path& file) {
     return std::string(bytes ? as_text(bytes.value()) : "");  // copying reports the error
 }
 
-// Adds the donor's adapter to a base that has none. It takes only paths that look like an
-// adapter's, because any other file may be part of the changed Raft. It skips binary files, which
-// the build would mistake for up-to-date results.
+// Adds the adapter's files from `adapter_source` to the files to copy, unless those have them. It
+// takes only paths that look like an adapter's, because any other file may be part of the changed
+// Raft. It skips binary files, which the build would mistake for up-to-date results.
 void add_lacking_adapter(const fs::path& adapter_source, const fs::path& prefix, CopyPlan& plan) {
     for (const auto& [name, file] : sources_in(adapter_source)) {
         const bool is_ours = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
@@ -113,8 +113,8 @@ void add_lacking_adapter(const fs::path& adapter_source, const fs::path& prefix,
     }
 }
 
-// Returns shell code that gives the base's build its own Maven repository. Otherwise, `mvn install`
-// would replace the change's library in ~/.m2.
+// Returns shell code that gives the older version's build its own Maven repository. Otherwise, `mvn
+// install` would replace the changed library in ~/.m2.
 std::string preamble_of_build(const fs::path& top) {
     std::string variables = fmt::format("{}; export", unset_git_variables);
     for (const char* name : {"MAVEN_OPTS", "GRADLE_OPTS", "SBT_OPTS"})

@@ -1,5 +1,6 @@
-// Copies the files of a base into the user's cache. It changes neither a checkout nor git's state.
-// All functions throw std::system_error if the cache can't be written.
+// Copies the base, the version that a change is compared with, into the user's cache. It changes
+// neither a checkout nor git's state. All functions throw std::system_error if the cache can't be
+// written.
 #pragma once
 
 #include <filesystem>
@@ -10,7 +11,7 @@
 
 namespace whitewater::tools {
 
-// The sources of a base, which no build may change.
+// The sources of the version that a change is compared with. No build may modify them.
 struct BaseFiles {
     std::filesystem::path top;
     std::filesystem::path below{};  // the project's folder, relative to `top`
@@ -32,10 +33,10 @@ struct BuiltCopy {
     bool is_fresh = false;  // the build has run just now
 };
 
-// Copies the base into the cache, runs `build` there once, and returns the project's folder in the
-// copy. `donor` may name the change's folder, for a base that has no adapter yet. The copy then
-// also gets the text files from there that it lacks, if their paths contain "whitewater" or
-// "adapter".
+// Copies `base`, the version to compare with, into the cache, and runs `build` there once. Returns
+// the project's folder in the copy. If that version has no adapter yet, `donor` may name the
+// changed version's folder. The copy then also gets the text files from there that it lacks, if
+// their paths contain "whitewater" or "adapter".
 Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
                              const std::filesystem::path& adapter_source);
 

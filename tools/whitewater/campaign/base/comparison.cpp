@@ -1,4 +1,5 @@
-// Divides the budget among the suspects. Those with short runs, and those that look new, go first.
+// Divides a budget of simulated events among the failures that a change may have brought. Those
+// with short runs, and those that look new, go first.
 #include "tools/whitewater/campaign/base/comparison.hpp"
 
 #include <algorithm>
@@ -17,10 +18,11 @@ namespace {
 constexpr std::size_t pairs_of_a_round = 24;
 // The cost of starting and ending a run, in events.
 constexpr std::uint64_t overhead_of_a_run = 2'000;
-// A suspect that looks new may go on until this many times the budget is spent.
+// A failure that looks new may be repeated until this many times the budget of events is spent.
 constexpr std::uint64_t budgets_if_likely_new = 3;
-// A suspect gets at most one pair for this many events of the budget. Otherwise, the test of a
-// tiny Raft would spend all its time on a failure that doesn't repeat.
+// A failure gets at most one pair of runs (old and changed version) for this many events of the
+// budget. Otherwise, the test of a tiny Raft would spend all its time on a failure that doesn't
+// repeat.
 constexpr std::uint64_t budget_per_pair = 30'000;
 
 // Returns the limit of events for repeating a run that had `events`. Another seed may make it
@@ -31,7 +33,7 @@ std::uint64_t limit_after(std::uint64_t events) {
 
 }  // namespace
 
-// A suspect that the original seed hasn't decided, and what its further runs cost.
+// A failure that the old version didn't have with the original seed, and the cost of more runs.
 struct VersionComparison::OpenSuspect {
     Suspect* suspect = nullptr;
     std::uint64_t most_events = 0;  // the limit for each run
@@ -63,9 +65,9 @@ std::vector<VersionComparison::OpenSuspect> VersionComparison::repeat_with_base(
         suspect.obstacle = obstacle_for(*options_.base, original_of_(suspect.run).scenario);
         const std::uint64_t of_base = results[i].figures.records;
         if (of_base == 0 && !suspect.obstacle.empty()) continue;
-        // A stalled run has many times the events of a healthy one, but a limit based on the base's
-        // run shows the stall, too. If the base's run ended early in another failure, its length is
-        // no guide. That limit is then used only for a run that never ended.
+        // A stalled run has many times the events of a healthy one, but a limit based on the old
+        // version's run shows the stall, too. If that run ended early in another failure, its
+        // length is no guide. That limit is then used only for a run that never ended.
         const bool is_cut_early =
             suspect.id == too_many_events || (is_stall(suspect.id) && results[i].findings.empty());
         const std::uint64_t most_events =
@@ -135,9 +137,9 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
     board.close();
 }
 
-// Repeats the runs in a shuffled order. It stops once the altered ones add up to 1/16 of the
-// budget, because more of them would tell nothing new. It also stops once half of the budget is
-// spent, including what attribute() has used.
+// Repeats the runs with the old version, in a shuffled order. It stops once those that differ add
+// up to 1/16 of the budget of events, because more would tell nothing new. It also stops once half
+// of the budget is spent, including what attribute() has used.
 AlteredRuns VersionComparison::count_altered(std::vector<PassedRun> runs) {
     constexpr std::size_t at_once = 32;
     const std::uint64_t budget = events_to_compare(*options_.guest);

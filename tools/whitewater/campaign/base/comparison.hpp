@@ -16,14 +16,14 @@ inline std::uint64_t events_to_compare(const Guest& guest) {
     return guest.is_program() ? 4'000'000 : 24'000'000;
 }
 
-// A run that the change has passed.
+// A run that the changed Raft has passed.
 struct PassedRun {
     scenarios::RunId run;
     std::uint64_t fingerprint = 0;
     std::uint64_t events = 0;
 };
 
-// How many runs the base has repeated, and how many of those went differently.
+// How many runs the version before the change has repeated, and how many went differently.
 struct AlteredRuns {
     std::uint64_t repeated = 0;  // runs
     std::uint64_t altered = 0;
@@ -44,11 +44,12 @@ class VersionComparison {
           change_(options.guest, original_of, options),
           base_(options.base, original_of, options) {}
 
-    // Decides for as many suspects as possible whether they are new or old, within about `budget`
-    // events.
+    // Decides for as many failures as possible whether the change has brought them, within about
+    // `budget` simulated events.
     void attribute(const std::vector<Suspect*>& suspects, std::uint64_t budget);
 
-    // Repeats the runs with the base. If the change has altered many, it repeats only a sample.
+    // Repeats the runs with the version before the change, and counts those that go differently. If
+    // many do, it repeats only a sample.
     AlteredRuns count_altered(std::vector<PassedRun> runs);
 
   private:

@@ -87,9 +87,10 @@ class TwinRun {
         bool is_tick = false;
     };
 
-    // Returns the first difference, or nullopt. From the call number `lenient_from` on, timers that
-    // merely fire at other times don't count. If the change crashes the worker in a call, the run
-    // is repeated, and only the base gets that call.
+    // Returns the first call that the two versions answer differently, or nullopt. From the call
+    // number `lenient_from` on, timers that merely fire at other times don't count. If the changed
+    // version crashes the worker in a call, the run is repeated, and only the old one gets that
+    // call.
     std::optional<DifferingCall> find(std::uint64_t lenient_from) {
         const Task task = [&](const Assignment&) { return answer(lenient_from); };
         const Assignment assignment{0, scenario_.setup.seed, nullptr};
@@ -111,8 +112,8 @@ class TwinRun {
         std::uint64_t calls = 0;
         sim::Record event;
         const auto turn = [&] {
-            // A scenario with an audit runs twice, and only the second run has a trace. Compare
-            // only in that one. Its trace has an event before the first call.
+            // With `raft audit on`, a scenario is simulated twice, and only the second pass has a
+            // trace. Compare only in that one. Its trace has an event before the first call.
             if (trace.records.empty()) return TwinAdapter::Turn::only_change;
             event = trace.records.back();
             counter_.set(++calls);

@@ -15,11 +15,12 @@ namespace whitewater::tools {
 struct FirstDifference {
     sim::Seq event = 0;    // in the change's trace: the call's input, or the event before it
     std::string lines;     // the input, and what each version did and logged; printable
-    std::string sentence;  // the same without the logs
+    std::string sentence;  // `lines` as a sentence, without the logs
 };
 
-// Returns nullopt if the base answers all calls alike, or if it can't run the scenario.
-// REQUIRES: the options have a guest and a base.
+// Returns the first call that the old and the changed version answer differently. Returns nullopt
+// if there is none, or if the old one can't run the scenario.
+// REQUIRES: the options have both versions, `guest` and `base`.
 std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
                                                    const SimulationOptions& options);
 

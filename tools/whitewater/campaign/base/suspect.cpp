@@ -1,4 +1,4 @@
-// Matches the findings of two versions, and keeps the scores of their pairs.
+// Matches the findings of two versions of a Raft, and scores their runs with the same seeds.
 #include "tools/whitewater/campaign/base/suspect.hpp"
 
 #include <fmt/format.h>
@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::int64_t score_of_new = 12;
 constexpr std::int64_t score_of_old = -6;
-// Give up after this many pairs in which the base ended before the time of the failure.
+// Give up on a failure after this many runs of the old version have ended before its time.
 constexpr std::int64_t enough_cut_short = 48;
 
 bool is_crash(const std::string& id) {
@@ -38,9 +38,9 @@ std::string place_of_crash(const std::string& id) {
     return has_hash ? place.substr(0, end) : place;
 }
 
-// Returns true if `run` ended in another failure before it could have had `finding`. Say the base
-// crashes at 1 s, and the change fixes that, but loses a write at 3 s. The base may have that bug,
-// too, so the pair must not count against the change.
+// Returns true if `run` ended in another failure before it could have had `finding`. Say the old
+// version crashes at 1 s, and the change fixes that, but loses a write at 3 s. The old one may have
+// that bug, too, so this seed must not count against the change.
 bool has_ended_before(const RunResult& run, const Finding& finding) {
     // A run that failed in a later step of the scenario did get far enough, even if it ended at an
     // earlier time. The other run may have waited long for its step to time out.
@@ -51,8 +51,8 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
            std::none_of(run.findings.begin(), run.findings.end(), is_later_step);
 }
 
-// Returns true if the change repeats the failure in fewer than one of eight pairs. Fresh seeds
-// alone would take too long to decide it.
+// Returns true if the changed Raft repeats the failure with fewer than one of eight seeds.
+// Unrelated seeds alone would take too long to show whether it is new.
 bool is_rare(const Pairs& pairs) {
     return pairs.count >= 4 && 8 * pairs.with_change < pairs.count;
 }
@@ -80,9 +80,10 @@ Scoreboard::Scoreboard(const std::vector<Suspect*>& suspects) {
     }
 }
 
-// Returns the base's finding that is the failure `id`, or null. A change that rewords a panic gives
-// the same crash another ID. So two crashes also match if they once came at the same event, or if
-// they are in the same function. That doesn't apply if the change still has the base's ID, too.
+// Returns the finding in `base`, the old version's run, that is the failure `id`, or null. A change
+// that rewords a panic gives the same crash another ID. So two crashes also match if they once came
+// at the same event, or if they are in the same function. That doesn't apply if the changed version
+// still has the old ID, too.
 const Finding* Scoreboard::match_in_base(const RunResult& base, const std::string& id,
                                          sim::Seq event) {
     if (const Finding* same = match_in(base, id); same != nullptr || !is_crash(id)) return same;
@@ -110,8 +111,8 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
 }
 
 // A rare failure mostly gets seeds that resemble the original one. Seeding::related can only show
-// that it is new, and only while the base has never had its ID. Seeding::close can only show that
-// it is old.
+// that it is new, and only while the old version has never had its ID. Seeding::close can only show
+// that it is old.
 Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) const {
     const Group& group = groups_.at(group_id_of(suspect.id));
     if (!is_rare(suspect.pairs) || round % 8 == 0) return Seeding::fresh;
@@ -132,7 +133,7 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
     if (!is_open(suspect)) return;
     Group& group = groups_.at(group_id_of(suspect.id));
     const Finding* found = match_in(change, suspect.id);
-    // A change that only sends more messages can reach the limit before a healthy run would end.
+    // A change that only sends more messages can reach the event limit before a healthy run ends.
     if (found != nullptr && found->id == too_many_events && suspect.id != too_many_events &&
         found->at <= base.figures.ended)
         found = nullptr;
@@ -140,7 +141,7 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
     const bool is_in_base = match_in_base(base, suspect.id, found ? found->event : 0) != nullptr;
     group.is_in_base |= is_in_base;
     // A related seed keeps the faults with which the change has failed, so it is biased against the
-    // change. Once the base has shown this ID, only fresh seeds count against the change.
+    // change. Once the old version has shown this ID, only fresh seeds count against the change.
     const bool is_fair =
         suspect.obstacle.empty() && (seeding == Seeding::fresh || !group.is_in_base);
     const bool is_cut_short = found != nullptr && !is_in_base && has_ended_before(base, *found);
@@ -151,8 +152,8 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
                  each->with_base + (is_in_base ? 1 : 0)};
 
     if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
-    // Many suspects give many chances of a false "new". Each point halves that chance, so the
-    // threshold rises by one whenever their number doubles.
+    // With many failures to compare, one may look new by chance. Each point of the score halves
+    // that chance, so the threshold rises by one whenever their number doubles.
     const auto enough = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
     const bool is_new_by_group = group.pairs.score() >= enough;
     if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_group)) return;
@@ -189,8 +190,8 @@ void Scoreboard::close() {
         for (Suspect* each : group.suspects) {
             if (each->attribution != Attribution::unattributed) continue;
             if (each->pairs.score() < 0) each->attribution = Attribution::old;
-            // Once one suspect of a group is new, so are the others, unless the base has shown this
-            // ID. Then each of them may be the old bug.
+            // Once one failure with an ID is new, so are the others, unless the old version has
+            // shown this ID. Then each of them may be the old bug.
             if (!group.is_new || group.is_in_base || !each->obstacle.empty()) continue;
             each->attribution = Attribution::is_new;
             each->pairs = group.pairs;

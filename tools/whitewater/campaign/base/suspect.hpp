@@ -21,36 +21,37 @@
 
 namespace whitewater::tools {
 
-// The verdict on a failure: undecided, brought by the change, or also in the base.
+// The verdict on a failure: undecided, brought by the change, or already there before it.
 enum class Attribution : std::uint8_t { unattributed, is_new, old };
 
 // Pairs of runs with the same seed, one of each version.
 struct Pairs {
     std::int64_t count = 0;
-    std::int64_t with_change = 0;  // the pairs in which the change had the failure
+    std::int64_t with_change = 0;  // the pairs in which the changed version had the failure
     std::int64_t with_base = 0;
 
     std::int64_t score() const { return with_change - 4 * with_base; }
 };
 
-// A failure of the changed Raft, and the evidence on whether the base has it, too.
+// A failure of the changed Raft, and the evidence on whether the base, the version before the
+// change, has it, too.
 struct Suspect {
     scenarios::RunId run{};
     std::string id;                 // of the failure's first finding
     sim::Seq event = 0;             // of that finding; 0: unknown
     std::set<std::string> known{};  // IDs of other failures that would end its run first
     std::uint64_t events = 0;       // of its run
-    bool is_consequence = false;  // it follows from another suspect, and only matters if it is new
+    bool is_consequence = false;    // it follows from another failure; reported only if it is new
 
     Attribution attribution{};
-    bool is_in_same_run = false;   // the base fails in the same way with the original seed
-    bool is_moved = false;         // the base does so at another event than the change
-    bool is_in_close_run = false;  // the base fails so with that seed and longer delays
-    // Why the base can't run the scenario as it is; empty if it can. Then a pair in which only the
-    // change fails doesn't count.
+    bool is_in_same_run = false;   // the old version fails alike with the original seed
+    bool is_moved = false;         // it fails with that seed, but at another event
+    bool is_in_close_run = false;  // it fails alike with that seed and longer delays
+    // Why the old version can't run the scenario as it is; empty if it can. Then a seed with which
+    // only the changed version fails doesn't count.
     std::string obstacle{};
     Pairs pairs{};
-    std::int64_t cut_short = 0;  // pairs in which the base didn't get as far as the failure
+    std::int64_t cut_short = 0;  // seeds with which the old version ended before the failure
 };
 
 inline constexpr const char* too_many_events = "events.too_many";
@@ -63,15 +64,15 @@ bool is_stall(const std::string& id);
 // a stalled cluster fails to recover.
 const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::string& id);
 
-// How the seed of a pair relates to that of the suspect's run.
+// How the seed for comparing two versions relates to that of the run that failed.
 enum class Seeding : std::uint8_t {
     original,
     fresh,
     // The faults, the clients, and which messages are lost stay the same. Delays and the Raft's own
     // random choices change.
     related,
-    // The seed stays, and only the delays are a little longer. Only the base runs this: the change
-    // would mostly repeat its failure, which proves nothing.
+    // The seed stays, and only the delays are a little longer. Only the old version runs this: the
+    // changed one would mostly repeat its failure, which proves nothing.
     close,
 };
 
@@ -80,29 +81,30 @@ class Scoreboard {
     // The suspects must outlive this object.
     explicit Scoreboard(const std::vector<Suspect*>& suspects);
 
-    // Scores the base's run with the suspect's original seed. Call it before any add().
+    // Scores the old version's run with the seed that first failed. Call it before any add().
     void add_original(Suspect& suspect, const scenarios::RunResult& base);
-    // Returns how the suspect's next pair should be seeded.
+    // Returns how to seed the next runs that compare the two versions for this failure.
     Seeding seeding_for(const Suspect& suspect, std::uint64_t round) const;
-    // Scores a run of the base with Seeding::close. If it has the failure, the suspect is old.
+    // Scores the old version's run with Seeding::close. If it has the failure, that isn't new.
     void add_close(Suspect& suspect, const scenarios::RunResult& base);
-    // Scores a pair of runs. That may decide this suspect, and others with the same ID.
+    // Scores a run of each version with the same seed. That may decide whether this failure is new,
+    // and others with the same ID.
     void add(Suspect& suspect, Seeding seeding, const scenarios::RunResult& change,
              const scenarios::RunResult& base);
 
-    // Returns false if further pairs could change nothing.
+    // Returns false if further runs couldn't change the verdict on this failure.
     bool is_open(const Suspect& suspect) const;
-    // Returns the suspect's share of the budget, relative to the others. Suspects with the same ID
-    // split one share, and each point of a suspect's score doubles its part.
+    // Returns the failure's share of the events to spend, relative to the others. Failures with the
+    // same ID split one share, and each point of a failure's score doubles its part.
     double weight_of(const Suspect& suspect) const;
-    // Returns true if the failure looks new: the change has had it in several pairs, and the base
-    // in none.
+    // Returns true if the failure looks new: the changed version has had it with several seeds, and
+    // the old one with none.
     bool is_leading(const Suspect& suspect) const;
-    // Gives the remaining suspects a verdict where the scores so far allow one. Call it last.
+    // Marks undecided failures as new or old where the scores so far allow it. Call it last.
     void close();
 
   private:
-    // The suspects with the same ID. All stalls form one group.
+    // The compared failures with the same ID. All failures to make progress form one group.
     struct Group {
         std::vector<Suspect*> suspects;
         Pairs pairs;  // their sum, which can prove a bug that no single scenario repeats often
@@ -114,13 +116,13 @@ class Scoreboard {
                                             sim::Seq event);
 
     std::map<std::string, Group> groups_;
-    std::size_t compared_ = 0;  // how many suspects the original seed hasn't decided
+    std::size_t compared_ = 0;  // failures that the old version lacks with the original seed
     std::set<std::string> ids_of_change_;
-    // One crash's ID in the change and in the base.
+    // Pairs of IDs that name the same crash, in the changed version and in the old one.
     std::set<std::pair<std::string, std::string>> same_crashes_;
 };
 
-// Returns the evidence as a sentence, with these words for the two versions.
+// Returns a sentence on how often each version had the failure, with these names for the two.
 std::string evidence_for(const Suspect& suspect, const char* change = "the change",
                          const char* base = "the base");
 

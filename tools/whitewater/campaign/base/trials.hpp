@@ -10,7 +10,7 @@
 
 namespace whitewater::tools {
 
-// A run that the change has made.
+// A run of the changed Raft, as it first happened.
 struct OriginalRun {
     scenarios::Scenario scenario;  // with its seed
     SimulationOptions options;

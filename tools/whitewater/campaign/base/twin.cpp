@@ -29,8 +29,8 @@ ww_harness harness_without_effects() {
     mute(h.save, h.send, h.apply, h.refuse, h.serve_read, h.fail, h.take_snapshot, h.restore,
          h.report, h.log, h.leave, h.stall, h.report_status, h.crashed, h.change_file, h.recovered,
          h.intend, h.settle, h.loaded, h.halt, h.unobservable, h.warn, h.answer, h.observe);
-    // The base gets the state that the change got in this call. If the change didn't ask for one,
-    // the versions differ anyway.
+    // The old version gets the state that the changed one got in this call. If the changed one
+    // didn't ask for a state, the versions differ anyway.
     h.state = [](ww_harness*, std::uint64_t) { return current_change->state_of_call(); };
     return h;
 }
@@ -62,10 +62,10 @@ std::exception_ptr failure_of(const std::function<void()>& call, CallAnswer& ans
 struct TwinAdapter::Server {
     void* change = nullptr;
     void* base = nullptr;
-    ww_harness harness = harness_without_effects();  // of the base
-    std::string folder{};                            // its copy of the files, if there are any
-    std::uint64_t clock_us = 0;                      // of the base, which may be ahead
-    std::array<std::string, 2> statuses{};           // the latest of the change and of the base
+    ww_harness harness = harness_without_effects();  // of the old version
+    std::string folder{};                            // the old version's copy of the files, if any
+    std::uint64_t clock_us = 0;                      // of the old version, which may be ahead
+    std::array<std::string, 2> statuses{};  // the latest of the changed and the old version
 };
 
 TwinAdapter::TwinAdapter(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
@@ -81,7 +81,8 @@ TwinAdapter::TwinAdapter(const scenarios::GuestRaft& change, const scenarios::Gu
 TwinAdapter::Side TwinAdapter::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer) {
     const auto note = [this, &answer](const CallPart& part) {
         if (part.kind == CallPart::Kind::call) {
-            if (call_.input.empty()) call_.input = part.text;  // only the change knows the message
+            // Only the changed version knows the message.
+            if (call_.input.empty()) call_.input = part.text;
             call_.server = part.node;
         } else if (part.kind == CallPart::Kind::remark) {
             answer.log.push_back(part.text);
@@ -129,8 +130,8 @@ void* TwinAdapter::start(ww_harness* harness, const ww_start& from) {
     return server->change == nullptr ? nullptr : server.release();
 }
 
-// Starts the base's server. Options are passed by position, and the base may declare other ones, so
-// this maps them by name.
+// Starts the old version's server. Options are passed by position, and that version may declare
+// other ones, so this maps them by name.
 void TwinAdapter::start_base(Server& server, ww_start from) {
     Words chosen;
     const std::vector<raft::guest::Option> declared = change_.adapter.options();

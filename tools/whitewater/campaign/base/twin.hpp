@@ -15,7 +15,7 @@ namespace whitewater::tools {
 // The actions of one version during a call.
 struct CallAnswer {
     Words actions;
-    std::string status;  // empty: it hasn't changed
+    std::string status;  // the server's new status; empty if it hasn't changed
     Words log;
 
     bool is_empty() const { return actions.empty() && status.empty(); }
@@ -35,12 +35,12 @@ class TwinAdapter {
     // Which of the two versions get the next call.
     enum class Turn : std::uint8_t {
         both,
-        // Both, but timers may fire at different times. If only the change acts on a tick, the
-        // base's clock advances until it acts, too. If the change doesn't act, the base doesn't get
-        // the tick.
+        // Both, but timers may fire at different times. If only the changed version acts on a tick,
+        // the old one's clock advances until it acts, too. If the changed one doesn't act, the old
+        // one doesn't get the tick.
         both_ignoring_timing,
-        only_change,  // a server that starts in this way never runs the base
-        only_base,    // for the call in which the change would crash the process
+        only_change,  // a server that starts in this way never runs the old version
+        only_base,    // only the old version, because the changed one would crash in this call
     };
 
     // `turn` is asked before each call. Only one object may exist at a time. The Rafts must outlive
@@ -49,8 +49,8 @@ class TwinAdapter {
                 std::function<Turn()> turn);
     TwinAdapter(const TwinAdapter&) = delete;
 
-    // Returns the function that creates servers. They act as the change does, and throw
-    // raft::ConsensusFailure at the first call that the base answers differently.
+    // Returns the function that creates servers. They act as the changed version does, and throw
+    // raft::ConsensusFailure at the first call that the old version answers differently.
     kv::ConsensusFactory factory() { return raft_.factory(); }
     const std::optional<TwinCall>& difference() const { return difference_; }
 

@@ -13,8 +13,8 @@ using scenarios::Ingredients;
 
 namespace {
 
-// Returns the faults and features that the folder's shrunk run had up to the symptom. Returns
-// nullopt if the folder has no shrunk run with this symptom.
+// Returns the faults and features that the folder's shrunk run had up to `symptom`, the ID with
+// which the failure began. Returns nullopt if the folder has no shrunk run with this ID.
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
     if (!folder.has(failure_files::shrunk)) return std::nullopt;

@@ -21,7 +21,7 @@ using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
 enum class Prefer : std::uint8_t { saved, short_runs };
 
 // Groups the summary's failed runs by cause. Each cause's example is its gravest run and, among
-// equally grave ones, the shortest.
+// equally grave ones, the shortest. With Prefer::saved, a run that has a folder goes first.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of, Prefer prefer);
 
 // Writes the cause into its example's folder, where `whitewater keep` reads it.

@@ -21,7 +21,7 @@ namespace {
 using sim::Kind;
 using sim::Record;
 
-// How many recorded decisions of one sort the repeated run also has.
+// How many recorded decisions of one sort, such as faults, the repeated run also has.
 struct Matches {
     std::uint64_t matched = 0;
     std::uint64_t recorded = 0;
@@ -44,7 +44,8 @@ std::string delivery_text(const Record& event) {
         event.a, arrives ? "arrives" : "is lost");
 }
 
-// Calls `visit` with each decision's event, its count in a Drift, and its meaning.
+// Calls `visit` for each random decision of the simulator, with its event, the counter in Drift
+// that it belongs to, and a key that identifies it across runs.
 template <class Visit>
 void for_each_decision(const sim::Trace& trace, Visit visit) {
     for (const Record& event : trace.records) {

@@ -108,8 +108,8 @@ class Replay {
         return !result.findings.empty() && failure_.saved.is_about(result.findings.front());
     }
 
-    // Returns true if the saved failure is now known, excused, or only advice. Then other seeds
-    // would pass whether or not the bug is gone.
+    // Returns true if the saved failure would no longer fail a run, because it is now marked as
+    // known, tolerated, or only advice. Then other seeds would pass whether or not the bug is gone.
     bool is_excused(const RunResult& result) const {
         const auto is_saved = [this](const scenarios::Finding& each) {
             return each.id == failure_.saved.id || each.signature == failure_.saved.id;
@@ -194,7 +194,7 @@ class Replay {
     ReplayedRaft raft_;
     std::string remark_;  // says whether other scenarios or seeds still fail
     PoolExecutor executor_{options_, [] {}};
-    std::string next_;  // the suggestion after a failure
+    std::string next_;  // the command to suggest after a failure
 };
 
 }  // namespace

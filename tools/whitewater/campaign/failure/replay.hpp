@@ -6,8 +6,7 @@
 
 namespace whitewater::tools {
 
-// Appends the other scenarios that the folder has for the same failure: the plain one, and last the
-// shrunk one.
+// Appends the other scenarios that the folder has for the same failure. The shrunk one comes last.
 std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words& setup,
                                         std::vector<scenarios::Scenario>& forms);
 
@@ -22,8 +21,8 @@ int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommand
            ReplayedRaft raft);
 
 // Runs the first of `options.scenarios`, and stops just before the call to the Raft in which the
-// event happens. Without an event, that is the explanation's cause. Prints the result and returns
-// the exit code, unless the Raft ends the process.
+// event happens. Without an event, it takes the one that the failure's explanation blames. Prints
+// the result and returns the exit code, unless the Raft ends the process.
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event);
 
 // Counts how many of the faults, client operations, and message deliveries of `recorded`, up to the

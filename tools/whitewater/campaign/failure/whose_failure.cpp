@@ -25,8 +25,8 @@ std::optional<Project> project_of(const scenarios::RaftSource& raft) {
     return project.value();
 }
 
-// Finds out whether `options.base` has the failure, too. It may use `budgets` times the events that
-// `test` has for all its comparisons.
+// Finds out whether `options.base`, the version to compare with, has the failure, too. It may use
+// `budgets` times the events that `test` has for all its comparisons.
 Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
                         const SimulationOptions& options, std::uint64_t budgets) {
     const scenarios::RunResult result = result_alone(original, options);
@@ -89,8 +89,8 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
 
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
                                               const Scenario& original, SimulationOptions options) {
-    // `test` suggests this command for a failure that it couldn't attribute. It may have spent its
-    // whole budget on that failure, so this needs a larger one.
+    // `test` suggests this command if it couldn't tell whether a failure is new. It may have spent
+    // its whole budget of events on that failure, so this needs a larger one.
     constexpr std::uint64_t budgets = 4;
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();

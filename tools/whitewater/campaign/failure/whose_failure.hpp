@@ -20,8 +20,9 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
 std::string verdict_on_other_raft(const FailureFile& failure, const scenarios::Scenario& original,
                                   const SimulationOptions& options);
 
-// Compares the Raft of the options with this base, and prints the verdict. For a new failure, it
-// adds the first difference. Returns the mistakes in the base.
+// Prints whether the failure is new, or whether the version that `base` names has it, too. For a
+// new one, it adds the first call in which the versions differ. Returns the errors from opening
+// that version.
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
                                               const scenarios::Scenario& original,
                                               SimulationOptions options);

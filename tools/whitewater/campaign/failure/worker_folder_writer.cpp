@@ -1,4 +1,5 @@
-// Shrinks a failure and searches for its harm, each with a limited number of runs.
+// Shrinks a failure, and searches for harm that it leads to, such as a lost write. Each gets a
+// limited number of runs.
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
 
 #include <algorithm>
@@ -63,7 +64,8 @@ scenarios::Finder finder_of(const SimulationOptions& options) {
     return finder;
 }
 
-// Inserts the difference into the steps of an explanation, which are in the order of time.
+// Inserts the first difference between two versions of the Raft into the steps of an explanation,
+// which are in the order of time.
 void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
     const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& each) {
         return !each.events.empty() && each.events.front() > difference.event;
@@ -90,8 +92,8 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
     return shrunk;
 }
 
-// Returns true, and says so, if the base fails the shrunk run, too. Shrinking has then slipped from
-// the new bug to an old one with the same ID.
+// Returns true, and says so, if the version before the change fails the shrunk run, too. Shrinking
+// has then slipped from the new bug to an old one with the same ID.
 bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
     if (!options_.base || !obstacle_for(*options_.base, shrunk.scenario).empty()) return false;
     SimulationOptions of_base = options_;

@@ -11,7 +11,7 @@ namespace whitewater::tools {
 
 class WorkerFolderWriter final : public scenarios::FolderWriter {
   public:
-    // Both must outlive this object.
+    // Both arguments must outlive this object.
     WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
 
     // Shrinks the failure within limits of runs and time, adds the shrunk run to the folder, and
@@ -38,7 +38,8 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
 
     const SimulationOptions& options_;
     ProgressLine& progress_;
-    std::optional<FirstDifference> difference_;  // of the run that was recorded last
+    // Where the old and the changed version first differ in the run that was recorded last.
+    std::optional<FirstDifference> difference_;
 };
 
 // Returns whether a failure with this verdict is worth shrinking. A mistake in the scenario isn't,

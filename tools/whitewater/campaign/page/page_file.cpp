@@ -26,7 +26,7 @@ bool is_small_file(const std::string& name) {
     return fs::file_size(name, none) <= largest_file && !none;
 }
 
-// Returns an empty string if the file is missing or large.
+// Returns the file's text, or an empty string if it is missing or large.
 std::string text_in(const std::string& name) {
     if (!is_small_file(name)) return {};
     const Result<Bytes> bytes = read_file(name);

@@ -25,8 +25,8 @@ Duration duration_in(const Json& json) {
     return {static_cast<std::int64_t>(us)};
 }
 
-// Writes "costs". Each budget has a list: its needless cases, all its cases, and optionally the
-// server and the time of the first needless one.
+// Writes "costs". Each kind of wasted work, such as needless elections, has a list: its needless
+// cases, all its cases, and optionally the server and the time of the first needless one.
 void write_counts(const scenarios::Counts& counts, Json& json) {
     if (!counts.empty()) json["costs"] = Json::object();
     for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -149,8 +149,8 @@ scenarios::FailedRun failure_in_record(const Json& json) {
     return failed;
 }
 
-// Returns "libmine" for a title such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab". A plan of
-// version 0.2.0 doesn't store the name itself.
+// Returns "libmine" for a title such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab". A campaign
+// that version 0.2.0 has saved doesn't store the name itself.
 std::string name_in_title(const std::string& title) {
     for (std::size_t at = title.find(' '); at != std::string::npos; at = title.find(' ', at + 1)) {
         if (at > 0 && title[at - 1] == ',') return title.substr(0, at - 1);
@@ -253,7 +253,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             record.failures = {failure_in_record(json)};
         record.passes_otherwise = json.value("passes_behind", false);
         result.exemptions = exemptions_in(json, "exemptions");
-        // An older record has only this flag.
+        // An older record doesn't list its tolerated findings, and has only the flag "known".
         if (result.exemptions.empty() && json.value("known", false))
             result.exemptions = {{"known", "a finding", "it is known"}};
         result.figures.ended = Time{} + duration_in(json.at("simulated_us"));

@@ -43,7 +43,7 @@ std::string word_for(int signal) {
     return fmt::format("signal_{}", signal);
 }
 
-// Takes the place from the stack if the crash has none, or only a helper such as check(bool).
+// Takes the crash's location from the stack if it has none, or only a helper such as check(bool).
 CrashReport with_stack(CrashReport crash, const Death& death) {
     if (death.top_frames.empty()) return crash;
     if (crash.place.name.empty() || scenarios::is_helper(crash.place.name))

@@ -28,9 +28,9 @@ Task persistent_task(const scenarios::RunOptions& options, Task search) {
             const std::vector<scenarios::Scenario> only{parsed.value()};
             return task_of(only, task)({0, only.front().setup.seed, assignment.should_stop});
         }
-        // The search for harm varies settings without checking that the steps still fit them, so
-        // the text may not parse. Nobody could repeat such a run, so it counts as one without
-        // findings.
+        // The search for a failure's consequences varies settings without checking that the steps
+        // still fit them, so the text may not parse. Nobody could repeat such a run, so it counts
+        // as one without findings.
         return to_bytes(ScenarioAnswer());
     };
 }

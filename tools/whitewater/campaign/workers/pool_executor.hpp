@@ -31,7 +31,8 @@ struct WorkLimits {
     std::optional<std::chrono::seconds> time{};
 };
 
-// An executor whose runs happen in a pool. It uses the options' persistent workers, if any.
+// Runs the shrinker's scenarios in a pool of worker processes. It reuses the options' long-lived
+// workers, if any.
 class PoolExecutor : public scenarios::Executor {
   public:
     // `report` is called from time to time while scenarios run.

@@ -1,4 +1,4 @@
-// Passes the calls through a file in memory, which outlives the worker.
+// Passes the recorded calls to the Raft through a file in memory, which outlives the worker.
 #include <unistd.h>
 
 #include <cstdint>

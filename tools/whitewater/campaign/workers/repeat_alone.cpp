@@ -1,4 +1,5 @@
-// Repeats a run alone, to see what came before its death, or whether earlier runs changed it.
+// Repeats a run alone, to see what came before it killed its worker, or whether earlier runs
+// changed it.
 #include <fmt/format.h>
 
 #include <utility>

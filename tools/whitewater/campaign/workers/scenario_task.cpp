@@ -80,9 +80,10 @@ ScenarioAnswer answer_by(RunFunction runner, const Scenario& scenario, const Sce
 
 }  // namespace
 
-// If a run has an audit and a listener for its events, run() simulates it twice, because it can't
-// take events back. A search listens to every run, and that would double its cost. So a search
-// first tries a single pass, and starts over only if the audit finds something.
+// The audit, which checks each step of our own Raft, makes run() simulate twice if events go to a
+// listener, because it can't take events back. A search listens to every run, and that would double
+// its cost. So a search first tries a single pass, and starts over only if the audit finds
+// something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment) {
     if (task.is_twice) return answer_by(scenarios::run_twice, scenario, task, assignment);
@@ -170,8 +171,8 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
                          const Assignment& assignment) {
     const Outcome outcome = outcome_alone(task_of(scenarios, task), assignment);
     ScenarioAnswer answer = answer_of(outcome);
-    // A worker that survived has already ranked its findings. Ranking them again would put a
-    // finding of the audit before a hazard.
+    // A worker that survived has already ranked its findings. Ranking them again would put a mere
+    // wrong step, which `raft audit on` reports, before a broken rule of Raft.
     if (!outcome.death) return answer;
     judge_death(scenarios[assignment.scenario], task.options, assignment, answer.result);
     judge_for(task.options).conclude(answer.result);

@@ -35,7 +35,8 @@ struct ScenarioAnswer {
     scenarios::RunResult continued_run{};
 };
 
-// Runs one seed in this process, without regard to `task.reach`.
+// Runs one seed in this process. Unlike with_failures(), it never repeats the run to separate its
+// failures.
 ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment);
 

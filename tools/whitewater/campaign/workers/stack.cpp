@@ -28,7 +28,7 @@ Stack* noted_stack = nullptr;
 
 void note_stack(int signal) {
     ::backtrace(noted_stack->data(), static_cast<int>(noted_stack->size()));
-    std::raise(signal);  // the handler was reset
+    std::raise(signal);  // the default action is back, so this ends the process
 }
 
 template <class Struct>

@@ -28,7 +28,7 @@ namespace whitewater::tools {
 
 namespace {
 
-// An answer begins with the number of its order, and the sizes of its two parts.
+// An answer begins with the number of its batch of seeds, and the sizes of its result and output.
 constexpr std::size_t head_bytes = 24;
 
 [[noreturn]] void fail(const char* what) {
@@ -76,10 +76,10 @@ struct Worker::SharedState {
     Activity activity;
     Stack stack{};
     std::atomic<bool> should_stop = false;
-    // The number of the order whose answers the main process wants. It starts at 1, and recall()
-    // increments it.
+    // The number of the order (a batch of seeds) whose answers the main process wants. It starts at
+    // 1, and recall() increments it.
     std::atomic<std::uint64_t> wanted_order = 1;
-    std::atomic<std::uint64_t> begun_order = 1;  // the one being run; 0 after a planned exit
+    std::atomic<std::uint64_t> begun_order = 1;  // the batch being run; 0 after a planned exit
 };
 
 Worker::Worker(const Task& task) {
@@ -125,8 +125,8 @@ Worker::~Worker() {
 }
 
 void Worker::work(const Task& task) {
-    // These may reach all processes at once, for example from a terminal or from timeout(1). Only
-    // the main process decides what to do.
+    // These signals may reach all processes at once, for example from a terminal or from
+    // timeout(1). Only the main process decides what to do.
     std::signal(SIGINT, SIG_IGN);
     std::signal(SIGTERM, SIG_IGN);
     std::signal(SIGHUP, SIG_IGN);
@@ -187,8 +187,8 @@ void Worker::assign(const Order& order) {
     send_orders();
 }
 
-// Sends as much of the queued orders as the socket takes. It must not block, because the worker may
-// hang in a recalled order, and never read them.
+// Sends as much of the queued batches of seeds as the socket takes. It must not block, because the
+// worker may hang in a canceled batch, and never read them.
 void Worker::send_orders() {
     if (unsent_.empty()) return;
     const ssize_t sent = ::send(socket_, unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
@@ -271,7 +271,7 @@ std::chrono::nanoseconds Worker::cpu_time() const {
     clockid_t clock{};
     timespec used{};
     if (::clock_getcpuclockid(process_, &clock) != 0 || ::clock_gettime(clock, &used) != 0)
-        return cpu_at_step_;  // it has just ended
+        return cpu_at_step_;  // the process has just ended, so use an earlier reading
     return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
 }
 

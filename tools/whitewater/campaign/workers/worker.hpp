@@ -65,9 +65,9 @@ struct Death {
 // Limits on the time for one event.
 struct HangLimits {
     std::chrono::milliseconds busy = std::chrono::seconds(10);  // CPU time
-    // Time in which it and its programs all sleep.
+    // Time in which the worker and the programs that it started all sleep.
     std::chrono::milliseconds idle = std::chrono::seconds(3);
-    // CPU time of the programs that it started, which may first have to compile their code
+    // CPU time of the programs that the worker started, which may first have to compile their code.
     std::chrono::milliseconds busy_programs = std::chrono::seconds(60);
 };
 
@@ -85,12 +85,13 @@ class Worker {
     Worker(const Worker&) = delete;
     Worker& operator=(const Worker&) = delete;
 
-    // Lets the process run the task for each seed in turn. REQUIRES: it is new or was recalled.
+    // Lets the process run the task for each seed in turn. REQUIRES: this is its first batch, or
+    // recall() has canceled the last one.
     void assign(const Order& order);
-    // Gives up the rest of the order, without waiting. Its answers are dropped.
+    // Cancels the rest of the current batch of seeds, without waiting. Its answers are dropped.
     void recall();
 
-    // Returns true until the first recall.
+    // Returns true until recall() first cancels a batch.
     bool is_new() const;
 
     // Returns the descriptor and the events to poll() for, before calling receive() or death().
@@ -100,8 +101,8 @@ class Worker {
     // Returns how the process ended, or nullopt while it runs. Call receive() afterwards, because
     // the last answers may still be in the pipe.
     std::optional<Death> death();
-    // Returns true if the process died in the current order, so its current seed is to blame.
-    // Returns false if it was still busy with a recalled order, or exited on purpose after an
+    // Returns true if the process died in the current batch, so its current seed is to blame.
+    // Returns false if it was still busy with a canceled batch, or exited on purpose after an
     // answer.
     bool has_died_of_order() const;
 
@@ -128,7 +129,7 @@ class Worker {
     SharedState* shared_ = nullptr;  // shared with the process
     pid_t process_ = -1;
     int socket_ = -1;  // each process has one end
-    Bytes unsent_;     // of the orders
+    Bytes unsent_;     // queued batches that the socket hasn't taken yet
     Bytes received_;   // the beginning of the next answer
     std::optional<Death> death_;
     std::optional<Death::Cause> killed_for_;

@@ -23,7 +23,7 @@ struct Language {
     TextPairs links;      // each symbolic link in `folder`, and its target in guests/
     std::string opening;  // text to put at the top of each file
     TextPairs changes;    // old and new text, in which {module} is the project's Go module
-    Words built;          // the files in that folder that git must ignore
+    Words built;          // the files in `folder` that git must ignore
     std::string tests;    // how users run the skeleton's own tests, if that takes a step
     std::string advice;   // how users connect their Raft
     std::string guide;    // a page of the manual

@@ -37,8 +37,8 @@ std::string base_in_origin() {
     return branch && branch->find_first_of("\"\\") == std::string::npos ? *branch + "..." : "";
 }
 
-// The line of the template that is replaced to set a base. A new skeleton keeps it as a comment:
-// against a base with the same Raft, all failures would count as old, and pass.
+// The template's line for the version to compare with. A new skeleton keeps it as a comment:
+// compared with a version that has the same Raft, all failures would count as old, and pass.
 constexpr const char* commented_base_line = "# base = \"origin/main...\"";
 
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.

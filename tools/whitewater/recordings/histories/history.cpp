@@ -50,7 +50,7 @@ struct HistoryResult {
     LogVerdict found;
     std::vector<linearizability::Omission> doubts;
 
-    // Returns the verdict without regard to `doubts`.
+    // Returns the verdict on what was read, even if ignored input could make it wrong.
     scenarios::Verdict as_read() const {
         if (found.judgement == linearizability::Judgement::not_linearizable)
             return scenarios::Verdict::not_linearizable;
@@ -195,8 +195,8 @@ bool is_history(std::string_view text) {
 
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
-    // A history with a style, such as CSV, writes a missing value as an empty one. So an empty
-    // initial value means none.
+    // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
+    // value means none.
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
     for (const linearizability::Logged& each : log.operations)
         log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();

@@ -45,7 +45,8 @@ std::string edge_text(const History& history, const Edge& edge) {
                        label(edge.to));
 }
 
-// Counts the failed cas operations that the core takes as given: see Violation::core.
+// Counts the key's failed cas operations outside the violation's conflicting answers. The violation
+// relies on these having had no effect.
 std::size_t failed_cas(const History& history, const Violation& violation) {
     const auto failed = [](const Operation& one) {
         return one.response.outcome == Outcome::failed ||

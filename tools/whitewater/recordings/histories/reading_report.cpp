@@ -1,4 +1,4 @@
-// Sums up the omissions of a log.
+// Sums up the lines, operations, and fields of a history that the reader ignored.
 #include "tools/whitewater/recordings/histories/reading_report.hpp"
 
 #include <fmt/format.h>

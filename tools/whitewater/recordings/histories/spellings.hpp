@@ -10,7 +10,7 @@ namespace whitewater::tools {
 // Makes 7, "7", 7.0, and 07 one value of the log or, with `options.is_exact`, different values.
 //
 // If it has merged any spellings, returns a copy of the log in which they still differ. The caller
-// judges that, too. The copy has one more omission, which is the doubt to report if the two
+// judges that, too. The copy has one more entry in its list of ignored input, to report if the two
 // verdicts differ.
 std::optional<linearizability::Log> settle_spellings(linearizability::Log& log,
                                                      const CheckHistoryOptions& options);

@@ -51,7 +51,7 @@ std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const J
     return list;
 }
 
-// Returns the lines about exemptions, the checks that ran, and advice.
+// Returns the lines about advice, and about which checks ran or were relaxed.
 std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
     scenarios::RunResult result;
     result.exemptions = exemptions_of(trace, judged);

@@ -36,7 +36,7 @@ std::optional<std::uint64_t> distinction_of(const Record& sent, sim::Details det
 }
 
 // Finds messages that repeat an earlier one, such as heartbeats: same kind, sender, receiver, term,
-// index, and operation, and no new distinction.
+// index, and operation, and no new result of distinction_of().
 class RepeatedMessages {
   public:
     explicit RepeatedMessages(const Trace& trace) : trace_(trace) {}

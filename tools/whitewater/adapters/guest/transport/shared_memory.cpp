@@ -31,7 +31,7 @@ std::vector<std::uint64_t> initial_stack_for(const Executable& executable, const
     for (const std::string& argument : executable.arguments()) add(argument.c_str());
     add(nullptr);
     add(variable);
-    add("GOMAXPROCS=1");  // so no goroutine runs in our turn; Go takes the first of two values
+    add("GOMAXPROCS=1");  // so Go idles while we run; of two values, the first wins
     for (char** inherited = environ; *inherited != nullptr; ++inherited) add(*inherited);
     add(nullptr);
     constexpr std::uint64_t types[] = {AT_PAGESZ, AT_RANDOM, AT_SYSINFO_EHDR, AT_SECURE, AT_NULL};
@@ -78,7 +78,7 @@ class SharedMemory final : public Transport {
         return true;
     }
 
-    bool answers_soon() override { return true; }  // its start has already waited for it
+    bool answers_soon() override { return true; }  // starting it has already waited for output
     int final_status() override { return *turns::status_of_program(); }
 
   private:

@@ -33,7 +33,8 @@ class Transport {
 std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors);
 
 // Starts a program that shares our memory, standard output, and standard error. Returns null if
-// that fails. REQUIRES: this is a worker; see turns.hpp.
+// that fails. REQUIRES: this is a worker process, because our code will run on the program's
+// thread.
 std::unique_ptr<Transport> start_in_our_memory(const Executable& executable);
 
 }  // namespace whitewater::tools

@@ -189,7 +189,7 @@ void wait_for_program() {
 bool are_possible() {
     constexpr std::uint64_t may_set_thread_pointer = 2;  // HWCAP2_FSGSBASE
     std::uint64_t shadow_stack = 0;
-    asm volatile("rdsspq %0" : "+r"(shadow_stack));  // does nothing if there is none
+    asm volatile("rdsspq %0" : "+r"(shadow_stack));  // does nothing without a shadow stack
     return (::getauxval(AT_HWCAP2) & may_set_thread_pointer) != 0 && shadow_stack == 0 &&
            sanitizer_function == nullptr;
 }

@@ -23,7 +23,7 @@ struct Pair {
     std::uint32_t a = 0;
     std::uint32_t b = 0;
 
-    // Returns the lower of the two numbers.
+    // Returns the event's number in its trace, or the lower one if both traces have it.
     std::uint32_t order() const { return a == 0 || b == 0 ? a + b : std::min(a, b); }
 };
 
@@ -58,7 +58,7 @@ std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names
     return pairs;
 }
 
-// In place of a root: no earlier difference can have led to this event.
+// In place of the index of a root difference: no earlier difference can have led to this event.
 constexpr std::uint32_t unreached = from_scenario;
 
 // One of the two runs, and how far the differences have spread in it.
@@ -68,7 +68,8 @@ struct Side {
     // For each event, the index of the root difference that may have led to it, or `unreached`.
     std::vector<std::uint32_t> reached =
         std::vector<std::uint32_t>(trace.records.size() + 1, unreached);
-    std::map<std::uint64_t, std::uint32_t> faults{};  // by fault that only this run has: its root
+    // By fault that only this run has: the root difference that led to it.
+    std::map<std::uint64_t, std::uint32_t> faults{};
 
     const Record& at(sim::Seq seq) const { return trace.records[seq - 1]; }
     std::uint64_t name_of_cause(sim::Seq seq) const {
@@ -168,8 +169,9 @@ class Comparer {
         reach(pair, difference.root);
     }
 
-    // Returns the root of a difference in a step or fault. An await that ends at a different time
-    // follows from the first difference. The end of a fault has the same root as its start.
+    // Returns the root difference that a differing step or fault follows from. An await that ends
+    // at a different time follows from the first difference. The end of a fault has the same root
+    // as its start.
     std::uint32_t root_of_step_or_fault(const Pair& pair, std::uint32_t explained) {
         if (pair.a != 0 && pair.b != 0)
             return explained == unreached && !result_.roots.empty() ? 0 : explained;
@@ -181,12 +183,13 @@ class Comparer {
         return is_end ? begun->second : explained;
     }
 
-    // Returns the earliest root that may have led to the event.
+    // Returns the index of the earliest root difference that may have led to the event.
     std::uint32_t root_behind(const Pair& pair) const {
         return std::min(root_behind(a_, pair.a), root_behind(b_, pair.b));
     }
-    // Returns the earliest root that has reached the event's cause or its node. An event without a
-    // cause comes from the scenario, which may have waited for an event that differs.
+    // Returns the earliest root difference that has affected the event's cause or its node. An
+    // event without a cause comes from the scenario, which may have waited for an event that
+    // differs.
     std::uint32_t root_behind(const Side& side, sim::Seq seq) const {
         if (seq == 0) return unreached;
         const Record& record = side.at(seq);

@@ -206,7 +206,7 @@ class ComparisonFormatter {
         return run_of(difference).formatter.kind_of(event_of(difference));
     }
 
-    // Returns the earlier of the two times.
+    // Returns the time of the differing event, or the earlier one if both runs have it.
     Time time_of(const Difference& difference) const {
         const Time time = event_of(difference).time;
         return difference.is_in_both() ? std::min(time, b_.at(difference.b).time) : time;

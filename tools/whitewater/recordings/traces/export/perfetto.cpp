@@ -85,7 +85,7 @@ class PerfettoStates {
         for (const auto& [id, server] : servers_) write_role(id, server, now);
     }
 
-    // Returns the number of lanes that the slices of `id` needed.
+    // Returns the number of parallel tracks that the overlapping slices of `id` needed.
     std::size_t lanes(NodeId id) { return taken_lanes_[id].size(); }
 
   private:

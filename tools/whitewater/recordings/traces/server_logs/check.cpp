@@ -19,7 +19,7 @@ using scenarios::Verdict;
 namespace {
 
 // A violation stands although lines were ignored, because the checks assume nothing about those.
-// Only an item of `logs.excuses`, such as a sign of several runs, makes it undecided.
+// Only a sign of a false alarm, such as several runs in one file, makes it undecided.
 Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (!judged.findings.is_empty())
         return logs.excuses.empty() ? Verdict::safety : Verdict::undecided;

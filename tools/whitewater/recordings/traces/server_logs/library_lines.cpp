@@ -131,7 +131,7 @@ bool LibraryLines::take(LogText line) {
         if (file_.logs.cluster != cluster) excuse_new_run();
     }
     if (contains(line_, "nitial configuration")) {
-        file_.add_gap();  // it doesn't say which server starts
+        file_.add_gap();  // the line doesn't say which server starts
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
     }
     const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
@@ -228,7 +228,7 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     }
     // Find the server's name. All servers may call themselves [::]:8300, and in JSON the address
     // may be missing. Then the container's prefix or the file's name stands for the server. That
-    // may cover several servers, so such an event counts as following a gap.
+    // may cover several servers, so the checks assume that events before this one are missing.
     std::string name(renamed_field("node"));
     if (name.empty()) name = word_after(line_, "Node at ");
     event.follows_gap =
@@ -251,8 +251,9 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     add(event);
 }
 
-// Notes a doubt if one name wins the same term twice. Two servers on different machines may both
-// call themselves 127.0.0.1:8201. If both win term 2, taking them for one would hide the violation.
+// Keeps the logs from passing if one name wins the same term twice. Two servers on different
+// machines may both call themselves 127.0.0.1:8201. If both win term 2, taking them for one would
+// hide the violation.
 void LibraryLines::doubt_second_win(const ServerEvent& win) {
     const ServerInGroup server{win.server, win.group};
     const bool is_repeated = !file_.logs.wins.emplace(server, win.term).second;

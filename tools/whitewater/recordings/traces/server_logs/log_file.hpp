@@ -58,8 +58,9 @@ class LogFile {
     bool note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const;
 
     raft::Term highest_term_;
-    int last_gap_ = 0;                        // the last line that may be an unread event
-    std::map<std::uint32_t, int> last_line_;  // of each server's last event; erased by a gap
+    int last_gap_ = 0;  // the last line that may be an unread event
+    // By server: the line of its last event. Erased if a later event may be missing.
+    std::map<std::uint32_t, int> last_line_;
     std::map<ServerInGroup, std::pair<raft::Term, std::size_t>> spans_;  // first term, last event
 };
 

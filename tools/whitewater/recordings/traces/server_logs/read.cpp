@@ -52,8 +52,8 @@ class EventLines {
 
     const Problem& problem() const { return problem_; }
 
-    // Notes a doubt for each line such as {"node":1,"term":2,"role":"leader"}, which names a leader
-    // without the key "event". It is harmless if a real event names the same leader.
+    // Keeps the logs from passing if a line such as {"node":1,"term":2,"role":"leader"} names a
+    // leader without the key "event". It is harmless if a real event names the same leader.
     void finish() {
         if (misnamed_leaders_.empty()) return;
         for (const ServerEvent& event : file_.logs.events)

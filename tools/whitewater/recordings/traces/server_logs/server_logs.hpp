@@ -59,7 +59,7 @@ struct IgnoredInLogs {
     std::uint32_t file = 0;
     int line = 0;
     std::string name;       // of a field or an event, or `damaged_lines`; empty for other lines
-    std::string what{};     // of a doubt: for example, `the unknown event "comit"`
+    std::string what{};     // for messages, such as `the unknown event "comit"`
     bool is_field = false;  // otherwise, a whole line
 };
 
@@ -104,8 +104,9 @@ struct ServerLogs {
     std::map<std::string, std::uint32_t> positions;  // in `servers`, by name
     IgnoredInLogs lines;                             // the ignored lines, apart from blank ones
     IgnoredInLogs fields;                            // the ignored fields of events
-    std::vector<IgnoredInLogs> doubts;   // the first few ignored things that could hide a violation
-    std::vector<IgnoredInLogs> excuses;  // the first few that could explain a violation away
+    std::vector<IgnoredInLogs> doubts;  // the first few ignored things that could hide a violation
+    // The first few signs that a violation may be a false alarm.
+    std::vector<IgnoredInLogs> excuses;
     std::map<std::string, std::uint32_t> groups;  // the number of each Raft group, from 1
     std::set<std::string_view> styles;  // the formats seen, such as "KRaft"; ours isn't listed
     std::uint64_t index_shift = 0;  // 1 if the logs count from 0, because the events count from 1
@@ -131,7 +132,7 @@ struct LogOptions {
 bool is_server_log(std::string_view text, const linearizability::Renamings& renamings = {});
 
 // Adds the events of a file to `logs`. Returns the first mistake, or nullopt. A last line that was
-// cut off causes no doubt.
+// cut off doesn't keep the logs from passing.
 std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
                                          ServerLogs& logs, const LogOptions& options = {});
 

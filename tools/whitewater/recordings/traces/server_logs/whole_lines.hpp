@@ -18,7 +18,7 @@ class WholeLines {
     std::string_view take();
     // Returns where the line that take() has returned begins in the file, counted from 1.
     int number() const { return number_; }
-    // Returns true if the rest of that line is missing, or another stream's line is in between.
+    // Returns true if the line from take() lacks its end, or another stream's line interrupts it.
     bool is_partial() const { return is_partial_; }
 
   private:

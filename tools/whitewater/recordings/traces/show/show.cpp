@@ -164,8 +164,9 @@ class Show {
     // The column where the description of an event begins.
     std::size_t words_column() const { return columns_.names().size() + seq_width_ + 16; }
 
-    // Writes the facts from `first` up to, but not including, `end`. Each names the event that had
-    // set the old value, so that the user can continue with --why from there.
+    // Writes the trace's facts (changes of a node's state) from `first` up to, but not including,
+    // `end`. Each names the event that had set the old value, so that the user can continue with
+    // --why from there.
     void changes(std::size_t first, std::size_t end) {
         for (std::size_t i = first; i < end; ++i) {
             scenarios::FactWords words = formatter_.describe(trace_.facts[i]);
