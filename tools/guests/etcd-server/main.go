@@ -25,8 +25,8 @@ import (
 	"whitewater/ww"
 )
 
-// stalledPackages are those in which a goroutine may yield or stall, besides etcd's server. The
-// Raft library isn't one of them, because Status would then see half of a step.
+// stalledPackages are the packages in which the simulation may pause a goroutine, besides etcd's
+// server. The Raft library isn't one of them, because Status would then see half of a step.
 var stalledPackages = []string{"go.etcd.io/etcd/pkg", "go.etcd.io/etcd/client/pkg",
 	"go.etcd.io/bbolt"}
 

@@ -52,7 +52,7 @@ func (s *server) observeKey(key []byte, revision int64, kv *mvccpb.KeyValue) {
 	}
 }
 
-// A result is the response to an operation that isn't a transaction. One of the three is set.
+// A result is the response to an operation that isn't a transaction. Exactly one field is set.
 type result struct {
 	op     clientv3.Op
 	get    *pb.RangeResponse

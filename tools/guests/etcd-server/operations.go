@@ -32,7 +32,7 @@ func namesOfOperations() []string { return slices.Sorted(maps.Keys(operations)) 
 
 // An operation holds the context and the random numbers of one call of Operate.
 type operation struct {
-	*server
+	*server  // this server's applied revision when the operation began
 	ctx      context.Context
 	random   *rand.Rand
 	revision int64 // the latest one that this server had applied at the beginning
@@ -62,7 +62,7 @@ func (s *server) Compact(uint64, []byte) {
 
 func (o *operation) tossCoin() bool { return o.random.IntN(2) == 0 }
 
-// distance returns a number of revisions below 64. Small ones are the most frequent.
+// distance returns a random number of revisions to go back, below 64 and usually small.
 func (o *operation) distance() int64 { return o.random.Int64N(1 << o.random.IntN(7)) }
 
 // roundRevisions rounds the current revision down to multiples of 1, 4, 16, and so on: 77 gives 77,

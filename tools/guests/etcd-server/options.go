@@ -19,7 +19,8 @@ import (
 	"whitewater/ww"
 )
 
-// The defaults are etcd's, except for segment-bytes.
+// options lists the settings that a scenario can choose. The first value of each is the default,
+// and equals etcd's default, except for segment-bytes.
 var options = []ww.Option{
 	// Whether requests and watches call the server directly, or through its port for clients.
 	{Name: "api", Values: "embedded grpc"},
@@ -32,7 +33,7 @@ var options = []ww.Option{
 	{Name: "compaction-batch", Values: "1000 1 3"},
 	// How often an idle watch hears of the revision (--watch-progress-notify-interval).
 	{Name: "progress-interval", Values: "10m 100ms"},
-	// Limits without a flag, which etcd's own tests lower, too: see privateLimits.
+	// Whether to lower the internal batch and buffer sizes that have no flag, as etcd's tests do.
 	{Name: "private-limits", Values: "usual tiny"},
 }
 
@@ -72,7 +73,7 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 	c.PreVote = m.PreVote
 	c.TickMs = uint(m.HeartbeatInterval.Milliseconds())
 	c.ElectionMs = uint(m.ElectionTimeoutMin.Milliseconds())
-	// In both fields, etcd would replace 0 by its default.
+	// etcd would replace 0 by its default in both of these fields, so neither may stay 0.
 	c.SnapshotCount, c.SnapshotCatchUpEntries = m.SnapshotEvery, max(m.Keep, 1)
 	if m.SnapshotEvery == 0 {
 		c.SnapshotCount = math.MaxInt64

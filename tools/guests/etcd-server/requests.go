@@ -15,7 +15,7 @@ import (
 )
 
 func (s *server) Execute(request ww.Request) (answer ww.Result, err error) {
-	if s.core.Lead() == 0 { // as for a client with WithRequireLeader
+	if s.core.Lead() == 0 { // refuse without a leader, as etcd's WithRequireLeader does
 		return answer, ww.ErrNeverHappened
 	}
 	err = s.call(func(ctx context.Context) error {

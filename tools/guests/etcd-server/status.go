@@ -26,7 +26,7 @@ type statusReader struct {
 	firstLearners              []*membership.Member
 
 	latest       ww.Status
-	latestLeader uint64 // etcd's ID
+	latestLeader uint64 // etcd's member ID, not Whitewater's
 }
 
 func newStatusReader(core *etcdserver.EtcdServer, initial []ww.Member) *statusReader {

@@ -1,6 +1,6 @@
 //go:build !etcd35
 
-// The names that etcd 3.6 and 3.7 have.
+// Holds the imports and settings that are specific to etcd 3.6 and 3.7.
 
 package main
 

@@ -1,6 +1,6 @@
 //go:build etcd35
 
-// The names that etcd 3.5 has.
+// Holds the imports and settings that are specific to etcd 3.5.
 
 package main
 
@@ -14,7 +14,7 @@ import (
 	"go.etcd.io/etcd/server/v3/wal"
 )
 
-// These releases allow only one learner, but a scenario may ask for any number.
+// supportsLearners is off, because etcd 3.5 allows one learner, but a scenario may ask for more.
 const supportsLearners = 0
 
 var hasLog = wal.Exist

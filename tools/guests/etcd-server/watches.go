@@ -27,7 +27,7 @@ type watchStream struct {
 	api         pb.WatchClient
 	sending     sync.Mutex
 	stream      pb.Watch_WatchClient // nil until the first request
-	watches     []*watch             // the first has the ID 1
+	watches     []*watch             // watches[i] has the watch ID i+1
 	pausedUntil time.Time
 }
 
@@ -41,7 +41,7 @@ type watch struct {
 func (o *operation) watchPresent() error { return o.watchFrom(0) }
 func (o *operation) watchFuture() error  { return o.watchFrom(o.revision + 1 + o.distance()) }
 
-// watchPast begins with a recent revision, or with the oldest that isn't compacted.
+// watchPast starts a watch at a recent revision, or at the oldest one that isn't compacted.
 func (o *operation) watchPast() error {
 	if o.tossCoin() {
 		return o.watchFrom(1)
@@ -66,7 +66,7 @@ func (o *operation) requestProgress() error {
 		ProgressRequest: &pb.WatchProgressRequest{}}})
 }
 
-// create fills in the request's keys and ID.
+// create starts a watch on all keys, and cancels the oldest one if there are more than mostWatches.
 func (w *watchStream) create(request *pb.WatchCreateRequest) error {
 	w.watches = append(w.watches, &watch{request: request})
 	id := int64(len(w.watches))

@@ -51,8 +51,8 @@ func (s *server) apply(e entry) {
 	s.status.AppliedIndex = index
 }
 
-// restore replaces the state by the leader's snapshot. That includes the entries of all batches
-// that still wait, so only their responses remain.
+// restore replaces the state by the leader's snapshot. The snapshot covers all batches that wait to
+// be applied, so it drops their entries, but keeps their responses.
 func (s *server) restore(snapshot *pb.Snapshot) {
 	for i := range s.batches {
 		s.batches[i].entries = nil

@@ -13,7 +13,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// The first byte tells the encoding.
+// The first byte of a message says whether this file or package proto has encoded it.
 const (
 	byProto = iota
 	byNumbers

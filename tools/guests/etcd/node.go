@@ -44,7 +44,7 @@ func (s *server) startNode(config *raft.Config) {
 	s.node, s.inner = raw, innerStateOf(raw)
 }
 
-// Crash ends the goroutine, if there is one.
+// Crash stops the goroutine of the library's Node. A RawNode has none.
 func (s *server) Crash() {
 	if n, ok := s.node.(*steppedNode); ok {
 		n.node.Stop()
@@ -61,8 +61,8 @@ type steppedNode struct {
 	status  raft.Status
 }
 
-// wait returns when all earlier calls have taken effect. The goroutine answers Status only between
-// two of them, and then changes nothing until the next one.
+// wait returns once the Node's goroutine has handled all earlier calls. It asks for Status, which
+// the goroutine answers only between two calls.
 func (n *steppedNode) wait() { n.status = n.node.Status() }
 
 // takesProposals returns false if a proposal could block: without a leader, or after the server's

@@ -11,8 +11,9 @@ import (
 	"whitewater/ww"
 )
 
-// Two switches are missing, because the library warns of them: ReadOnlyLeaseBased is unsafe if a
-// clock pauses, and DisableConfChangeValidation needs a validation of the user's own.
+// options lists the settings that a scenario can choose. Two of the library's are left out, because
+// the library warns of them: ReadOnlyLeaseBased is unsafe if a clock pauses, and
+// DisableConfChangeValidation needs a validation of the user's own.
 var options = []ww.Option{
 	// How the adapter drives the library: through a RawNode; through a RawNode that gets all
 	// proposals that arrived during a save as one message; or through a Node, with its goroutine.
@@ -20,18 +21,19 @@ var options = []ww.Option{
 	// With blocking, the whole server waits for a save. With background, the library takes events
 	// meanwhile, but returns no new Ready. With async, saves overlap (AsyncStorageWrites).
 	{Name: "storage", Values: "blocking background async"},
-	// A leader may send entries while it saves them (§10.2.1). With async, it always does.
+	// Whether a leader sends entries while it saves them (§10.2.1). With `storage async`, it always
+	// does.
 	{Name: "leader-sends", Values: "beside-save after-save"},
-	// Whether Advance waits for a slow state machine. With async, there is no Advance.
+	// Whether Advance waits for a slow state machine. `storage async` has no Advance.
 	{Name: "advance", Values: "before-applying after-applying"},
-	// The opposite of DisableProposalForwarding.
+	// Whether a follower forwards proposals to the leader (DisableProposalForwarding if off).
 	{Name: "forwarding", Values: "on off"},
 	// Whether an unanswered ReadIndex is repeated with the same context.
 	{Name: "read-retries", Values: "off on"},
 	// Whether the application also makes calls that must have no effect.
 	{Name: "needless-calls", Values: "off on"},
 
-	// MaxInflightBytes, in full messages. 0 is no limit.
+	// Config.MaxInflightBytes, in multiples of the largest message. 0 is no limit.
 	{Name: "inflight-size", Values: "0 1 4"},
 	// MaxUncommittedEntriesSize. 0 is no limit.
 	{Name: "uncommitted-bytes", Values: "0 64 512"},
@@ -45,16 +47,17 @@ var options = []ww.Option{
 
 	// ConfChange where possible, or ConfChangeV2 with one of its three transitions.
 	{Name: "changes", Values: "v1 auto joint-implicit joint-explicit"},
-	// StepDownOnRemoval.
+	// Whether a leader steps down once it is removed (Config.StepDownOnRemoval).
 	{Name: "step-down", Values: "off on"},
-	// When a server takes the snapshot that has the new members.
+	// Whether a snapshot follows each change of members at once, or only when one is needed.
 	{Name: "snapshot-after-change", Values: "on-demand at-once"},
 	// Where the entries stay that the setting `raft keep` retains behind a snapshot. If they
 	// survive a restart, the library needs Config.Applied.
 	{Name: "keep-in", Values: "memory disk"},
 }
 
-// settings holds the options that change the adapter's behavior. configOf reads the library's.
+// settings holds the options that change the adapter's behavior. Those for the library go into
+// raft.Config.
 type settings struct {
 	id, incarnation                          uint64
 	tickInterval, heartbeat, electionTimeout time.Duration
@@ -107,7 +110,8 @@ func configOf(from *ww.Start) *raft.Config {
 		ID:      from.ID,
 		Applied: from.Snapshot.Index,
 
-		// The longest election timeout is always twice the shortest.
+		// Only the shortest election timeout can be set. The library takes twice that as the
+		// longest.
 		ElectionTick:  int((from.ElectionTimeoutMin + tick - 1) / tick),
 		HeartbeatTick: ticksPerHeartbeat,
 		PreVote:       from.PreVote,

@@ -17,7 +17,7 @@ type innerState struct {
 	state   *raft.StateType
 	lead    *uint64
 
-	// In ticks.
+	// The library's timers and timeouts, counted in ticks.
 	electionElapsed, heartbeatElapsed          *int
 	electionTimeout, randomizedElectionTimeout *int
 }

@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// require ends the run unless the promise is kept. The reason becomes the finding's ID.
+// require ends the run with a finding unless isKept. The reason becomes the finding's ID.
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && !s.hasFailed {
 		s.hasFailed = true

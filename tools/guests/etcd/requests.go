@@ -15,7 +15,7 @@ import (
 // proposals are entries that wait for the end of a save, or for the next tick.
 type proposals struct {
 	entries []entry
-	ids     []uint64 // Whitewater's IDs for the commands among them
+	ids     []uint64 // Whitewater's IDs for the entries that are client commands
 }
 
 func (s *server) propose(id uint64, command []byte) {
@@ -43,7 +43,7 @@ func (s *server) proposeBatch() {
 // read starts a ReadIndex. The library demands a context that is unique in the cluster, so that
 // holds the read's ID, the incarnation, and the server's ID.
 func (s *server) read(id uint64) {
-	// Without a leader, the library would drop it without a word. The latest Ready can't tell:
+	// Without a leader, the library would silently drop the read. The latest Ready can't tell:
 	// while that is being saved, a timeout or ForgetLeader may have taken the leader away.
 	if *s.inner.lead == raft.None {
 		s.Refuse(id, 0)

@@ -48,7 +48,7 @@ func (s *server) setAlarm() {
 	if *inner.state == raft.StateLeader {
 		untilQuorumCheck := *inner.electionTimeout - *inner.electionElapsed
 		left = min(untilQuorumCheck, ticksPerHeartbeat-*inner.heartbeatElapsed)
-		// a non-voter's timeout passes without an election
+		// A non-voter's timeout passes without an election.
 	} else if left <= 0 && s.voterField(s.id) == 0 {
 		left = *inner.electionTimeout
 	}

@@ -120,5 +120,5 @@ func (s *serverWithFiles) Shutdown() {
 	}
 }
 
-// Shutdown has nothing to close in a run without files.
+// Shutdown does nothing, because a server without its own store has no files to close.
 func (s *server) Shutdown() {}

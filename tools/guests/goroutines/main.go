@@ -19,7 +19,7 @@ func main() {
 	sim.Main(withFiles(adapter)) // without files.go: sim.Main(adapter, start)
 }
 
-// server is the Host of the library, and the Server for Whitewater.
+// server implements raft.Host for the library, and sim.Server for Whitewater.
 type server struct {
 	node                            *sim.Node
 	raft                            *raft.Raft

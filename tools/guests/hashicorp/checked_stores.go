@@ -61,7 +61,7 @@ func (c checkedLog) StoreLogs(entries []*raft.Log) error {
 }
 
 func (c checkedLog) DeleteRange(from, to uint64) error {
-	first, err := c.FirstIndex() // not the one in memory, because a failed call may have moved it
+	first, err := c.FirstIndex() // ask the real store: a failed deletion may have moved it
 	if err != nil {
 		return err
 	}

@@ -28,11 +28,11 @@ const keptReplies = 1024
 
 var errReset = errors.New("connection reset by peer")
 
-// The purposes of messages.
+// The kinds of message: a request, a reply, or a control message that finds out which was lost.
 const (
 	isRequest = iota
 	isReply
-	asksForStatus // sent if a reply is overdue; ignored while the request is handled
+	asksForStatus // sent if a reply is overdue; unanswered while the handler still runs
 	lacksRequest
 	hasReplied
 	lacksReply
@@ -91,8 +91,8 @@ type connections struct {
 	open         []*call
 	isPolling    bool
 	replies      map[callID]*sentMessage // by request that has arrived; nil if no reply is kept
-	replied      []callID                // those whose replies are kept, the oldest first
-	incarnations map[uint64]uint64       // of the other servers, as far as they are known
+	replied      []callID                // the calls whose replies are kept, the oldest first
+	incarnations map[uint64]uint64       // the latest known incarnation of each other server
 }
 
 func newConnections(s *server, handle func(ww.Message) (ww.Message, bool)) *connections {
@@ -114,7 +114,7 @@ func (c *connections) begin(to uint64, request ww.Message) *call {
 		receiver: max(c.incarnations[to], 1),
 		pause:    firstPause,
 		nextAsk:  time.Now().Add(firstPause),
-		deadline: time.Now().Add(c.timeout), // in case nobody awaits it
+		deadline: time.Now().Add(c.timeout), // the call times out even if nobody awaits it
 		ended:    make(chan struct{}),
 	}
 	c.open = append(c.open, begun)
@@ -207,7 +207,7 @@ func (c *connections) receive(from uint64, message ww.Message) {
 	case lacksRequest:
 		if k := c.find(id); k != nil && k.receiver == incarnation {
 			c.sendAgain(from, &k.request)
-		} else if k != nil { // an earlier process may have handled it
+		} else if k != nil { // the receiver has restarted, and may have handled the request before
 			c.end(k, nil, errReset)
 		}
 	case hasReplied:

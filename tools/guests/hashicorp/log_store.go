@@ -11,8 +11,8 @@ import (
 	"whitewater/ww"
 )
 
-// logStore holds the durable entries. Unless it is monotonic, there may be a gap below a snapshot
-// that was installed.
+// logStore holds the durable entries. Unless it acts as a raft.MonotonicLogStore, there may be a
+// gap below a snapshot that was installed.
 type logStore struct {
 	node        *sim.Node
 	faults      *storeErrors

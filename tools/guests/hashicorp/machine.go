@@ -16,7 +16,7 @@ import (
 type machine struct {
 	server    *server
 	applied   uint64
-	isWaiting bool // true while a scenario's slow state machine delays it
+	isWaiting bool // true during the delay of a scenario's slow state machine
 }
 
 // Apply responds with the entry, so the caller can tell whether it got its own response.

@@ -58,7 +58,7 @@ type server struct {
 	promises  promises
 	traffic   traffic
 
-	barrierTerm uint64 // the last term in which it has led, and passed a barrier
+	barrierTerm uint64 // the last term in which this server, as leader, completed a Barrier
 	isStopping  bool
 }
 
@@ -93,7 +93,7 @@ func start(n *sim.Node) *server {
 	s.raft = must(raft.NewRaft(config, fsm, log, stable, snapshots, s.transport))
 
 	if n.Options["store-errors"] == "on" {
-		faults.begin() // only now, because NewRaft gives up at an error
+		faults.begin() // inject store errors only after NewRaft, which gives up at one
 	}
 	if config.ShutdownOnRemove {
 		s.leaveAfterShutdown()

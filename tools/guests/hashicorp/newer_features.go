@@ -21,9 +21,10 @@ const (
 var version = ww.VersionOf("github.com/hashicorp/raft")
 
 var newerOptions = []ww.Option{
-	// `store save` allows gaps, as BoltDB does, or it is a MonotonicLogStore, as raft-wal is.
+	// Whether the adapter's own log store allows gaps, as BoltDB does, or is a MonotonicLogStore,
+	// as raft-wal is.
 	{Name: "log-store", Values: "gaps monotonic"},
-	// BatchApplyCh.
+	// Whether the library buffers proposals to append them in batches (Config.BatchApplyCh).
 	{Name: "batch-apply", Values: "off on"},
 	// A server starts with longer timeouts, and later shortens them with ReloadConfig.
 	{Name: "reload", Values: "off on"},

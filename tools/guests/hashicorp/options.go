@@ -26,29 +26,30 @@ var options = []ww.Option{
 	// Whether a lost message is retransmitted only while its sender keeps its term and role, or
 	// always, as TCP would do.
 	{Name: "resends", Values: "same-role always"},
-	// LeaderLeaseTimeout.
+	// How long a leader stays in office without hearing from a quorum (Config.LeaderLeaseTimeout).
 	{Name: "lease", Values: "500ms 1s"},
 	// CommitTimeout is the default, or follows the scenario's interval of heartbeats.
 	{Name: "commit-timeout", Values: "50ms heartbeat"},
 	// The library also takes snapshots that nobody asks for: as by default, or every few entries.
 	{Name: "own-snapshots", Values: "rare frequent"},
-	// ShutdownOnRemove.
+	// Whether a leader shuts down once it is removed (Config.ShutdownOnRemove).
 	{Name: "shutdown-on-remove", Values: "on off"},
-	// A LogCache is in front of the store.
+	// Whether a raft.LogCache is in front of the log store.
 	{Name: "log-cache", Values: "off on"},
-	// The state machine is a BatchingFSM.
+	// Whether the state machine is a raft.BatchingFSM.
 	{Name: "batching-fsm", Values: "off on"},
-	// A new leader passes a Barrier before it serves reads.
+	// Whether a new leader waits for a Barrier before it serves reads.
 	{Name: "barrier", Values: "off on"},
 	// A leader that is to lose its vote first lets the library choose a successor.
 	{Name: "handover", Values: "off on"},
 	// BootstrapCluster is called before the first start, or also after each start.
 	{Name: "bootstrap", Values: "once always"},
-	// A learner is promoted only once it has caught up.
+	// Whether a learner is promoted only once it has caught up.
 	{Name: "autopilot", Values: "off on"},
 	// Whether the adapter makes calls that must fail, and checks the API's results (promises.go).
 	{Name: "promises", Values: "trusted checked"},
-	// With `store save`, the stores sometimes return an error. Real ones get those of the disk.
+	// Whether the adapter's own stores (`store save`) sometimes return an error. Real stores get
+	// their errors from the simulated disk.
 	{Name: "store-errors", Values: "off on"},
 }
 
@@ -56,7 +57,7 @@ var options = []ww.Option{
 var storeOption = ww.Option{Name: "store", Values: storeNames}
 
 func newConfig(n *sim.Node) *raft.Config {
-	const largestBatch = 1024 // that the library accepts
+	const largestBatch = 1024 // the largest MaxAppendEntries that the library accepts
 	config := raft.DefaultConfig()
 	config.LocalID = raft.ServerID(nameOf(n.ID))
 	config.Logger = newLogger(n)

@@ -39,7 +39,7 @@ type pipeline struct {
 	inFlight  chan *future
 	answers   chan raft.AppendFuture
 	closed    chan struct{}
-	isBroken  bool // by a reset or a timeout, which close a real connection
+	isBroken  bool // a reset or a timeout has occurred, which would close a real connection
 }
 
 func (t *transport) AppendEntriesPipeline(to raft.ServerID,
@@ -125,8 +125,8 @@ func (f *future) Error() error {
 
 // inbox is the receiving end of a pipeline.
 type inbox struct {
-	next    uint64                   // the position whose turn it is
-	waiting map[uint64]chan struct{} // by position
+	next    uint64                   // the position in the pipeline of the next request to handle
+	waiting map[uint64]chan struct{} // wakes each request that came early, by its position
 }
 
 func (t *transport) inboxOf(id pipelineID) *inbox {

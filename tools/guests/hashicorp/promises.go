@@ -19,7 +19,7 @@ const pollInterval, mostIdlePolls = 400 * time.Millisecond, 4
 type promises struct {
 	areChecked  bool
 	calls       []*openCall
-	failedPolls map[string]int // by promise: the consecutive polls that found it broken
+	failedPolls map[string]int // by check of the API: the consecutive polls at which it failed
 
 	// Whether the server leads according to each channel, and the state last seen by an Observer.
 	byLeaderCh, byNotifyCh bool
@@ -32,7 +32,7 @@ type openCall struct {
 	idlePolls int
 }
 
-// require ends the run unless the promise is kept. The reason becomes the finding's ID.
+// require ends the run with a finding unless isKept. The reason becomes the finding's ID.
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && s.promises.areChecked {
 		s.promises.areChecked = false

@@ -17,7 +17,8 @@ import (
 // storeNames are the values of the option `store`.
 const storeNames = "save bolt wal bolt-nosync"
 
-// storeCode names the stores' packages by one function each, so that they can yield and stall.
+// storeCode names the stores' packages by one function each, so that the simulation may pause
+// goroutines in them.
 var storeCode = []any{raftboltdb.New, bbolt.Open, wal.Open}
 
 // segmentSize holds about 50 entries. With the default of 64 MiB, no run would fill a segment.
@@ -29,7 +30,7 @@ func openStore(n *sim.Node) (store, error) {
 		return raftboltdb.NewBoltStore(sim.Folder + "/raft.db")
 	case "wal":
 		return wal.Open(sim.Folder, wal.WithSegmentSize(segmentSize), wal.WithLogger(newLogger(n)))
-	case "bolt-nosync": // unsafe, as its documentation says
+	case "bolt-nosync": // never syncs, so a power loss can lose acknowledged writes
 		return raftboltdb.New(raftboltdb.Options{Path: sim.Folder + "/raft.db", NoSync: true})
 	default:
 		return nil, fmt.Errorf("openStore lacks the store %q", name)

@@ -23,7 +23,7 @@ type snapshotStore struct {
 	node   *sim.Node
 	faults *storeErrors
 	all    []*snapshot
-	saved  uint64 // the index of the one that went to the disk last
+	saved  uint64 // the index of the snapshot that was last written to disk
 }
 
 type snapshot struct {

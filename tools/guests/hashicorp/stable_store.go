@@ -16,7 +16,7 @@ type stableStore struct {
 	node     *sim.Node
 	faults   *storeErrors
 	durable  map[string][]byte
-	term     uint64   // of the latest write, which may not be durable yet
+	term     uint64   // the term last written, which may not be durable yet
 	votedFor uint64   // the candidate voted for in `term`, or 0
 	heldBack []ww.Key // with `votes atomic`: LastVoteTerm, until its candidate is written
 }

@@ -19,10 +19,11 @@ type transport struct {
 	connections    *connections
 	requests       chan raft.RPC
 	spareResponses chan raft.RPCResponse // an earlier request's channel for reuse, or nil
-	heartbeat      func(raft.RPC)        // nil: heartbeats are requests like all others
-	pipelines      uint64                // how many this server has opened
-	inboxes        map[pipelineID]*inbox
-	preVoteTerm    uint64 // the latest term for which this server has asked for pre-votes
+	// The library's fast path for heartbeats; nil: they are queued.
+	heartbeat   func(raft.RPC)
+	pipelines   uint64 // how many this server has opened
+	inboxes     map[pipelineID]*inbox
+	preVoteTerm uint64 // the latest term for which this server has asked for pre-votes
 }
 
 func newTransport(s *server) *transport {
@@ -50,7 +51,8 @@ func (t *transport) LocalAddr() raft.ServerAddress { return raft.ServerAddress(t
 func (t *transport) DecodePeer(b []byte) raft.ServerAddress { return raft.ServerAddress(b) }
 
 func (t *transport) EncodePeer(_ raft.ServerID, address raft.ServerAddress) []byte {
-	if string(address) == string(t.address) { // as for the header of each message
+	// Each message's header has our own address, so avoid a copy.
+	if string(address) == string(t.address) {
 		return t.address
 	}
 	return []byte(address)

@@ -34,7 +34,7 @@ const errNotLeader = "this server doesn't lead"
 type Table struct {
 	mu      sync.Mutex
 	values  map[string]string
-	waiting map[uint64]chan Reply // by ticket
+	waiting map[uint64]chan Reply // the clients that wait for a reply, by their entry's ticket
 }
 
 func newTable() *Table {

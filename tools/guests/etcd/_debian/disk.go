@@ -1,4 +1,4 @@
-// Saves the package's state, entries, and snapshots, and loads them after a crash.
+// Saves package raft's state, entries, and snapshots, and loads them after a crash.
 package main
 
 import (
@@ -10,12 +10,12 @@ import (
 	"whitewater/ww"
 )
 
-// disk is the package's Storage: a copy in memory of what Whitewater keeps.
+// disk implements raft.Storage with a copy in memory of the simulated disk.
 type disk struct {
 	*raft.MemoryStorage
 	harness  *ww.Harness
 	state    raftpb.HardState
-	initial  raftpb.ConfState // the members of the snapshot or the first ones, which need no entry
+	initial  raftpb.ConfState // the snapshot's members, or else the cluster's first members
 	keep     uint64
 	lastSave uint64
 }
@@ -24,8 +24,8 @@ func (d *disk) InitialState() (raftpb.HardState, raftpb.ConfState, error) {
 	return d.state, d.initial, nil
 }
 
-// load fills a disk with what has survived a crash. That includes the commit index, because the
-// package learns its members by applying entries.
+// load fills a disk with what has survived a crash. That includes the commit index, because package
+// raft learns its members by applying entries.
 func load(harness *ww.Harness, from *ww.Start) disk {
 	d := disk{MemoryStorage: raft.NewMemoryStorage(), harness: harness, keep: from.Keep,
 		initial: confStateOf(from.Members), state: raftpb.HardState{Term: from.Term, Vote: from.VotedFor}}

@@ -29,9 +29,10 @@ type server struct {
 	life                   []byte // the ID and the incarnation, which make a read's context unique
 	isRecorded             bool
 	applied                uint64
-	members                raftpb.ConfState // as applied
+	members                raftpb.ConfState // the latest configuration that has been applied
 	tracker                *tracker.ProgressTracker
-	told                   ww.Status // the latest status, whose slices are reused
+	// The status last reported to Whitewater; its slices are reused.
+	told ww.Status
 }
 
 func main() {
@@ -40,7 +41,7 @@ func main() {
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsSnapshots |
 			ww.SupportsTransfer | ww.SupportsJointConsensus | ww.AppliesMembers |
 			ww.SupportsFollowerReads,
-		Needs:   ww.NeedsNewIDs, // the package forbids using an ID twice
+		Needs:   ww.NeedsNewIDs, // package raft forbids using a server ID twice
 		Obeys:   ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options: []ww.Option{{Name: "forwarding", Values: "off on"}}}, start)
 }
@@ -59,10 +60,11 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	drawFrom(s.random)
 	node, err := raft.NewRawNode(&raft.Config{
 		ID: from.ID, Storage: &s.disk, PreVote: from.PreVote, CheckQuorum: from.CheckQuorum,
-		// The longest election timeout is always twice the shortest.
+		// Only the shortest election timeout can be set. Package raft takes twice that as the
+		// longest.
 		ElectionTick:  int((from.ElectionTimeoutMin + s.tickInterval - 1) / s.tickInterval),
 		HeartbeatTick: ticksPerHeartbeat,
-		// The package limits a batch in bytes, and each entry has at least 6.
+		// Package raft limits a batch in bytes, not entries, and an entry has at least 6 bytes.
 		MaxSizePerMsg:             6 * from.Batch,
 		MaxCommittedSizePerReady:  1 << 20,
 		MaxInflightMsgs:           int(from.Inflight),
@@ -91,7 +93,7 @@ func (s *server) Step(e ww.Event) {
 		}
 	case ww.Read:
 		if s.node.BasicStatus().Lead == raft.None {
-			s.Refuse(e.ID, 0) // the package would drop it without a word
+			s.Refuse(e.ID, 0) // package raft would silently drop a read without a leader
 		} else {
 			s.node.ReadIndex(append(bytesOf(e.ID), s.life...))
 		}
@@ -101,7 +103,7 @@ func (s *server) Step(e ww.Event) {
 	case ww.TransferLeadership:
 		s.node.TransferLeader(e.Peer)
 	case ww.SnapshotTaken:
-		if e.ID >= s.told.MembersIndex { // otherwise, the members are newer than the state
+		if e.ID >= s.told.MembersIndex { // skip a snapshot from before the latest change of members
 			s.compact(e.ID, e.Data, s.members)
 		}
 	}

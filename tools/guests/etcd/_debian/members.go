@@ -1,4 +1,4 @@
-// Translates membership changes for the package, and its configurations for Whitewater.
+// Translates membership changes for package raft, and its configurations for Whitewater.
 package main
 
 import (
@@ -54,13 +54,14 @@ func (s *server) setMembers(members raftpb.ConfState, index uint64) {
 	}
 }
 
-// changeMembers proposes the next step. The package ignores it while another one is in progress.
+// changeMembers proposes the next change toward `target`. Package raft ignores it while another
+// change is in progress.
 func (s *server) changeMembers(target raftpb.ConfState, isJoint bool) {
 	status := s.node.BasicStatus()
 	if status.RaftState != raft.StateLeader || len(s.members.VotersOutgoing) > 0 {
 		return
 	}
-	// A leader doesn't step down when it loses its vote, so it leaves that step to a successor.
+	// A leader doesn't step down when it loses its vote, so it lets a successor remove it.
 	if !contains(target.Voters, status.ID) {
 		for _, id := range target.Voters {
 			if contains(s.members.Voters, id) {
@@ -115,7 +116,7 @@ func (s *server) retireIfRemoved() {
 func (s *server) applyChange(entry raftpb.Entry) {
 	var change raftpb.ConfChangeV2
 	check(change.Unmarshal(entry.Data))
-	s.Report(s.Status()) // the old members have committed the entry
+	s.Report(s.Status()) // report the commit while the old members still apply
 	s.setMembers(*s.node.ApplyConfChange(change), entry.Index)
 	s.TakeSnapshot(entry.Index)
 }

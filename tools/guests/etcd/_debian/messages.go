@@ -1,4 +1,4 @@
-// Sends the package's messages, and tells Whitewater what each one promises.
+// Sends package raft's messages, and tells Whitewater what each one promises.
 package main
 
 import (
@@ -31,7 +31,7 @@ func (s *server) send(messages []raftpb.Message) {
 			message.Text = raft.DescribeMessage(m, func([]byte) string { return "" })
 		}
 		s.Send(m.To, message)
-		if m.Type == raftpb.MsgSnap { // it has left; if it is lost, the next append is rejected
+		if m.Type == raftpb.MsgSnap { // report success; if it is lost, the next append is rejected
 			s.node.ReportSnapshot(m.To, raft.SnapshotFinish)
 		}
 	}

@@ -20,7 +20,7 @@ const version = "3.4.23"
 //go:linkname globalRand go.etcd.io/etcd/raft.globalRand
 var globalRand unsafe.Pointer
 
-// drawFrom makes the package draw from `source`, so that a run can be repeated.
+// drawFrom makes package raft draw from `source`, so that a run can be repeated.
 func drawFrom(source *rand.Rand) {
 	(*struct {
 		mutex sync.Mutex
@@ -28,7 +28,8 @@ func drawFrom(source *rand.Rand) {
 	})(globalRand).rand = source
 }
 
-// trackerOf returns the match indexes and votes. Status would copy the former, and lacks the latter.
+// trackerOf returns the node's private tracker of match indexes and votes. RawNode.Status would
+// copy the match indexes, and lacks the votes.
 func trackerOf(node *raft.RawNode) *tracker.ProgressTracker {
 	field := reflect.ValueOf(node).Elem().FieldByName("raft").Elem().FieldByName("prs")
 	pointer := reflect.NewAt(field.Type(), field.Addr().UnsafePointer())

@@ -40,7 +40,7 @@ type Host interface {
 // Config holds the settings of a server.
 type Config struct {
 	ID, Servers     int
-	ElectionTimeout time.Duration // the shortest one
+	ElectionTimeout time.Duration // the lower bound of the random timeout
 	Heartbeat       time.Duration
 	Race            Race
 }
@@ -64,7 +64,7 @@ type Raft struct {
 	leader      int
 	commitIndex int
 	committed   *sync.Cond
-	deadline    time.Time // of the next election
+	deadline    time.Time // when the next election starts
 	peers       map[int]*progress
 
 	applying sync.Mutex // guards applied
@@ -119,7 +119,7 @@ func (r *Raft) applyCommitted() {
 	}
 }
 
-// The methods below need the lock.
+// The caller must hold r.mu for all methods below.
 
 func (r *Raft) commit(index int) {
 	r.applying.Lock()

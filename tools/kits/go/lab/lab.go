@@ -20,8 +20,8 @@ import (
 
 // Solution describes a Raft of the type R, which is usually *Raft.
 type Solution[R any] struct {
-	ElectionTimeout time.Duration // the shortest one that it draws
-	HasSnapshots    bool          // it has part 3D
+	ElectionTimeout time.Duration // the shortest timeout that the solution draws
+	HasSnapshots    bool          // the solution implements part 3D, log compaction
 
 	// Status returns the solution's state. It must not take the lock, because all goroutines are
 	// paused during the call, and one of them may hold it.
@@ -34,7 +34,7 @@ type Status struct {
 	Term, VotedFor              int // VotedFor is a position in peers, or -1
 	CommitIndex                 int
 	SnapshotIndex, SnapshotTerm int // of the last entry that the snapshot covers; 0 without one
-	Log                         Log // the entries after that one, so without a dummy in front
+	Log                         Log // the entries after the snapshot, without a dummy in front
 }
 
 // vote returns the ID that Whitewater has for VotedFor, or 0.
@@ -66,7 +66,7 @@ func (l Log) entry(position int) ww.Entry {
 	return ww.Entry{Term: uint64(term), Kind: ww.Noop}
 }
 
-// Main runs the solution whose function Make it gets, and doesn't return.
+// Main runs the student's Raft that Make creates, and doesn't return.
 func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution Solution[R]) {
 	_, hasEnd := any(new(E)).(interface{ connect(*server, uint64) })
 	if _, hasPersister := any(new(P)).(*Persister); !hasEnd || !hasPersister {

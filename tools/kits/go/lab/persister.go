@@ -101,7 +101,7 @@ func (c *diskContents) update(status Status, snapshot labSnapshot, state []byte)
 	if snapshot.Index != c.snapshotIndex {
 		save.Snapshot = ww.Snapshot{Index: snapshot.Index, Term: uint64(status.SnapshotTerm),
 			State: snapshot.State, Metadata: sim.Encode(snapshot.position)}
-		c.entries = nil // so that all are written
+		c.entries = nil // forget the saved entries, so that all are written again
 	}
 	same := 0
 	for same < len(c.entries) && status.Log.has(same, c.entries[same]) {

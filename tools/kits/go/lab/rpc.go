@@ -21,7 +21,7 @@ type End struct {
 func (e *End) connect(s *server, to uint64) { e.server, e.to = s, to }
 
 // callTimeout is long, so that a reply can arrive in a later term, as it can in the course.
-const callTimeout = 4 // election timeouts
+const callTimeout = 4 // in election timeouts
 
 // Call calls a method such as "Raft.RequestVote" on the peer, and returns false if no reply came.
 func (e *End) Call(method string, arguments, reply any) bool {
@@ -46,7 +46,7 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	}
 	arguments, reply := reflect.New(method.Type().In(0)), reflect.New(method.Type().In(1).Elem())
 	codec.LikeGob.Decode(data, arguments.Interface())
-	// the handler may change them
+	// Describe the request before the call, because the handler may change its arguments.
 	asked, isClear := s.describeRequest(name, fieldsOf(arguments.Interface()))
 	method.Call([]reflect.Value{arguments.Elem(), reply})
 	answer := s.describeReply(asked, fieldsOf(reply.Interface()))

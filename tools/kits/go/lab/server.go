@@ -23,8 +23,8 @@ type labSnapshot struct {
 
 // position names an entry. The two numbers differ if the solution hides no-ops from its service.
 type position struct {
-	Index        uint64 // in the log
-	CommandIndex uint64 // in ApplyMsg
+	Index        uint64 // the entry's index in the log
+	CommandIndex uint64 // the index that the solution gives it in ApplyMsg
 }
 
 type server struct {
@@ -111,7 +111,7 @@ func (s *server) execute(commandIndex uint64, command string) {
 }
 
 func (s *server) install(term, index int, snapshot []byte) {
-	// in the course until 2022
+	// Until 2022, the course had the service call CondInstallSnapshot first.
 	older, ok := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
 	if ok && !older.CondInstallSnapshot(term, index, snapshot) || index == 0 && len(snapshot) == 0 {
 		return

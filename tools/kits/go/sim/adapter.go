@@ -148,7 +148,7 @@ func serve[S anyServer](adapter Adapter, start func(*Node) S) {
 	})
 }
 
-// currentLog is the output of package log.
+// currentLog passes the output of package log to the running server's trace, or else to stderr.
 type currentLog struct{}
 
 func (currentLog) Write(line []byte) (int, error) {

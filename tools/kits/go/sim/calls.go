@@ -17,7 +17,7 @@ var ErrTimeout = errors.New("timed out")
 // A header precedes the data of each message.
 type header struct {
 	isReply     bool
-	incarnation uint64 // of the caller
+	incarnation uint64 // the incarnation of the server that made the call
 	call        uint64 // the caller's number for the call; 0: no reply is wanted
 }
 
@@ -42,7 +42,7 @@ func (n *Node) Call(ctx context.Context, to uint64, request ww.Message,
 type Pending struct {
 	node     *Node
 	call     uint64
-	deadline int64         // on the world's clock, once it is awaited
+	deadline int64         // on the server's clock; set by Await
 	ended    chan struct{} // closed when the fields below are set
 	kind     ww.MessageKind
 	data     []byte
@@ -88,7 +88,7 @@ func (n *Node) setDeadline(p *Pending, timeout time.Duration) {
 		return
 	}
 	if p.deadline = n.now + int64(timeout); p.deadline < 0 {
-		return // it has overflowed, so it never comes
+		return // the deadline has overflowed, so it never comes
 	}
 	position := len(n.awaited)
 	n.awaited = append(n.awaited, p)
@@ -140,8 +140,9 @@ func (n *Node) transmit(to uint64, h header, message ww.Message) {
 	}
 }
 
-// receive completes the call that a reply belongs to, or starts a goroutine for a new request. For
-// a whole server, it passes the data to TCP. It doesn't block, so the driver can call it.
+// receive completes the call that a reply belongs to, or starts a goroutine for a new request.
+// Under package whole, it passes the data to the TCP stack. It doesn't block, so the event loop can
+// call it.
 func (n *Node) receive(from uint64, data []byte) {
 	in := decoder(data[2:])
 	h := header{data[1] == 1, in.number(), in.number()}

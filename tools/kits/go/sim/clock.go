@@ -9,10 +9,10 @@ import (
 	"whitewater/ww"
 )
 
-// A clock converts between Whitewater's time and that of the server's world.
+// A clock converts between Whitewater's time and the time that the server's code sees.
 type clock struct {
-	epoch          int64  // the world's time when Whitewater's is 0
-	inside, actual uint64 // a duration of `inside` in the world takes `actual` for Whitewater
+	epoch          int64  // the server's time when Whitewater's is 0
+	inside, actual uint64 // the rate: `inside` on the server's clock takes `actual` on Whitewater's
 }
 
 // newClock returns the clock for one start. Each start gets a different offset below a millisecond,

@@ -111,8 +111,8 @@ func (d *driver) enter(now time.Duration) {
 	previous := d.now
 	d.now, d.places = d.clock.epoch+int64(d.clock.toWorld(now)), 0
 	reading := d.now
-	// A whole server's clock advances a little within an event, so it may be ahead of this event's
-	// time. Keep that reading, unless the scenario has set the clock back.
+	// Under package whole, the clock advances a little within an event, so it may be ahead of this
+	// event's time. Keep that reading, unless the scenario has set the clock back.
 	if d.library.isWhole && d.now >= previous && d.world.Spend(0) > d.now {
 		reading = d.world.Spend(0)
 	}
@@ -122,8 +122,8 @@ func (d *driver) enter(now time.Duration) {
 }
 
 // runAndLeave runs the server's goroutines, one at a time, until all are blocked, and then leaves
-// its world. It reports each change of status in between, because one event can hold many steps of
-// the algorithm, and the checks need their order.
+// its scheduler. It reports each change of status in between, because one event can hold many steps
+// of the algorithm, and the checks need their order.
 func (d *driver) runAndLeave() {
 	for hasWork := !d.hasEnded && d.world.HasWork(); hasWork; {
 		d.world.RunOne()
@@ -154,7 +154,8 @@ func (d *driver) observe() bool {
 	d.isInStatus = true
 	*now = d.server.Status()
 	d.isInStatus = false
-	if now.LeaseEnd != 0 { // the division is slow, and this runs after each turn
+	// Skip the slow conversion, because this runs after each goroutine switch.
+	if now.LeaseEnd != 0 {
 		now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
 	}
 	return now.Role != role || now.Term != term ||

@@ -58,7 +58,8 @@ func (n *Node) haltIfDiskHasFailed(panicked any) {
 	}
 }
 
-// exit ends a whole server that calls os.Exit. That is in order if it was told to shut down.
+// exit handles os.Exit under package whole. That counts as a Halt unless the server was told to
+// shut down and the code is 0.
 func (n *Node) exit(code int) {
 	if n.isStopping && code == 0 {
 		n.Leave()
@@ -68,7 +69,8 @@ func (n *Node) exit(code int) {
 	stack := make([]uintptr, 32)
 	for _, place := range placesOf(stack[:runtime.Callers(0, stack)]) {
 		if strings.Contains(place, ".Fatal") && len(n.lastLine) > 0 {
-			reason, _, _ := bytes.Cut(bytes.TrimSpace(n.lastLine), []byte{'\n'}) // without a stack
+			// Drop a stack trace after the first line.
+			reason, _, _ := bytes.Cut(bytes.TrimSpace(n.lastLine), []byte{'\n'})
 			n.Halt(fmt.Errorf("%s", reason))
 		}
 	}

@@ -61,11 +61,11 @@ func canBeReadAs(t, wanted reflect.Type) bool {
 // fieldPlace says how to get from the address of a struct to that of a field.
 type fieldPlace struct {
 	pointers  []uintptr // the offset of each pointer on the way, from the target of the one before
-	offset    uintptr   // from the target of the last one
+	offset    uintptr   // the field's offset within the last pointer's target
 	fieldType reflect.Type
 }
 
-// enter moves on to a field of the present one, and returns false if there is none.
+// enter descends into the named field of the current struct, and returns false if there is none.
 func (p *fieldPlace) enter(name string) bool {
 	p.followPointers()
 	if p.fieldType.Kind() != reflect.Struct {

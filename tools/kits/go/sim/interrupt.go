@@ -16,8 +16,8 @@ import (
 // Other packages initialize themselves lazily, or run only if logging is on, so interrupting them
 // would make two runs of a seed differ.
 type library struct {
-	isWhole bool             // it is a whole server
-	paths   []string         // of its packages, as the names of functions have them
+	isWhole bool             // the library is an entire server, run by package whole
+	paths   []string         // its packages' import paths, escaped as in function names
 	places  map[uintptr]bool // by code address: whether it is in the library
 	recent  [1024]struct {   // caches `places`, which each lock and channel consults
 		pc       uintptr
@@ -48,7 +48,8 @@ func packageOf(function string) string {
 	return function[:slash] + name
 }
 
-// importPathOf returns "example.com/nats.go" for "example.com/nats%2ego", as functions call it.
+// importPathOf undoes the escaping in function names: "example.com/nats%2ego" becomes
+// "example.com/nats.go".
 func importPathOf(name string) string { return strings.ReplaceAll(name, "%2e", ".") }
 
 func (l *library) has(pc uintptr) bool {
@@ -100,7 +101,8 @@ func (n *Node) interrupt(pc uintptr) {
 	if !n.library.has(pc) {
 		return
 	}
-	if n.HasFiles() && n.disk.IsFaultless { // Recover reads a long log, which is no polling
+	// Don't count Recover's reading of a long log as a busy loop.
+	if n.HasFiles() && n.disk.IsFaultless {
 		return
 	}
 	if n.places++; n.places%busyPlaces == 0 {

@@ -18,14 +18,14 @@ type Node struct {
 	harness *ww.Harness
 	world   world
 	clock   clock
-	now     int64 // on the world's clock
+	now     int64 // the time on the server's own clock
 	interrupter
 	calls
 	store
 
 	server  anyServer     // nil until it has started
 	started chan struct{} // closed once server is set
-	network network       // nil unless the server is whole
+	network network       // the TCP stack; nil unless the server runs under package whole
 
 	isInStatus bool
 	isStopping bool   // it was told to shut down
@@ -74,7 +74,8 @@ func (n *Node) endProcess() {
 // Save writes to disk, and returns once that is durable. Meanwhile, the other goroutines go on.
 // If Term is 0, term and vote stay as they are. ID is ignored.
 func (n *Node) Save(save ww.Save) {
-	if n.server == nil { // it has no status yet, so Whitewater must not see it wait
+	// A starting server has no status to report yet, so it can't wait in the background.
+	if n.server == nil {
 		n.SaveAtOnce(save)
 		return
 	}
@@ -107,7 +108,8 @@ func (n *Node) saved(id uint64) {
 	}
 }
 
-// Apply applies a committed command: each one once, and in order. Index 0 is the next one.
+// Apply applies a committed command: each one once, and in order. An index of 0 means the next
+// index.
 func (n *Node) Apply(index uint64, command []byte) { n.harness.Apply(index, command) }
 
 // AwaitStateMachine blocks this goroutine while a slow state machine works. An adapter with

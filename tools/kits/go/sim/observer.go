@@ -45,7 +45,7 @@ func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.E
 	return call.Pass()
 }
 
-// diskOwner implements files.Server for a Node.
+// diskOwner implements files.Server, through which the simulated disk calls its Node.
 type diskOwner struct{ node *Node }
 
 func (o diskOwner) HasStarted() bool { return o.node.server != nil }

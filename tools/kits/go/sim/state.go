@@ -21,7 +21,8 @@ type StateServer interface {
 
 // Operator is a server whose adapter has ww.Raft.Operations.
 type Operator interface {
-	// Operate performs one of them, and may fail silently. It takes its choices from random.
+	// Operate performs the named operation, such as "compact", and may fail silently. It must take
+	// any random choices from `random`.
 	Operate(name string, random uint64)
 }
 
@@ -45,8 +46,9 @@ func (d *driver) execute(event ww.Event) {
 	}
 }
 
-// Observe reports bytes that must be the same at this position for all servers and all their
-// starts, such as a checksum of the state at an index. Reports show the beginning, so prefer text.
+// Observe reports to the checks some bytes that must be the same at this position for all servers
+// and all their starts, such as a checksum of the state at an index. Reports show the beginning, so
+// prefer text.
 func (n *Node) Observe(sequence string, position uint64, data []byte) {
 	n.harness.Observe(ww.Observation{Sequence: sequence, Position: position, Data: data})
 }

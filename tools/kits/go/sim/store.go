@@ -15,9 +15,9 @@ const Folder = files.Folder
 
 // store holds the state of a server whose library writes its own files.
 type store struct {
-	disk          *files.Disk // nil without files
+	disk          *files.Disk // nil unless this run uses the simulated disk
 	hasRecovered  bool
-	snapshotIndex uint64 // as recovered
+	snapshotIndex uint64 // the index of the snapshot that Recover has found
 	lastIntent    uint64 // the ID of the latest call of Persist
 	openIntents   int    // the calls of Persist that haven't returned
 }

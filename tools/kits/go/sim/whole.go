@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// network is the TCP stack of a whole server. Its methods don't block, so the driver calls them.
+// network is the TCP stack of a server under package whole. Its methods don't block, so the event
+// loop can call them.
 type network interface {
 	Receive(from uint64, segment []byte)
 	PeerEnded(peer, incarnation uint64)
@@ -22,11 +23,12 @@ func (n *Node) flushStreams() {
 	}
 }
 
-// A whole server's clock advances by these amounts within an event. Otherwise, two Raft groups that
-// seed their names from the clock would get the same name. Reading the clock and writing the log
-// take no time, because a logger may do both only while the run is recorded.
+// Under package whole, the clock advances by these amounts within an event. Otherwise, two Raft
+// groups that seed their names from the clock would get the same name. Reading the clock and
+// writing the log take no time, because a logger may do both only while the run is recorded.
 const (
-	timeOfStep     = int64(time.Nanosecond) // a turn, or a lock or channel of the server
+	// For each goroutine switch, and each lock or channel operation.
+	timeOfStep     = int64(time.Nanosecond)
 	timeOfFileCall = int64(time.Microsecond)
 )
 
@@ -39,7 +41,7 @@ type callSite [4]uintptr
 // failpoints do. If each visit had the same chance, nearly all stalls would hit the locks of
 // heartbeats, and a lock that a compaction takes once would get none.
 type siteStalls struct {
-	lastVisit map[callSite]*int64 // on the world's clock
+	lastVisit map[callSite]*int64 // on the server's clock
 	stack     [32]uintptr         // room for return addresses
 }
 
@@ -63,7 +65,8 @@ func (n *Node) mayStall() {
 		return
 	}
 	if here, ok := n.currentSite(); ok && n.draw(1e6*1e3) < n.StallPPM*n.stallWeightOf(here) {
-		// Half of the stalls aren't shortened, so that they can outlast a periodic flush.
+		// Half of the stalls keep their full random length, so that they can outlast a periodic
+		// flush.
 		duration := n.draw(uint64(n.LongestStall)) >> (n.draw(2) * n.draw(8))
 		n.stall(time.Duration(duration)+1, here[0])
 	}

@@ -1,4 +1,4 @@
-// The part of the runtime that `whitewater-go build` adds. internal/builder/_std documents it.
+// Declares the interface to the scheduler that `whitewater-go build` adds to Go's runtime.
 
 package sim
 

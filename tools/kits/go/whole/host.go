@@ -48,7 +48,8 @@ func (h *host) send(to uint64, segments []byte, text func() string) {
 	h.node.Send(to, message)
 }
 
-// Handle is never called, because all messages are segments.
+// Handle is never called, because all messages carry TCP segments, which go to the server's
+// sockets.
 func (h *host) Handle(uint64, ww.Message) (ww.Message, bool) { return ww.Message{}, false }
 
 func (h *host) Status() ww.Status {
@@ -104,6 +105,6 @@ func (h *host) Shutdown() {
 	if server, ok := h.server.(sim.Stopper); ok {
 		server.Shutdown()
 	} else if deliver(syscall.SIGTERM) {
-		select {} // until it exits
+		select {} // block until the server's signal handler ends the process
 	}
 }

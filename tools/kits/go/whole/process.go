@@ -1,4 +1,4 @@
-// Runs the initialization of packages, and main, in the world that the server will have.
+// Runs the initialization of packages, and main, under the server's simulated scheduler and clock.
 //
 // Packages start goroutines, make channels and timers, and draw random names while they are
 // initialized. All of these belong to the server, and must repeat. This file runs before any
@@ -32,7 +32,7 @@ var kernel = answerCall
 
 var process struct {
 	world     *runtime.World
-	now       int64 // on its clock
+	now       int64 // the time on the server's simulated clock
 	isInMain  bool
 	isWaiting bool   // runInWorld waits for its function to return
 	serve     func() // nil until Main is called
@@ -68,8 +68,8 @@ func runMain(main func()) {
 	}
 }
 
-// takeOver makes the main goroutine, which is outside of the world, call serve. It blocks forever
-// if it is called from main, and returns if it is called from an init function.
+// takeOver makes the main goroutine, which the simulation doesn't schedule, call serve. It blocks
+// forever if it is called from main, and returns if it is called from an init function.
 func takeOver(serve func()) {
 	if process.serve = serve; process.isInMain {
 		process.isWaiting = false

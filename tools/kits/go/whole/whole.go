@@ -31,7 +31,7 @@ type Server interface {
 	// After any other error, the outcome is unknown.
 	Execute(ww.Request) (ww.Result, error)
 	// Status is called while all goroutines stand still, perhaps with their locks, so it must take
-	// none. Only the role is required. With several Raft groups, report the one that holds the keys.
+	// none. Only Role is required. With several Raft groups, report the one that holds the keys.
 	// The cluster has converged when each member has applied what the leader has committed. If one
 	// of those two indexes is 0, the other stands for both.
 	Status() ww.Status
@@ -68,7 +68,8 @@ func Main[S Server](adapter sim.Adapter, start func(*Machine) S) {
 	adapter.Supports |= ww.OwnState | ww.HiddenLog | ww.SupportsFiles | ww.SupportsStreams
 	adapter.Needs |= ww.NeedsNewProcess
 	required := adapter.Raft
-	required.Supports &^= ww.SupportsShutdown | ww.SupportsSnapshots // host has defaults for these
+	// The server needs no methods for these: host has defaults.
+	required.Supports &^= ww.SupportsShutdown | ww.SupportsSnapshots
 	if err := methods.Check[S](required); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(2)

@@ -58,11 +58,12 @@ func AcceptedIf(isAccepted bool) Answer {
 
 // Message is Data for another server. The checks, reports, and faults use the other fields.
 type Message struct {
-	Kind      MessageKind
-	Answer    Answer
-	Data      []byte
-	Term      uint64
-	Index     uint64 // the last entry that it carries; if accepted, the match index
+	Kind   MessageKind
+	Answer Answer
+	Data   []byte
+	Term   uint64
+	// The last entry that the message carries; in an accepting reply, the match index.
+	Index     uint64
 	AfterSave uint64 // it leaves once the save with this ID is on disk
 
 	// These fields appear in traces, and in the checks of efficiency, such as for needless resends.
@@ -92,12 +93,13 @@ type Status struct {
 	Role                            Role
 	Leader                          uint64
 	Term, CommitIndex, AppliedIndex uint64
-	NextTick                        time.Duration // 0: never
-	MatchIndex                      []uint64      // of a leader, one for each member
-	VotesReceived                   []bool        // of a candidate, one for each member
-	Members                         []Member      // nil: the initial ones
-	LeaseEnd                        time.Duration
-	MembersIndex                    uint64 // of the entry that Members are from
+	// When the server wants its next Tick event; 0: never.
+	NextTick      time.Duration
+	MatchIndex    []uint64 // of a leader, one for each member
+	VotesReceived []bool   // of a candidate, one for each member
+	Members       []Member // nil: the initial ones
+	LeaseEnd      time.Duration
+	MembersIndex  uint64 // the index of the entry that Members come from
 }
 
 // Harness takes the actions of the server whose step is running. They take effect in the order of
@@ -129,7 +131,8 @@ func (h *Harness) Send(to uint64, m Message) {
 	h.out.end()
 }
 
-// Apply applies a committed command: each one once, and in order. Index 0 is the next one.
+// Apply applies a committed command: each one once, and in order. An index of 0 means the next
+// index.
 func (h *Harness) Apply(index uint64, command []byte) {
 	h.out.begin('A').numbers(index).bytes(command).end()
 }

@@ -47,7 +47,8 @@ type Key struct {
 type Start struct {
 	ID, Incarnation, Seed uint64
 	Now                   time.Duration // on the server's clock
-	Members               []Member      // the initial ones; a server that joins later isn't one
+	// The cluster's initial members, without servers that join later.
+	Members []Member
 
 	PreVote, CheckQuorum, LeaseReads       bool
 	ElectionTimeoutMin, ElectionTimeoutMax time.Duration
@@ -59,9 +60,9 @@ type Start struct {
 	IsRecorded                             bool // false: nobody reads log lines and Message.Text
 
 	Term, VotedFor uint64
-	FirstIndex     uint64 // of Entries
+	FirstIndex     uint64 // the index of Entries[0]
 	Entries        []Entry
-	Snapshot       Snapshot // Whitewater has restored its state
+	Snapshot       Snapshot // the saved snapshot, whose state Whitewater has already restored
 	Keys           map[string][]byte
 
 	// With files, the fields about the disk above are empty, with one exception. Until a start has
@@ -83,14 +84,15 @@ const (
 	Propose                                 // append the command Data, or refuse this ID
 	Read                                    // serve the read with this ID, or refuse it
 	ChangeMembers                           // take a step towards Members()
-	TransferLeadership                      // to Peer
+	TransferLeadership                      // hand the leadership to Peer
 	SnapshotTaken                           // Data is the state at the index ID
 	ChangeStep                              // propose Changes() as one entry
 	FileSynced                              // the sync with this ID has ended; Peer 1: it failed
 	ShutDown                                // close everything, and then call Leave
 	Requested                               // answer Request(), which has this ID, or refuse it
-	Operation                               // do Data, one of Raft.Operations; ID is random
-	PeerEnded                               // the process of Peer's incarnation ID has ended
+	// Perform the one of Raft.Operations that Data names; ID is a random number.
+	Operation
+	PeerEnded // the process of Peer's incarnation ID has ended
 )
 
 // Event is the input of one step.
@@ -114,8 +116,8 @@ type ChangeKind uint64
 const (
 	AddLearner ChangeKind = iota + 1
 	AddVoter
-	Promote // a learner
-	Demote  // a voter
+	Promote // a learner becomes a voter
+	Demote  // a voter becomes a learner
 	Remove
 )
 

@@ -2,7 +2,7 @@
 
 package ww
 
-// RootFolder is the number of Start.Folder.
+// RootFolder is the file number, like an inode number, of the server's top folder, Start.Folder.
 const RootFolder = 1
 
 // File is a name in Start.Folder. Files and folders have numbers, like inodes.
@@ -15,16 +15,18 @@ type File struct {
 type FileChangeKind uint64
 
 const (
-	CreateFile   FileChangeKind = iota + 1 // File, Folder, Name; File counts from Start.NextFile
-	CreateFolder                           // the same
-	Link                                   // File gets another Name, in Folder
-	Unlink                                 // Folder, Name: of a file or an empty folder
-	Rename                                 // Folder, Name, NewFolder, NewName
-	Write                                  // File, Offset, Data
-	Resize                                 // File; Offset is the new size
-	Sync                                   // File, ID: fsync. Don't make the real call
-	SyncData                               // File, ID: fdatasync. Don't make the real call
-	ReadFile                               // File, Offset: only if it has failed
+	// Uses File, Folder, Name; File counts from Start.NextFile.
+	CreateFile   FileChangeKind = iota + 1
+	CreateFolder                // uses the same fields as CreateFile
+	Link                        // File gets another Name, in Folder
+	Unlink                      // removes Name, a file or an empty folder, from Folder
+	Rename                      // moves Name in Folder to NewName in NewFolder
+	Write                       // writes Data to File at Offset
+	Resize                      // sets the size of File to Offset
+	Sync                        // fsync of File, with an ID; don't make the real call
+	// Fdatasync of File, with an ID; don't make the real call.
+	SyncData
+	ReadFile // a read of File at Offset; report it only if it failed
 )
 
 // DiskFaults is a set of reasons for which file calls must fail.
@@ -35,8 +37,8 @@ const (
 	WriteFailsOnce
 	ReadsFail
 	ReadFailsOnce
-	SyncsFail     // only for a sync with the ID 0; FileSynced has the result of any other
-	SyncFailsOnce // the same
+	SyncsFail     // applies to blocking syncs (ID 0); the event FileSynced has the result of others
+	SyncFailsOnce // like SyncsFail, but for one sync only
 	DiskIsFull    // nothing is created, and no file grows
 )
 
@@ -65,8 +67,9 @@ func (h *Harness) ChangeFile(c FileChange) {
 	h.out.numbers(c.ID, c.Folder, c.NewFolder).text(c.Name).text(c.NewName).end()
 }
 
-// Recovered says all that the store holds, once for each start, before the server takes part. If
-// the log has a gap, give the entries after it. Whitewater restores the snapshot's state.
+// Recovered reports everything that the server's store has read from its files, once for each
+// start, before the server takes part. If the log has a gap, give the entries after it. Whitewater
+// restores the snapshot's state.
 func (h *Harness) Recovered(all Save) { h.out.begin('Y').save(&all).end() }
 
 // Intend says that the store begins a change, so a crash may leave any part of it. Its ID must be
@@ -99,7 +102,8 @@ func (h *Harness) Unobservable(sentence string) {
 	h.out.begin('E').text(sentence).end()
 }
 
-// Warn adds a warning to the result of the run, unless Whitewater is too old. It needs no files.
+// Warn adds a warning to the result of the run. It does nothing if Whitewater's protocol is older
+// than version 6.
 func (h *Harness) Warn(sentence string) {
 	if h.headerVersion >= 6 {
 		h.out.begin('C').text(sentence).end()

@@ -31,12 +31,14 @@ type Raft struct {
 	// value means files. The swarm never draws it. If it is "", SupportsFiles always applies.
 	FilesOption string
 
-	// Requests has the kinds that a server with OwnState knows, at least Get | Put; 0: all.
+	// Requests is the set of request kinds that a server with OwnState handles. It must include Get
+	// and Put; 0 means all kinds.
 	Requests RequestKind
 	// Operations names what else a server can be told to do, such as "compact". Scenarios say
 	// `do compact on A`, and the swarm draws them.
 	Operations []string
-	// MinHeartbeatsPerElection is how many must fit into the shortest election timeout; 0: any.
+	// MinHeartbeatsPerElection is how many heartbeat intervals must fit into the shortest election
+	// timeout; 0 means no minimum.
 	MinHeartbeatsPerElection uint64
 }
 
@@ -58,7 +60,7 @@ const (
 	NeverPreVote
 	AlwaysCheckQuorum
 	NeverCheckQuorum
-	SupportsThreads // package sim sets it
+	SupportsThreads // the server has threads of its own; package sim sets this
 	SupportsFollowerReads
 	// SupportsLateApplying says that the server goes on while a slow state machine works: see
 	// Harness.ApplyDelay. Otherwise, the whole server waits in Apply.
@@ -70,7 +72,7 @@ const (
 	// None of them switches off a property.
 
 	ResumesTerm        // a restarted leader may go on leading its term
-	PairedTerms        // a term is a round and a candidate: see Term
+	PairedTerms        // a term combines a round and a candidate's ID, as the function Term does
 	Priorities         // some voters never win while others run
 	LearnersNeverStand // a server campaigns only if its own log makes it a voter
 
@@ -97,7 +99,8 @@ const (
 	LimitsBytes
 )
 
-// Term returns the number that stands for a term with PairedTerms, also in entries.
+// Term returns the term number for a round and a candidate, for a Raft with the feature
+// PairedTerms. Use it in entries, too.
 func Term(round, candidate uint64) uint64 { return round*64 + candidate }
 
 // Needs is a set of assumptions that a Raft makes, which Whitewater then doesn't violate.

@@ -11,7 +11,7 @@ const (
 	Get RequestKind = 1 << iota
 	Put
 	Delete
-	Append // takes a missing key for an empty one
+	Append // treats a missing key as empty
 	Cas    // writes only if the key exists, and has the expected value
 )
 
@@ -25,7 +25,7 @@ type Request struct {
 type Result struct {
 	Value   string // the value that a Get has found
 	NoMatch bool   // a Get has found no such key, or a Cas has not found the expected value
-	Index   uint64 // of a write's entry, for the checks of durability; 0: unknown
+	Index   uint64 // the log index of a write's entry, for the checks of durability; 0: unknown
 }
 
 // ErrNeverHappened promises that a request has had no effect, and never will, so its client may
@@ -41,7 +41,7 @@ func (e Event) Request() Request {
 // The outcomes of a request
 const done, noMatch, unknown = 1, 2, 3
 
-// Answer tells a client the result of the request with this ID. See also Refuse.
+// Answer tells a client the result of the request with this ID. To reject a request, call Refuse.
 func (h *Harness) Answer(id uint64, result Result) {
 	if result.NoMatch {
 		h.answer(noMatch, id, result)
@@ -60,7 +60,7 @@ func (h *Harness) answer(outcome, id uint64, result Result) {
 // Observation holds bytes that must be the same for all servers and all their starts, such as the
 // change at a revision, or a checksum of the state at an index.
 type Observation struct {
-	Sequence string // a name like that of an option, such as "revision"
+	Sequence string // the name of the observed sequence, such as "revision"
 	Position uint64
 	Data     []byte // reports show the beginning, so prefer text
 
@@ -70,7 +70,8 @@ type Observation struct {
 	IsProgress       bool // no Data; the subscriber is told that it has all up to Position
 }
 
-// Observe reports an observation. Any adapter may.
+// Observe reports bytes that Whitewater compares across servers and their starts. Any adapter may
+// call it, even without OwnState.
 func (h *Harness) Observe(o Observation) {
 	if h.headerVersion < 7 {
 		h.Unobservable("the adapter reports observations, which need a newer Whitewater")

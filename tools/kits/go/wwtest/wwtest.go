@@ -29,11 +29,11 @@ import (
 // Search says what to run. The zero value tests the adapter in the test's folder, with the default
 // profile of whitewater.toml, or else with 100 drawn scenarios.
 type Search struct {
-	Adapter   string   // its package, such as "./adapter"
-	Arguments []string // for its program
+	Adapter   string   // the adapter's package, such as "./adapter"
+	Arguments []string // command-line arguments for the adapter
 	Scenarios []string // files, folders, or names such as "@all"; none: the swarm draws them
 	Seeds     string   // such as "1..100"
-	Flags     []string // more for `whitewater test` or `explore`, such as "--known=recovery"
+	Flags     []string // extra flags for `whitewater test` or `explore`, such as "--known=recovery"
 }
 
 // Run builds the adapter and searches. Each kind of failure is shrunk, and fails the test with its
@@ -64,7 +64,7 @@ func Run(t testing.TB, search Search) {
 	} else if err != nil {
 		t.Fatalf("%s%v", printed, err)
 	}
-	t.Logf("%s", printed) // it names each check that was skipped
+	t.Logf("%s", printed) // the output names each check that was skipped
 }
 
 func either(chosen, otherwise string) string {

@@ -41,7 +41,7 @@ type Store struct {
 	log     *os.File
 
 	writing sync.Mutex // is held throughout a change, and guards the next three fields
-	size    int64      // of the log, including what a failed write may have left
+	size    int64      // bytes in the log file, including those of a failed write
 	durable int        // the last index that has been synced
 	refusal error      // the answer to all changes after Close or a failed sync
 
@@ -80,7 +80,7 @@ func (s *Store) recoverState() (state raft.State, err error) {
 			return state, err
 		}
 	}
-	// The log may be new, or the last process was killed right after it renamed `meta.tmp`.
+	// Sync the folder: the log may be new, or a crash may have followed the rename of `meta.tmp`.
 	return state, s.syncFolder(s.folder)
 }
 

@@ -25,7 +25,7 @@ type Package struct {
 
 // Build holds the overlay for one adapter. Close it afterwards.
 type Build struct {
-	Packages       []Package // of the adapter and all that it imports
+	Packages       []Package // the adapter and all that it imports
 	ProvidesModule bool      // the kit exists only in the overlay, where `go vet` fails
 
 	toolchain toolchain
@@ -64,7 +64,8 @@ func (b *Build) Command(verb string, arguments ...string) (*exec.Cmd, error) {
 		// The race detector would miss races, because each switch between simulated goroutines
 		// looks like synchronization to it.
 		words = append(words, "-race=false")
-		// Without paths, each folder gives the same program, and all share Go's build cache.
+		// Leave file paths out of the program, so that each folder gives the same one, and all
+		// share Go's build cache.
 		if !strings.Contains(b.toolchain.GOFLAGS, "-trimpath") {
 			words = append(words, "-trimpath")
 		}

@@ -26,7 +26,7 @@ const (
 
 // hooks are the patches that package sim needs. Their paths are relative to GOROOT/src.
 var hooks = []hook{
-	// The scheduler
+	// Patches that hand the scheduling of a server's goroutines to the simulation
 	{"runtime/synctest.go", "type synctestBubble struct {", "@ world *World;"},
 	{"runtime/synctest.go", ") changegstatus(…{", "@ if bubble.world != nil { return };"},
 	{"runtime/runtime2.go", "\tbubble …*synctestBubble", "@; ww wwGoroutine"},
@@ -40,13 +40,13 @@ var hooks = []hook{
 	{proc, "func Gosched() {", "@ if wwGosched(sys.GetCallerPC()) { return };"},
 	{proc, "func LockOSThread() {", "@ if wwOf(getg()) != nil { return };"},
 
-	// Crashes, and the end of the program
+	// Patches for crashes, and for the end of the program
 	{"runtime/sema.go", "root.queue(addr, s, lifo)", "gp.ww.semaphore = addr; @"},
 	{"runtime/sema.go", "func notifyListWait(…{", "@ getg().ww.condition = l;"},
 	{proc, "func os_beforeExit(…{", "@ ExitCode = exitCode; wwBeforeExit(nil);"},
 	{"runtime/panic.go", "preprintpanics(&p)", "wwBeforePanic(&p); @"},
 
-	// Files
+	// Patches that divert system calls to the simulated disk
 	{calls, "func Syscall(trap, …{", "@ if wwDiverts(trap)" + diverts + "0, 0, 0) };"},
 	{calls, "func Syscall6(trap, …{", "@ if wwDiverts(trap)" + diverts + "a4, a5, a6) };"},
 	{calls, "func RawSyscall6(trap, …{", "@ if wwDivertsRaw(trap)" + diverts + "a4, a5, a6) };"},
@@ -55,7 +55,7 @@ var hooks = []hook{
 	{proc, "func entersyscall() {", "@ wwEntersKernel();"},
 	{"runtime/sema.go", "func poll_runtime_Semacquire(…{", "@ if wwAwaitsFile(addr) { return };"},
 
-	// A whole server
+	// Patches for package whole, which runs an entire program as one server
 	{proc, "doInit(m.inittasks)", "wwInitialize(m.inittasks)"},
 	{proc, "fn := main_main", "fn := wwMain"},
 	{"runtime/mfinal.go", "func SetFinalizer(…{", "@ if wwHidesCollector() { return };"},
@@ -103,7 +103,7 @@ var hooks = []hook{
 	{"math/rand/rng.go", ") Uint64() uint64 {", "@ if rng.wwIsShared() { return runtime_rand() };"},
 	{"crypto/internal/sysrand/rand.go", "func Read(b []byte) {", "@ if wwFill(b) { return };"},
 
-	// The order of maps, which must be the same on all processors, and pools
+	// Patches that make the order of maps and sync.Pool repeatable, and the same on all processors
 	{"runtime/rand.go", "func rand() uint64 {", "@ if true { return wwMapRandom() };"},
 	{proc, "\tcpuinit(…)", "@; wwFixHashes()"},
 	{"runtime/rand.go", "func bootstrapRand(…{", "@ if wwHashes.areFixed { return wwHashKey() };"},
@@ -124,8 +124,8 @@ var hooksForSpeed = []hook{
 	{"runtime/stack.go", "var startingStackSize uint32 = fixedStack",
 		"var startingStackSize uint32 = 8192"},
 	{"runtime/stack.go", "func gcComputeStartingStackSize() {", "@ if true { return };"},
-	// The monitor would wake every 20 µs, the scheduler would read the clock for its statistics,
-	// and a new process would fetch its heap in small pages.
+	// Without these patches, Go's sysmon thread would wake every 20 µs, the scheduler would read
+	// the clock for its statistics, and a new process would fetch its heap in small pages.
 	{proc, "usleep(delay)", "usleep(max(delay, 5000))"},
 	{proc, "if !gp.tracking {", "if true {"},
 	{"runtime/mem.go", "\tsysMapOS(…)", "@; if n >= 4<<20 { sysHugePage(v, n) }"},

@@ -6,7 +6,7 @@ import "fmt"
 
 const poller, lookups = "internal/poll/fd_poll_runtime.go", "net/lookup_unix.go"
 
-// networkHooks call the files in _net.
+// networkHooks are the patches that make Go's standard library call our files in the folder _net.
 var networkHooks = []hook{
 	// The kernel opens no socket, not even for a package that initializes itself.
 	{calls, "\tvar errno uintptr",
@@ -14,7 +14,7 @@ var networkHooks = []hook{
 	{"net/sock_posix.go", "func socket(…{",
 		"@ if err := wwCheck(family, sotype); err != nil { return nil, err };"},
 
-	// Waiting for a socket
+	// Patches that let goroutines wait for a simulated socket
 	{poller, "type pollDesc struct {", "@ ww syscall.Poller;"},
 	{poller, "*pollDesc) init(…{", "@ if pd.wwInit(fd) { return nil };"},
 	{poller, "*pollDesc) evict() {", "@ if pd.ww != nil { pd.ww.Evict() };"},
@@ -31,7 +31,7 @@ var networkHooks = []hook{
 	// Splice would open real pipes. Its callers fall back on read and write.
 	{"internal/poll/splice_linux.go", "func Splice(…{", "@ if true { return };"},
 
-	// Facts that would come from the real machine
+	// Patches that replace facts about the real machine's network
 	{"net/ipsock_posix.go", ") probe() {", "@ if true { p.ipv4Enabled = true; return };"},
 	{"net/mptcpsock_linux.go", "func supportsMultipathTCP(…{", "@ if true { return false };"},
 	{"net/sock_linux.go", "func maxListenerBacklog(…{", "@ if true { return 4096 };"},
@@ -43,7 +43,7 @@ var networkHooks = []hook{
 	{"net/interface_linux.go", "func interfaceMulticastAddrTable(…{",
 		"@ if true { return nil, nil };"},
 
-	// Names
+	// Patches that answer lookups of host names from the simulation
 	{lookups, ") lookupHost(…{", "@ if true { return wwFound(host, Simulated.LookUp(host)) };"},
 	{lookups, ") lookupAddr(…{", "@ if true { return wwFound(addr, Simulated.NameOf(addr)) };"},
 	{lookups, ") lookupIP(…{", "@ if true { return wwLookUpIP(host) };"},

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Output returns what a command prints, and its complaints as the error.
+// Output returns a command's standard output. If it fails, the error has its standard error.
 func Output(command *exec.Cmd) ([]byte, error) {
 	var complaints bytes.Buffer
 	command.Stderr = &complaints
@@ -22,7 +22,7 @@ func Output(command *exec.Cmd) ([]byte, error) {
 	return printed, err
 }
 
-// Indent returns the first lines of a command's complaints as a part of a message of ours.
+// Indent returns the first lines of a command's error output, indented for quoting in our message.
 func Indent(complaints string) string {
 	const mostLines = 10
 	var lines []string

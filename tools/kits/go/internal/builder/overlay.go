@@ -44,8 +44,8 @@ func (o overlay) addSource(folder, to string) error {
 	})
 }
 
-// apply fails and changes nothing unless the hook fits exactly one place. It follows code that has
-// moved to another file of its package.
+// apply patches a source file in the overlay. It fails and changes nothing unless the patch fits
+// exactly one place. It follows code that has moved to another file of its package.
 func (o overlay) apply(folder string, h hook) error {
 	pattern := regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(h.old), "…", ".*"))
 	places, err := o.find(pattern, folder, h.files)

@@ -27,7 +27,8 @@ func RequireGo(version, who string) error {
 	return t.require(minorOf("go"+version), who)
 }
 
-// GoCommand returns `go ARGUMENTS` for the Go that runs here, even if it starts in another folder.
+// GoCommand returns `go ARGUMENTS` for the Go version that the working directory selects, even if
+// the command starts in another folder.
 func GoCommand(arguments ...string) (*exec.Cmd, error) {
 	t, err := findToolchain()
 	return t.command(arguments...), err
@@ -38,7 +39,8 @@ type toolchain struct {
 	GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string
 }
 
-// findToolchain returns the Go that `go` runs here, which go.mod can choose.
+// findToolchain returns the Go installation that `go` uses in the working directory, where a go.mod
+// can choose it.
 func findToolchain() (toolchain, error) {
 	var t toolchain
 	settings, err := Output(exec.Command("go", "env", "-json",

@@ -90,7 +90,7 @@ func (c *Codec) coderOf(t reflect.Type) *coder {
 	self := c.coders[t]
 	if self == nil {
 		self = &coder{of: t}
-		c.coders[t] = self // first, because a type may contain itself
+		c.coders[t] = self // register it before filling it in, because a type may contain itself
 		self.encode, self.decode = c.choose(self)
 	}
 	return self

@@ -17,9 +17,11 @@ func (c *Codec) forStruct(self *coder) (encoder, decoder) {
 		return encodeTime, decodeTime
 	case marshalsItself(t):
 		return forMarshaler(t)
-	case t.PkgPath() == "unique" || t.PkgPath() == "reflect": // their addresses are their values
+	// These types are identified by their address, which can't be sent.
+	case t.PkgPath() == "unique" || t.PkgPath() == "reflect":
 		return forZeroOnly(self, "a message")
-	case has[interface{ GobEncode() ([]byte, error) }](t): // gob carries a big.Int, too
+	// Gob sends such a type, like big.Int, with its private data.
+	case has[interface{ GobEncode() ([]byte, error) }](t):
 		return Exact.forFields(t)
 	default:
 		return c.forFields(t)
@@ -119,7 +121,7 @@ func forMarshaler(t reflect.Type) (encoder, decoder) {
 const (
 	inUTC = iota
 	inLocalZone
-	inOtherZone // its name and offset follow
+	inOtherZone // the zone's name and offset follow in the encoding
 )
 
 // encodeTime appends a time and its zone. It is faster than MarshalBinary, which matters because

@@ -47,7 +47,7 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 		err = d.sync(node, ww.SyncData)
 	}
 	if err != 0 {
-		*position = offset // as on Linux, although the data is there
+		*position = offset // a failed sync leaves the position, as on Linux, but the data stays
 	}
 	return count, err
 }
@@ -118,7 +118,7 @@ func (d *Disk) writeVectors(c *Call, file *openFile) (uintptr, errno) {
 	}
 	flags := file.flags
 	if c.Number == sysPwritev2 {
-		// RWF_HIPRI, RWF_DSYNC, RWF_SYNC, RWF_NOWAIT, and RWF_APPEND
+		// The flags of open that match RWF_HIPRI, RWF_DSYNC, RWF_SYNC, RWF_NOWAIT, and RWF_APPEND
 		meanings := [...]int{0, syscall.O_DSYNC, syscall.O_SYNC, 0, syscall.O_APPEND}
 		if c.integer(5)>>len(meanings) != 0 {
 			return 0, syscall.EOPNOTSUPP

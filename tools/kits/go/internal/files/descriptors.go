@@ -14,11 +14,11 @@ const lowestDescriptor = 0x57574431
 // An openFile is the result of one open. Duplicates of a descriptor share it.
 type openFile struct {
 	node     *inode
-	path     string // when it was opened, for messages
+	path     string // the file's path when it was opened, for error messages
 	flags    int
 	position int64
 	users    int      // the number of descriptors that refer to it
-	listing  []string // of a folder: the names when position was 0
+	listing  []string // for a folder: its entries when reading began at position 0
 }
 
 func (f *openFile) canRead() bool { return f.flags&syscall.O_ACCMODE != syscall.O_WRONLY }

@@ -46,8 +46,9 @@ type Disk struct {
 	descriptors     []*openFile // from firstDescriptor on; nil for a free one
 	mappings        []mapping
 	syncs           []pendingSync
-	lastSync        uint64          // the ID of the latest sync
-	denied          map[string]bool // the files outside that have got a warning
+	lastSync        uint64 // the ID of the latest sync
+	// The paths outside of the simulated disk that we have warned about.
+	denied map[string]bool
 
 	hasFilledUp      bool // a short write has happened since the disk became full
 	readsBeforeFault int  // the reads that have succeeded while ReadFailsOnce was pending

@@ -37,7 +37,7 @@ type pathEffect int
 const (
 	reads pathEffect = iota
 	changes
-	opens // it depends on the flags of open
+	opens // changes the file or not, depending on the flags of open
 )
 
 // A pathCall is a call that names a file by its path.
@@ -107,8 +107,8 @@ func (d *Disk) Answer(c Call) (uintptr, syscall.Errno) {
 	case sysCopyFileRange, syscall.SYS_SENDFILE, sysOpenat2:
 		return 0, syscall.ENOSYS // callers fall back on read, write, and openat
 	case syscall.SYS_SPLICE:
-		return 0, syscall.EINVAL // the same
-	case syscall.SYS_CHDIR: // all servers would move
+		return 0, syscall.EINVAL // callers of splice fall back on read and write
+	case syscall.SYS_CHDIR: // refused, because all servers in this process would change folder
 		return d.refuseOn("chdir", c.text(0))
 	case syscall.SYS_SYNC:
 		_ = d.syncAll() // sync has no result

@@ -1,5 +1,5 @@
-// Hides the real machine from a whole server. These calls come even before this package is
-// initialized, so this file uses no table.
+// Hides the real machine from a server that runs under package whole. These calls come even before
+// this package is initialized, so this file uses no table.
 
 package files
 
@@ -11,7 +11,8 @@ import (
 	"time"
 )
 
-// Machine is the simulated host of a whole server: its name, its output, and its signals.
+// Machine is the simulated host of a server under package whole: its name, its output, and its
+// signals.
 type Machine interface {
 	Name() string
 	// Print gets the standard output and the standard error.

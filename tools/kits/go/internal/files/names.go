@@ -93,7 +93,7 @@ func (d *Disk) unlink(c Call, at resolvedPath) (_ uintptr, err errno) {
 	case c.integer(2)&removesFolder == 0:
 		err = d.check(syscall.Unlink(d.real + at.path()))
 	case at.folder == nil:
-		err = syscall.EBUSY // as for any mount point
+		err = syscall.EBUSY // the disk's root can't be removed, like any mount point
 	default:
 		err = d.check(syscall.Rmdir(d.real + at.path()))
 	}
@@ -104,7 +104,7 @@ func (d *Disk) unlink(c Call, at resolvedPath) (_ uintptr, err errno) {
 	return 0, err
 }
 
-// target returns the second place of a rename or a link.
+// target resolves the destination path of a rename or a link.
 func (d *Disk) target(c *Call, from resolvedPath, call string) (resolvedPath, errno) {
 	to, err := d.resolve(c, 3)
 	switch {
@@ -135,7 +135,7 @@ func (d *Disk) rename(c Call, from resolvedPath) (uintptr, errno) {
 		return d.refuseOn("RENAME_EXCHANGE or RENAME_WHITEOUT", Folder+from.path())
 	case flags == noReplace && to.node != nil:
 		return 0, syscall.EEXIST
-	case from.node == to.node: // both names stay
+	case from.node == to.node: // two links to one file: as on Linux, rename keeps both
 		return 0, 0
 	}
 	if err = d.check(syscall.Rename(d.real+from.path(), d.real+to.path())); err == 0 {

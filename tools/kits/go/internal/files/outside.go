@@ -69,7 +69,7 @@ func isStorage(status *syscall.Stat_t) bool {
 	return false
 }
 
-// answerOutside lets a server with files read the real machine, but not change it.
+// answerOutside lets a server with a simulated disk read the real machine, but not change it.
 func (d *Disk) answerOutside(c *Call) (uintptr, errno) {
 	if call, file := ChangeOf(*c); call != "" {
 		return 0, d.deny(call, file)
@@ -81,7 +81,8 @@ func (d *Disk) answerOutside(c *Call) (uintptr, errno) {
 		err, _ := syscall.Fstat(c.integer(0), &status).(errno)
 		return 0, err
 	case syscall.SYS_FLOCK:
-		if c.integer(0) < lowestDescriptor { // another server may hold it, or a crashed one
+		// A lock on a real file could be held by another server, even a crashed one.
+		if c.integer(0) < lowestDescriptor {
 			return 0, d.deny("flock", pathOf(c.integer(0)))
 		}
 	}

@@ -11,7 +11,7 @@ import (
 // A pendingSync is a slot for a sync that waits for its result. Slots are reused, so that a sync
 // allocates nothing.
 type pendingSync struct {
-	id     uint64 // 0: it is free
+	id     uint64 // the sync's ID, or 0 if the slot is free
 	result chan errno
 }
 

@@ -16,12 +16,12 @@ type inode struct {
 	modified int64 // in nanoseconds on the server's clock; 0: before this start
 
 	users          int // the number of the server's descriptors for it
-	real           int // of a file with users: the one real descriptor behind them
+	real           int // while a file is open: the real descriptor behind all simulated ones
 	flock, ofdLock lock
 
 	names  map[string]*inode // nil for a file
 	parent *inode            // nil for the root
-	name   string            // in parent; of a file, the latest one
+	name   string            // its name in its folder; for a file with several links, the latest
 }
 
 func (n *inode) isFolder() bool { return n.names != nil }

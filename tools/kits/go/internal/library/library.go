@@ -24,8 +24,8 @@ type Request struct {
 
 // manifest holds the fields of library.json that this package reads.
 type manifest struct {
-	Library  string   // the path of its module
-	Version  string   // the one that the adapter is written for
+	Library  string   // the library's module path
+	Version  string   // the library's version that the adapter is written for
 	Adapt    string   // the adapter's file that depends on the version
 	Variants []string // build tags for other versions
 
@@ -37,7 +37,7 @@ type manifest struct {
 type job struct {
 	Request
 	manifest manifest
-	folder   string // of the adapter
+	folder   string // the adapter's folder
 }
 
 // Build writes the program Out/adapter for the adapter in the working directory. It changes the
@@ -104,8 +104,8 @@ func (j *job) compileSomeVariant() error {
 	for _, tag := range append([]string{""}, j.manifest.Variants...) {
 		err := j.compile(tag)
 		if err == nil && tag != "" && j.Version == "" && j.Source == "" {
-			// Nobody has asked for another version, so the variant may hide a mistake, such as a
-			// typo in a store that it leaves out.
+			// Warn, because the default version should need no build tag. The tag may hide a
+			// mistake, such as a typo in a store that it leaves out.
 			fmt.Fprintf(os.Stderr, "warning: the adapter compiles only as its variant %s:\n%s\n",
 				tag, builder.Indent(first.Error()))
 		}

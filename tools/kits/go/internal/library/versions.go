@@ -109,7 +109,7 @@ func (j *job) useCheckout() error {
 func (j *job) versionOfCheckout(build *builder.Build) (string, error) {
 	folder, goMod := j.Source, filepath.Join(j.manifest.Subfolder, "go.mod")
 	packages := j.packagesOfLibrary(build)
-	for _, each := range build.Packages { // those of the repository's other modules
+	for _, each := range build.Packages { // add the packages of the checkout's other modules
 		if replacement := each.Module.Replace.Path; strings.HasPrefix(replacement, folder+"/") {
 			packages = append(packages, each)
 		}

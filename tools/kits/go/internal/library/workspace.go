@@ -148,7 +148,7 @@ func readModule(folder string) (module, error) {
 }
 
 // replacements returns the flags of `go mod edit` that give the workspace the module's `replace`
-// lines. It leaves out the one for the kit, because we bring our own.
+// lines. It leaves out the line for the kit, because the workspace has its own copy.
 func (m module) replacements() (flags []string) {
 	for _, each := range m.Replace {
 		if each.Old.Path == "whitewater" {

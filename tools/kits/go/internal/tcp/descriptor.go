@@ -13,7 +13,7 @@ const lowestDescriptor, descriptorCount = 0x37570000, 1 << 24
 
 func isDescriptor(word uintptr) bool { return word-lowestDescriptor < descriptorCount }
 
-// The modes of internal/poll. A deadline can also have their sum.
+// The modes with which internal/poll waits. A deadline for both has the mode 'r'+'w'.
 const reading, writing = 'r', 'w'
 
 type descriptor struct {
@@ -27,7 +27,7 @@ type waiter struct {
 	sync.Cond
 	deadline instant
 	timer    *time.Timer // runs only during a wait, because most deadlines pass unused
-	wasWoken bool        // since the last Check or Wait
+	wasWoken bool        // the socket has woken this waiter since the last Check or Wait
 }
 
 // noLock is a Locker for sync.Cond that does nothing, because only one goroutine runs at a time.

@@ -11,7 +11,8 @@ type option struct{ level, name int }
 
 var (
 	reuseAddress = option{syscall.SOL_SOCKET, syscall.SO_REUSEADDR}
-	reusePort    = option{syscall.SOL_SOCKET, 15} // SO_REUSEPORT; the first listener gets all
+	// SO_REUSEPORT; the first listener gets all connections.
+	reusePort    = option{syscall.SOL_SOCKET, 15}
 	linger       = option{syscall.SOL_SOCKET, syscall.SO_LINGER}
 	lastError    = option{syscall.SOL_SOCKET, syscall.SO_ERROR}
 	keepAlive    = option{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}

@@ -52,7 +52,8 @@ func (t *stream) transmit(now instant) {
 		due -= t.retryDelay() / 2
 	}
 	if due <= now {
-		if !t.isWaiting() && t.triedAt <= t.heardAt { // the first probe of an idle peer
+		// This is the first keep-alive probe since the peer was last heard.
+		if !t.isWaiting() && t.triedAt <= t.heardAt {
 			t.waitsSince = now
 		}
 		t.triedAt, t.retries = now, t.retries+1

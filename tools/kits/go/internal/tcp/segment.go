@@ -12,8 +12,8 @@ import (
 // The flags of a segment
 const (
 	flagSYN   = 1 << iota // opens a stream
-	flagFIN               // closes it, and takes up the position after the data
-	flagRST               // aborts it
+	flagFIN               // closes a stream, and takes up the position after the data
+	flagRST               // aborts a stream
 	flagProbe             // the sender wants an answer at once
 	flagGap               // the sender has missed the data at `received`
 )
@@ -26,10 +26,10 @@ type segment struct {
 	from, to       uint64
 	source, target netip.AddrPort
 
-	position uint64 // of the data
+	position uint64 // the offset in the stream of the first byte of data
 	sent     uint64 // the end of all that the sender has sent
-	received uint64 // the end of what it has received without a gap
-	limit    uint64 // the end of what it has room for
+	received uint64 // the end of what the sender has received without a gap
+	limit    uint64 // the end of the sender's receive window
 	data     []byte
 }
 

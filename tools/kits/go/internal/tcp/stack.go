@@ -13,7 +13,7 @@ import (
 )
 
 // Stack holds the sockets of one start of a server. Its exported methods never block. Call Receive,
-// PeerEnded, and Flush inside the server's world.
+// PeerEnded, and Flush only while the server's clock and scheduler are active.
 type Stack struct {
 	self      uint64
 	send      func(to uint64, message []byte, text func() string)
@@ -21,11 +21,11 @@ type Stack struct {
 
 	descriptors    map[int]*descriptor
 	lastDescriptor int
-	bound          []*socket // those that have called bind
+	bound          []*socket // the sockets that have a port
 	lastPort       uint16
 
 	links  []*link
-	lastID uint64 // of a stream; its upper half is the incarnation
+	lastID uint64 // the latest stream ID; its upper half is the server's incarnation
 
 	timer *time.Timer
 	alarm instant // when the timer fires, or never

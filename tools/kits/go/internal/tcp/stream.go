@@ -37,7 +37,7 @@ type stream struct {
 	peerLimit                uint64 // the end of the peer's receive window
 	hasShutWrite             bool
 
-	// Receiving
+	// The state of the receiving direction
 	input              bytes.Buffer
 	early              []segment // segments that came after a gap, by position
 	received, peerSent uint64
@@ -45,7 +45,7 @@ type stream struct {
 	hasShutRead        bool
 	hasPeerClosed      bool
 
-	// Timing
+	// The state that decides when to acknowledge, retransmit, and probe
 	mustSendNow  bool    // a segment must leave in this event
 	ackOwedSince instant // since when an acknowledgment is due, or never
 	waitsSince   instant // since when the stream waits for an answer

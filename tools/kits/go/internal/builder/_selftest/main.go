@@ -14,10 +14,11 @@ import (
 	"sync"
 	"time"
 
-	_ "whitewater/sim" // brings the changed runtime
+	_ "whitewater/sim" // makes the builder patch Go's runtime
 )
 
-// An activity passes its results to see, in an order that only the seed may decide.
+// An activity is one concurrent test program. It passes its results to `see`, in an order that must
+// depend only on the seed.
 type activity func(see func(any))
 
 var activities = []struct {
@@ -63,7 +64,7 @@ func expect(isTrue bool, otherwise string) {
 
 var interruptions int
 
-// simulate runs a world until it has no timer left, and then crashes it.
+// simulate runs an activity as a simulated server until no timer is left, and then crashes it.
 func simulate(seed uint64, run activity) (results string) {
 	world := runtime.NewWorld(seed, func(uintptr) { interruptions++ })
 	world.Enter(1)

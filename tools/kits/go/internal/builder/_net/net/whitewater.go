@@ -7,7 +7,8 @@ import (
 	"runtime"
 )
 
-// Simulated is the machine of the running server. Package tcp replaces and documents it.
+// Simulated answers questions about the running server's host names and network interfaces. Package
+// tcp installs the implementation.
 var Simulated interface {
 	IsRunning() bool
 	Check(family, kind int) error

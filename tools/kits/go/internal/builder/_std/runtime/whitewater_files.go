@@ -7,11 +7,13 @@ import "unsafe"
 
 var wwHasUsedFiles bool
 
-// UseFiles requires that all system calls of this world go through the observer. A goroutine that
-// is about to bypass it passes a description of its call to refuse, which must not return.
+// UseFiles requires that all system calls of this server go through the simulation
+// (syscall.Observer). A goroutine that is about to bypass it passes a description of its call to
+// refuse, which must not return.
 func (w *World) UseFiles(refuse func(call string)) { w.refuse, wwHasUsedFiles = refuse, true }
 
-// IsObserved returns true for a goroutine of a server, unless it is running the observer.
+// IsObserved returns true if the caller's system calls go to the simulation (syscall.Observer).
+// That holds for a server's goroutines, except while they run the Observer itself.
 //
 //go:nosplit
 func IsObserved() bool {
@@ -20,7 +22,8 @@ func IsObserved() bool {
 	return w != nil && gp != w.driver.ptr() && !gp.ww.isUnobserved
 }
 
-// IsObservedWithFiles is like IsObserved, but only after UseFiles.
+// IsObservedWithFiles returns true if the caller's system calls go to the simulation, and its
+// server has a simulated disk.
 //
 //go:nosplit
 func IsObservedWithFiles() bool { return IsObserved() && wwOf(getg()).refuse != nil }
@@ -28,10 +31,10 @@ func IsObservedWithFiles() bool { return IsObserved() && wwOf(getg()).refuse != 
 // PauseObserver lets the calls of this goroutine go straight to the kernel.
 func PauseObserver() { getg().ww.isUnobserved = true }
 
-// ResumeObserver undoes PauseObserver.
+// ResumeObserver sends this goroutine's system calls to the simulation again, after PauseObserver.
 func ResumeObserver() { getg().ww.isUnobserved = false }
 
-// RefuseWithFiles rejects a call that would bypass the observer, if the caller's server uses
+// RefuseWithFiles rejects a call that would bypass syscall.Observer, if the caller's server uses
 // simulated files. Then it doesn't return. Otherwise, it does nothing.
 //
 //go:nosplit

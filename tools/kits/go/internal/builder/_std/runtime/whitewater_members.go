@@ -1,4 +1,4 @@
-// Lists the goroutines of a world, and ends them.
+// Lists and ends the goroutines of one simulated server (a World).
 
 package runtime
 
@@ -21,7 +21,7 @@ func wwBeforePanic(p *_panic) {
 	wwBeforeExit(p.arg)
 }
 
-// members returns the goroutines of the world, except for the driver.
+// members returns the server's goroutines, without the one that schedules them.
 func (w *World) members() (members []*g) {
 	forEachGRace(func(gp *g) {
 		if gp.bubble == &w.bubble && gp != w.driver.ptr() {
@@ -31,7 +31,7 @@ func (w *World) members() (members []*g) {
 	return members
 }
 
-// Visit passes each goroutine to see. The state is "" for the one whose turn it is.
+// Visit calls `see` for each goroutine of the server. The state is "" for the running one.
 func (w *World) Visit(see func(state string, since int64, stack []uintptr)) {
 	for _, gp := range w.members() {
 		stack, depth := make([]uintptr, 32), 0
@@ -51,7 +51,7 @@ func (w *World) Kill() {
 	for _, gp := range w.members() {
 		systemstack(func() {
 			wwStopWaiting(gp)
-			// It becomes the running goroutine for a moment, so that Go's own code can end it.
+			// Make gp the running goroutine for a moment, so that Go's own code can end it.
 			casgstatus(gp, readgstatus(gp), _Grunning)
 			driver.m.curg, gp.m = gp, driver.m
 			gdestroy(gp)
@@ -60,8 +60,8 @@ func (w *World) Kill() {
 	}
 }
 
-// wwStopWaiting removes a goroutine from each list that may outlive its world. Go will reuse it, so
-// nobody may wake it.
+// wwStopWaiting removes a goroutine from each list that may outlive its server. Go will reuse it,
+// so nobody may wake it.
 func wwStopWaiting(gp *g) {
 	switch gp.waitreason {
 	case waitReasonSyncMutexLock, waitReasonSyncRWMutexLock, waitReasonSyncRWMutexRLock,

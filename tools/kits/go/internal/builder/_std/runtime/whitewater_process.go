@@ -1,4 +1,4 @@
-// Lets package whole run the entire program in one world.
+// Lets package whole run the entire program as one simulated server.
 
 package runtime
 
@@ -13,7 +13,7 @@ var (
 	wwRunner func(main func())
 )
 
-// IsWhole returns true if this process is one start of a whole server.
+// IsWhole returns true if this process runs a single, unchanged server under package whole.
 //
 //go:nosplit
 func IsWhole() bool { return wwRunner != nil }
@@ -61,8 +61,9 @@ func (w *World) Callers(stack []uintptr) int {
 	return fpTracebackPCs(unsafe.Add(nil, getfp()), stack)
 }
 
-// wwHidesCollector returns true for a goroutine of a whole server. The collector runs at other
-// moments in each run, so its finalizers and its statistics must not reach the server.
+// wwHidesCollector returns true for a goroutine of a server under package whole. The garbage
+// collector runs at other moments in each run, so its finalizers and its statistics must not reach
+// the server.
 func wwHidesCollector() bool { return IsWhole() && wwOf(getg()) != nil }
 
 // ExitCode is the argument of os.Exit, for BeforeExit.

@@ -23,8 +23,8 @@ func wwMix(z uint64) uint64 {
 	return z ^ z>>31
 }
 
-// wwOutside holds the random state for code that runs outside of any World. That includes the
-// initialization of packages, which must be repeatable, too.
+// wwOutside holds the random state for code that runs outside of any simulated server. That
+// includes the initialization of packages, which must be repeatable, too.
 var wwOutside struct {
 	program    wwStream
 	insertions wwInsertions
@@ -40,7 +40,7 @@ func wwRandom() uint64 {
 	return wwOutside.program.next()
 }
 
-// wwWorldID returns 0 outside of worlds.
+// wwWorldID returns an ID for the caller's simulated server, or 0 outside of any.
 //
 //go:linkname wwWorldID
 func wwWorldID() uint64 {
@@ -50,7 +50,8 @@ func wwWorldID() uint64 {
 	return 0
 }
 
-// wwChoose returns a number below count for a decision of the scheduler, seeded within a World.
+// wwChoose returns a number below count for a decision of the scheduler, which follows the seed
+// within a simulated server.
 func wwChoose(count uint32) uint32 {
 	if w := wwOf(getg()); w != nil {
 		return uint32(w.choices.next() % uint64(count))
@@ -60,10 +61,11 @@ func wwChoose(count uint32) uint32 {
 
 var wwHashes struct {
 	areFixed bool
-	keys     uint64 // how many were drawn
+	keys     uint64 // how many hash keys wwHashKey has returned
 }
 
-// wwFixHashes runs just before Go chooses the hash function of maps, and draws its keys.
+// wwFixHashes makes maps hash alike on all processors, by turning off AES hashing. It runs just
+// before Go chooses the hash function.
 func wwFixHashes() {
 	cpu.X86.HasAES, cpu.ARM64.HasAES = false, false
 	wwHashes.areFixed = true
@@ -98,7 +100,7 @@ func wwNoteInsertion(hash uintptr) {
 	if w := wwOf(getg()); w != nil {
 		all = &w.insertions
 	}
-	mp := acquirem() // goroutines outside of worlds share the map
+	mp := acquirem() // all goroutines outside of simulated servers share the map
 	if all.numbers == nil {
 		all.numbers = map[uintptr]uint64{}
 	}

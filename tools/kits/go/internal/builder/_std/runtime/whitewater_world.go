@@ -22,22 +22,22 @@ type World struct {
 	choices wwStream // for the next goroutine, select, and timers that are due together
 
 	interrupt  func(pc uintptr)
-	refuse     func(call string) // nil without files
+	refuse     func(call string) // rejects a call that bypasses the simulated disk; nil without one
 	insertions wwInsertions
 	pools      map[unsafe.Pointer]*[]any
 }
 
 // wwGoroutine holds the simulation's fields in the runtime's struct g, which is a goroutine.
 type wwGoroutine struct {
-	hasYielded   bool  // it needs a new turn to run again
+	hasYielded   bool  // it may run again only once RunOne picks it
 	isUnobserved bool  // its system calls go straight to the kernel
-	since        int64 // the world's time when its last turn ended
+	since        int64 // the simulated time at which it last stopped running
 	semaphore    *uint32
 	condition    *notifyList
 }
 
-// NewWorld returns a world whose goroutines call interrupt before each operation on a lock or a
-// channel. It gets the address of the code that does so.
+// NewWorld returns the scheduler for one server, whose goroutines call interrupt before each
+// operation on a lock or a channel. pc is the address of that operation.
 func NewWorld(seed uint64, interrupt func(pc uintptr)) *World {
 	w := wwKept
 	if wwKept = nil; w == nil {
@@ -48,15 +48,15 @@ func NewWorld(seed uint64, interrupt func(pc uintptr)) *World {
 	return w
 }
 
-// Enter sets the clock, and makes the driver a member. Then it may start and wake goroutines, but
-// it must not block.
+// Enter sets the server's clock, and makes the caller one of its goroutines until Leave. The caller
+// may then start and wake goroutines, but it must not block.
 func (w *World) Enter(now int64) {
 	w.bubble.now = now
 	w.driver.set(getg())
 	getg().bubble, getg().ww.hasYielded = &w.bubble, false
 }
 
-// Leave ends the membership of the driver, and returns the time of the next timer, or 0.
+// Leave undoes Enter, and returns the time of the server's next timer, or 0.
 func (w *World) Leave() (next int64) {
 	timers := &w.bubble.timers
 	timers.lock()
@@ -71,7 +71,7 @@ func (w *World) HasWork() bool {
 	if due := w.bubble.timers.wakeTime(); due != 0 && due <= w.bubble.now {
 		driver := getg()
 		systemstack(func() {
-			driver.m.curg = nil // the timers must not count as the driver's work
+			driver.m.curg = nil // the timers must not run as part of the calling goroutine
 			w.bubble.timers.check(w.bubble.now, &w.bubble)
 			driver.m.curg = driver
 		})
@@ -94,7 +94,7 @@ func (w *World) RunOne() {
 	}, unsafe.Pointer(next), waitReasonSynctestRun, traceBlockSynctest, 0)
 }
 
-// Yield ends the turn of the calling goroutine, which stays runnable.
+// Yield pauses the calling goroutine, which stays runnable, so that another one can be chosen.
 func (w *World) Yield() {
 	mcall(func(gp *g) {
 		casgstatus(gp, _Grunning, _Grunnable)
@@ -113,7 +113,8 @@ func wwOf(gp *g) *World {
 	return gp.bubble.world
 }
 
-// wwHoldsBack puts a runnable goroutine into its world's queue, unless it is its turn.
+// wwHoldsBack puts a server's runnable goroutine into that server's queue instead of Go's, and
+// returns true. It makes an exception for the goroutine that was chosen to run.
 func wwHoldsBack(gp *g) bool {
 	w := wwOf(gp)
 	if w == nil || !gp.ww.hasYielded {
@@ -123,7 +124,8 @@ func wwHoldsBack(gp *g) bool {
 	return true
 }
 
-// wwIsBlocked returns true if only its world can wake a goroutine that waits for this reason.
+// wwIsBlocked returns true if only its own simulated server can wake a goroutine that waits for
+// this reason.
 func wwIsBlocked(reason waitReason) bool {
 	switch reason {
 	case waitReasonSleep, waitReasonSelect, waitReasonSelectNoCases, waitReasonSynctestSelect,
@@ -137,7 +139,7 @@ func wwIsBlocked(reason waitReason) bool {
 }
 
 // wwWillPark ends the program if the goroutine is about to block where nothing could wake it: on
-// real I/O, or as the driver, within the adapter's Status.
+// real I/O, or within the adapter's Status, which the scheduler itself calls.
 func wwWillPark(reason waitReason) {
 	switch w := wwOf(getg()); {
 	case w == nil:
@@ -170,8 +172,8 @@ func wwEndTurn(gp *g) {
 var wwSuccessor guintptr
 
 // wwHandOver makes gp the next goroutine to run, usually without Go's run queue. It does use the
-// queue during a collection, so that the collector can run, and at every 64th turn, so that
-// goroutines outside of worlds can.
+// queue during a collection, so that the collector can run, and at every 64th switch, so that
+// goroutines outside of simulated servers can.
 func wwHandOver(gp *g) {
 	w := wwOf(gp)
 	if gcphase != _GCoff || w.turns%64 == 0 || w.driver.ptr().lockedm != 0 {
@@ -188,12 +190,12 @@ func wwRunSuccessor() {
 	}
 }
 
-// wwGosched turns runtime.Gosched within a World into a Yield. It returns false if Go's scheduler
-// should handle the call.
+// wwGosched turns runtime.Gosched within a simulated server into a Yield. It returns false if Go's
+// scheduler should handle the call.
 func wwGosched(pc uintptr) bool {
 	w := wwOf(getg())
-	// runtime.GC yields once for each span that it sweeps. If those yields ended turns, the size of
-	// the heap would change the order of goroutines.
+	// runtime.GC yields once for each span that it sweeps. If those yields switched goroutines, the
+	// size of the heap would change the order of goroutines.
 	if w != nil && funcname(findfunc(pc)) == "runtime.GC" {
 		return false
 	}
@@ -212,8 +214,8 @@ func InterruptWorld(pc uintptr) {
 	}
 }
 
-// PoolOfWorld returns the items that the caller's world has put into a sync.Pool; nil outside of
-// worlds. A real pool would pass them to other servers, and drop them at any collection.
+// PoolOfWorld returns the items that the caller's simulated server has put into a sync.Pool, or nil
+// outside of any. A real pool would pass them to other servers, and drop them at any collection.
 func PoolOfWorld(pool unsafe.Pointer) *[]any {
 	w := wwOf(getg())
 	if w == nil {

@@ -15,7 +15,8 @@ type wwArguments = [6]struct {
 	OnStack unsafe.Pointer
 }
 
-// Observer takes the place of the kernel. Package sim sets it before there is any world.
+// Observer answers a server's system calls in place of the kernel. Package sim sets it before any
+// server starts.
 var Observer func(number uintptr, arguments wwArguments) (uintptr, Errno)
 
 // wwKernel replaces Observer if package whole defines it. The linker sets it, so it also works
@@ -46,7 +47,8 @@ func wwDivertsRaw(number uintptr) bool {
 func wwDivert(old runtime.StackPlace, number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr,
 	errno Errno) {
 	if !runtime.IsObserved() {
-		return ^uintptr(0), 0, EINVAL // see MayUnmap
+		// Refuse a finalizer's munmap: another server may own the address.
+		return ^uintptr(0), 0, EINVAL
 	}
 	var arguments wwArguments
 	for i, word := range [...]uintptr{a1, a2, a3, a4, a5, a6} {

@@ -1,4 +1,4 @@
-// Gives a whole server the signals of the simulation, and no others.
+// Gives a server that runs under package whole only simulated signals, and no real ones.
 
 package signal
 
