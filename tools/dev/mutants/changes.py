@@ -27,7 +27,7 @@ class Change:
     before: str  # the code before `removed`, which makes the place unique
     removed: str
     added: str
-    ordinal: int = 1  # among the changes that would have the same name
+    ordinal: int = 1  # counts from 1 among the changes that would otherwise have the same key()
 
     def key(self) -> str:
         """Names the change without its line, so that the name survives other edits."""

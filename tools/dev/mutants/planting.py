@@ -14,8 +14,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 
-# Woven code selects its bug by the variable `planted`. The mutants get another variable, so the
-# program's own planted bugs keep working beside them.
+# The macro renames `planted`, the variable by which a program selects one of its deliberate bugs.
+# The mutants then have their own variable, so those bugs keep working beside them.
 RENAMED = "-Dplanted=mutant"
 FROM_ENVIRONMENT = """#include <cstdlib>
 namespace whitewater::bugs {
@@ -27,8 +27,8 @@ int mutant = std::atoi(std::getenv("MUTANT"));
 class Selection(enum.Enum):
     """How a run selects its mutant."""
 
-    SETTING = enum.auto()  # `mutation NAME`; the mutants take the place of the planted bugs
-    ENVIRONMENT = enum.auto()  # MUTANT is its place among the sorted names, from 1; 0 is none
+    SETTING = enum.auto()  # by the setting `mutation NAME`, in place of the built-in bugs
+    ENVIRONMENT = enum.auto()  # by $MUTANT: the mutant's place in name order, from 1; 0: none
 
 
 class Planter:
@@ -93,7 +93,7 @@ class Planter:
         return units
 
     def compile(self, source: Path, command: list[str]) -> str:
-        """Compiles `source` in place of the command's own. Returns the errors."""
+        """Runs the compiler's `command` with `source` as its input. Returns the errors."""
         words = [*command, "-w"]
         for option, ending in ("-c", ""), ("-o", ".o"), ("-MF", ".d"):
             words[words.index(option) + 1] = f"{source}{ending}"

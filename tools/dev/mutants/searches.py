@@ -13,7 +13,8 @@ from pathlib import Path
 
 MOST_RUNS = 30_000
 FEW_RUNS = 300
-EVERY_FEATURE = "follower_reads"  # the one habit that gives the plain dialect all features
+# With this argument, tests/run_dialects runs a Raft that has all features and no quirks.
+EVERY_FEATURE = "follower_reads"
 
 Outcome = tuple[int, str | None]  # the number of runs, and the first problem
 
@@ -32,7 +33,8 @@ def search(program: Path, bug: str | None, *options: str) -> Outcome:
         if not results.exists():
             sys.exit(f"{bug}: {done.stderr}")
         runs = [json.loads(line) for line in results.read_text().splitlines()]
-    # A budget fails without a failing run, and a failing run may use up the memory.
+    # The search can also fail without a failed run in its results: it may exceed a limit on the
+    # Raft's costs (a budget), or run out of memory.
     budgets = re.findall(r"^FAIL .*\((budget\.\w+)\)", done.stdout, re.MULTILINE)
     failures = [run["id"] for run in runs if run["verdict"] not in ("passed", "vacuous")]
     problem = [*failures, *budgets, f"exit code {done.returncode}"][0]
@@ -40,7 +42,7 @@ def search(program: Path, bug: str | None, *options: str) -> Outcome:
 
 
 def search_in_dialect(program: Path, bug: str, first: int, last: int) -> Outcome:
-    """Searches with tests/run_dialects. It makes no runs if the bug can't occur there."""
+    """Searches with tests/run_dialects. Reports 0 runs if the bug can't occur in its Raft."""
     done = subprocess.run([program, str(first), str(last), EVERY_FEATURE, "swarm", bug],
                           capture_output=True, text=True)
     if found := re.match(r"(\d+) runs: (\S+)", done.stdout):
@@ -51,7 +53,7 @@ def search_in_dialect(program: Path, bug: str, first: int, last: int) -> Outcome
 
 
 def count_runs(find: Callable[[str, int, int], Outcome], bugs: list[str]) -> bool:
-    """Searches five times per bug. Returns True if all searches succeed, and 90% in FEW_RUNS."""
+    """Searches five times per bug. Returns True if all find it, and 90% within FEW_RUNS runs."""
     needed: list[float] = []
     for bug in bugs:
         found = [find(bug, s, s + MOST_RUNS - 1) for s in range(1, 500_000, 100_000)]
@@ -71,7 +73,7 @@ def count_runs(find: Callable[[str, int, int], Outcome], bugs: list[str]) -> boo
 
 
 def count_harms(program: Path, bugs: list[str], settings: list[str]) -> bool:
-    """Returns True if 90% of the reports of a broken rule also show a run with real harm."""
+    """Returns True if 90% of the bugs that first break an internal rule also show real harm."""
     shown = []
     for bug in bugs:
         with tempfile.TemporaryDirectory() as folder:

@@ -12,7 +12,7 @@ class Adapter(ww.Server):
         config = raft.Config(start.id, start.peers, timeout, start.heartbeat_interval, start.batch)
         self.node = raft.Node(config, host=self)
 
-    # Whitewater calls these.
+    # Whitewater calls the following methods.
 
     def tick(self) -> None:
         self.node.on_deadline()
@@ -31,7 +31,7 @@ class Adapter(ww.Server):
                          commit_index=node.commit_index, applied_index=node.commit_index,
                          next_tick=node.deadline, match_index=node.match_index, votes=node.votes)
 
-    # The library calls these.
+    # The Raft library calls the following methods.
 
     def load(self) -> tuple[int, int | None, list[raft.Entry]]:
         log = [raft.Entry(entry.term, entry.data) for entry in self.disk.entries()]

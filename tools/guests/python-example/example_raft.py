@@ -34,7 +34,7 @@ class AppendEntries(NamedTuple):
 class AppendReply(NamedTuple):
     term: int
     success: bool
-    last_index: int  # the leader should go on after this entry
+    last_index: int  # the leader should next send the entries after this index
 
 
 Rpc = RequestVote | VoteReply | AppendEntries | AppendReply
@@ -43,7 +43,7 @@ Rpc = RequestVote | VoteReply | AppendEntries | AppendReply
 class Config(NamedTuple):
     id: int
     peers: list[int]
-    election_timeout: tuple[float, float]  # in seconds, from and to
+    election_timeout: tuple[float, float]  # the shortest and the longest, in seconds
     heartbeat_interval: float
     batch: int  # the most entries in one message
 

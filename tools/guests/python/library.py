@@ -66,7 +66,7 @@ class Node(raft.Server, ABC):
     # Proposals
 
     def propose(self, id: int, command: str) -> None:
-        """Passes `id` to apply(), dropped(), or abandoned(), now or later, unless it is 0."""
+        """Proposes a command. A nonzero `id` later reaches apply(), dropped(), or abandoned()."""
         if self.role == raft.LEADER:
             if id:
                 self.proposals.append(Proposal(id, (self.term, len(self.log) + 1)))

@@ -21,7 +21,8 @@ class Watcher:
 
     def catch_up(self, state: State) -> None:
         oldest = state.revision - len(state.history) + 1
-        if self.next_revision < oldest:  # the history lacks what it needs, so it subscribes again
+        # If the changes that the watcher needs were compacted away, it subscribes again.
+        if self.next_revision < oldest:
             self.subscriber += 1
             self.first_revision = self.next_revision = oldest
         for revision, _, change in state.history[self.next_revision - oldest:]:

@@ -14,7 +14,7 @@ MISTAKES = {
     "local-clock": "let each server's own clock decide which changes a compaction removes",
 }
 LONGEST_HISTORY = 16
-RETENTION_US = 200_000  # a compaction keeps the changes that are younger
+RETENTION_US = 200_000  # a compaction keeps the changes of the last 200 ms
 
 
 class Command(NamedTuple):
@@ -89,7 +89,8 @@ class Store:
         """Makes all commands so far durable."""
         data, index = {"state": self.state.encode()}, {"applied_index": str(self.applied_index)}
         if self.mistake == "index-saved-apart":
-            # A crash between the two leaves the data of entry 5 with index 4, so 5 runs again.
+            # A crash between these two writes leaves the data of entry 5 with the applied index 4,
+            # so entry 5 is applied again.
             self.database.write(data)
             self.database.write(index)
         else:

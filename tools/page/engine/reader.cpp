@@ -26,7 +26,8 @@ struct OpenTrace {
     std::unique_ptr<sim::TraceParts> parts;
     std::optional<EventFormatter> formatter;
     sim::WidePositions positions;
-    std::vector<std::uint64_t> wide;  // by position
+    // The numbers too large for the page's columns, at their `positions`.
+    std::vector<std::uint64_t> wide;
 };
 std::unique_ptr<OpenTrace> current;
 
@@ -80,7 +81,8 @@ const sim::Trace& read_next_part() {
 // Begins to read the binary trace in the request, and answers with its header.
 extern "C" Answer whitewater_read() {
     return answer_of([]() -> Parts {
-        if (!sim::is_binary_trace(as_bytes(request()))) trace_in(request());  // throws what it is
+        // For any other input, trace_in() throws an error that says what the file is.
+        if (!sim::is_binary_trace(as_bytes(request()))) trace_in(request());
         current = std::make_unique<OpenTrace>();
         current->file = request();
         current->parts = sim::parts_of_binary(as_bytes(current->file), "trace");

@@ -4,7 +4,8 @@
 
 namespace whitewater::sim {
 
-// Returns no disk, so no machine ever has files, and the next three are never called.
+// Returns an empty OwnDisk. No machine then has files, so change_file(), end_file_sync(), and
+// lose_power() are never called.
 OwnDisk SimulatedMachine::own_disk() {
     return {};
 }

@@ -42,7 +42,8 @@ impl Server {
             }
         };
         let ready = linearizer.await_ready(&self.raft).await.ok()?;
-        // A relaxed read waits only for the leader's first entry, and sees all that is applied.
+        // With the option `relaxed-reads`, a read waits only for the leader's first entry, and then
+        // sees all that is applied.
         if self.options.relaxes_reads {
             return Some(self.observer.applied_index());
         }

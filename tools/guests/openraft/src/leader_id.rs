@@ -11,7 +11,8 @@ use openraft::vote::{LeaderIdCompare, RaftLeaderId};
 use whitewater::paired_term;
 
 thread_local! {
-    /// The option `leader-ids`. Each start of a server has its own thread-local variables.
+    /// True if the option `leader-ids` is `standard`. The kit gives each start of a server its own
+    /// thread-local variables.
     pub static IS_STANDARD: Cell<bool> = const { Cell::new(false) };
 }
 

@@ -102,8 +102,9 @@ impl AsyncServer for Server {
         Self { raft, options, observer, streams: RefCell::default() }
     }
 
-    // The calls whose results are dropped fail only if the library has stopped: see `supervise`.
-    // Rare and large futures are boxed, because each event pays for the size of this one.
+    // Passes an event to openraft. Some results are dropped, because those calls fail only if the
+    // library has stopped, which `supervise` reports. Rare and large futures are boxed, because
+    // each event pays for the size of this function's future.
     async fn handle(&self, event: Event) {
         let raft = &self.raft;
         match event {

@@ -72,7 +72,8 @@ impl RaftStateMachine<Types> for Machine {
     }
 
     async fn install_snapshot(&mut self, meta: &SnapshotMeta, state: Vec<u8>) -> io::Result<()> {
-        // During a start, this is the saved snapshot, which Whitewater has restored already.
+        // While the server starts, the library installs the snapshot from its own disk, which
+        // Whitewater has restored already.
         if self.observer.is_running() {
             self.observer.saves_members(save_of(meta, &state)).await;
             whitewater::restore(index_of(meta.last_log_id), &state);

@@ -85,8 +85,8 @@ pub async fn readdress(raft: &Raft, random: u64) {
     }
 }
 
-/// Proposes the edit unless the members have changed. On top of a joint configuration, it could
-/// lead to three sets of voters, which a status can't express.
+/// Proposes the edit unless the members have changed since `base`. On top of a joint configuration,
+/// it could lead to three sets of voters, which a status can't express.
 async fn propose(raft: &Raft, base: &StoredMembership, edit: Edit) {
     let is_unchanged = Precondition::LastMembershipLogId { last_membership_log_id: *base.log_id() };
     if let Err(error) = raft.change_membership_if(edit, true, [is_unchanged]).await {

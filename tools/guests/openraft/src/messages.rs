@@ -77,7 +77,8 @@ pub fn append_reply(leader: &Vote, reply: &AppendResult<Types>) -> Message {
     Message { data: encode(reply), accepted: Some(reply.is_ok()), ..head }
 }
 
-/// Describes the reply to a snapshot up to `last`. It holds only the follower's vote.
+/// Returns the message that answers a snapshot up to `last`. openraft's reply holds only the
+/// follower's vote.
 pub fn snapshot_reply(leader: &Vote, last: Option<LogId>, reply: &Vote) -> Message {
     let is_accepted = reply == leader;
     let head = head(Kind::InstallSnapshotReply, reply, last.filter(|_| is_accepted), reply);

@@ -8,7 +8,7 @@ use whitewater::{Start, Switch};
 /// The adapter's options. The first value of each is the library's default, or else a usual choice
 /// of applications. `allow_log_reversion` is missing, because the library warns of it.
 pub const SWITCHES: &[Switch] = &[
-    // See leader_id.rs.
+    // Whether a term of openraft can have several leaders in turn, or only one, as in the paper.
     Switch { name: "leader-ids", values: &["advanced", "standard"] },
     // Each voter calls `initialize`, or each member finds the first entry in its store.
     Switch { name: "bootstrap", values: &["initialize", "stored"] },
@@ -31,7 +31,7 @@ pub const SWITCHES: &[Switch] = &[
     Switch { name: "error", values: &["network", "unreachable"] },
     // A follower serves a read after it has asked the leader, or refuses it.
     Switch { name: "follower-reads", values: &["on", "off"] },
-    // The remaining ones set the fields of `Config` that `config` names.
+    // This option and the following ones set fields of openraft's `Config`, in `config()`.
     Switch { name: "relaxed-reads", values: &["off", "on"] },
     Switch { name: "local-leases", values: &["off", "on"] },
     Switch { name: "leader-restore", values: &["on", "off"] },
@@ -62,7 +62,7 @@ pub struct Options {
     pub reports_unreachable: bool,
     pub followers_read: bool,
     pub relaxes_reads: bool,
-    /// How long reads rely on the acknowledgements of a quorum.
+    /// The length of a leader's lease for reads, or `None` if each read asks a quorum.
     pub lease: Option<Duration>,
 }
 
@@ -97,7 +97,7 @@ pub fn config(start: &Start) -> Config {
     let heartbeat = start.heartbeat_interval.as_millis() as u64;
     let shortest = start.election_timeout_min.as_millis() as u64;
     let longest = (start.election_timeout_max.as_millis() as u64).max(shortest + 1);
-    // The library's other times keep their proportion to its default election timeout.
+    // The library's other durations are scaled by the same factor as its election timeout.
     let usual = Config::default();
     let scaled = |ms: u64| (ms * shortest).div_ceil(usual.election_timeout_min);
     let channel_size = is("channels", "tiny").then_some(1);

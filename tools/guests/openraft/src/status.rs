@@ -156,7 +156,8 @@ impl Observer {
         // A removed leader steps down without a save.
         let has_given_up = metrics.vote == vote
             && matches!(metrics.state, ServerState::Follower | ServerState::Learner);
-        // The checks must see it if a restarted leader resumes its term, as in earlier versions.
+        // A restarted leader that resumes its term, as in earlier versions of openraft, hasn't
+        // saved a new vote. The checks must still see it as a leader.
         let is_active = self.has_voted.get() || metrics.state == ServerState::Leader;
         let is_own = is_active && vote.leader_id.candidate == self.id && !has_given_up;
         if is_own {

@@ -34,7 +34,8 @@ struct Adapter {
     now: Instant,
     ticks: ticks::Ticks,
     deadlines: transport::Deadlines,
-    /// The Ready that the synchronous loop is saving. The library must get no input meanwhile.
+    /// The Ready whose save the adapter waits for, unless the option `ready` is `async`. The
+    /// library must get no input meanwhile.
     unfinished: Option<Ready>,
     /// The events that have arrived while `unfinished` is being saved.
     mailbox: VecDeque<Event>,
@@ -42,7 +43,7 @@ struct Adapter {
     batches: VecDeque<apply::Batch>,
     applied: u64,
     members: Vec<Member>,
-    /// The ID of the latest read, until the library has answered it.
+    /// The ID of the latest read, while the library hasn't answered it.
     open_read: Option<RequestId>,
     group_commit_end: Option<Instant>,
 }

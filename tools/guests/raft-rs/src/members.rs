@@ -40,7 +40,7 @@ impl Adapter {
     }
 
     pub fn apply_change(&mut self, entry: &Entry) {
-        whitewater::report(&self.status()); // the old members have committed the entry
+        whitewater::report(&self.status()); // so the checks judge this commit by the old members
         let outcome = if entry.entry_type == EntryType::EntryConfChange {
             ConfChange::parse_from_bytes(&entry.data).map(|v1| self.node.apply_conf_change(&v1))
         } else {

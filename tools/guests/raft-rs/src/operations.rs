@@ -68,7 +68,8 @@ impl Adapter {
         self.group_commit_end = Some(self.now + self.settings.election_timeout);
     }
 
-    /// Returns to plain majorities after an election timeout, because a whole group may be down.
+    /// Turns group commit off once its election timeout has passed. It needs a copy in each group
+    /// of servers, and a whole group may be down.
     pub fn end_group_commit(&mut self) {
         if self.group_commit_end.take_if(|end| *end <= self.now).is_some() {
             let is_consistent = self.node.raft.check_group_commit_consistent();

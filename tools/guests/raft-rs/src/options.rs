@@ -11,7 +11,7 @@ use crate::{ticks, version};
 /// The adapter's options. `ReadOnlyOption::LeaseBased` is missing, because the library calls it
 /// unsafe if a clock pauses.
 pub const OPTIONS: &[Switch] = &[
-    // See `Loop`.
+    // Whether the application waits for a Ready's save, and takes a Ready after each event.
     Switch { name: "ready", values: &["sync", "sync-each", "async"] },
     // Whether the store reads committed entries in the background (`on_entries_fetched`).
     Switch { name: "async-fetch", values: &["off", "on"] },
@@ -27,7 +27,7 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "step-down", values: &["on", "off"] },
     // With mixed, n1 has the priority 0, n2 has 1, n3 has -1, n4 has 0 again, and so on.
     Switch { name: "priorities", values: &["equal", "mixed"] },
-    // The others are fields of `Config`.
+    // This option and the following ones are fields of the library's `Config`.
     Switch { name: "batch-append", values: &["off", "on"] },
     Switch { name: "skip-bcast-commit", values: &["off", "on"] },
     Switch { name: "message-bytes", values: &["1048576", "0", "200"] },
@@ -38,11 +38,11 @@ pub const OPTIONS: &[Switch] = &[
 /// The way in which the application handles a Ready.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Loop {
-    /// It waits for the save. The library then gets all events that have arrived meanwhile.
+    /// The application waits for the save, and then passes on all events that arrived meanwhile.
     Sync,
-    /// It waits for the save, and takes a Ready after each single event.
+    /// The application waits for the save, and takes a Ready after each single event.
     SyncEach,
-    /// It goes on during the save, with `advance_append_async` and `on_persist_ready`.
+    /// The application goes on during the save, with `advance_append_async` and `on_persist_ready`.
     Async,
 }
 
@@ -88,7 +88,7 @@ impl Settings {
     }
 }
 
-/// Maps a number to -1, 0, or 1.
+/// Maps a number to an election priority: -1, 0, or 1.
 pub fn priority(number: u64) -> i64 {
     (number % 3) as i64 - 1
 }

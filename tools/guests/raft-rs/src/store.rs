@@ -22,13 +22,13 @@ pub struct Store {
     /// The commit index for the next save.
     pub commit: u64,
     pub snapshot_index: u64,
-    /// The members as applied.
+    /// The configuration after the last applied change of members.
     pub members: ConfState,
-    /// The index of their entry, or 0 if they are from a snapshot.
+    /// The index of the entry that `members` is from, or 0 if it is from a snapshot.
     pub members_index: u64,
     keep: u64,
     fetches_later: bool,
-    /// The reads that go on in the background, each with its end.
+    /// The reads of log entries that run in the background, each with the time at which it ends.
     fetches: RefCell<Vec<(Instant, GetEntriesContext)>>,
 }
 
@@ -70,13 +70,15 @@ impl Store {
         Some(save)
     }
 
-    /// Notes an applied change, and saves the commit index, so that a restart applies it again.
+    /// Records an applied change of members. Saves the commit index, so that a restart applies the
+    /// change again.
     pub fn change_members(&mut self, members: ConfState, index: u64) {
         (self.members, self.members_index) = (members, index);
         self.new_save().begin();
     }
 
-    /// Saves the state at `index` as a snapshot, unless there is a later snapshot or change.
+    /// Saves the state at `index` as a snapshot, unless the latest snapshot covers that index, or
+    /// the members have changed after it.
     pub fn compact(&mut self, index: u64, state: Vec<u8>) {
         if index <= self.snapshot_index || index < self.members_index {
             return;
@@ -129,7 +131,7 @@ impl Storage for Store {
             return Err(StorageError::LogTemporarilyUnavailable.into());
         }
         let max_size = max_size.into();
-        // An index and a term take four bytes, so no more entries than this can fit.
+        // An encoded entry has at least four bytes, which limits how many fit into `max_size`.
         let high = high.min(low + 1 + max_size.unwrap_or(raft::NO_LIMIT) / 4);
         let mut entries = disk::with_entries(low..high, |saved| {
             saved.iter().zip(low..).map(|(entry, index)| loaded_entry(entry, index)).collect()

@@ -30,7 +30,7 @@ impl Ticks {
 }
 
 impl Adapter {
-    /// Delivers the ticks before the alarm that have passed without an event.
+    /// Delivers the overdue ticks that only count time: those before the next timeout (the alarm).
     pub fn count_idle_ticks(&mut self) {
         while self.ticks.next <= self.now && self.ticks.next < self.ticks.alarm {
             self.ticks.next += self.ticks.length;
@@ -38,7 +38,8 @@ impl Adapter {
         }
     }
 
-    /// Delivers the tick of the alarm. A server that was paused beyond it misses the later ones.
+    /// Delivers a due tick, at which a timeout may expire. After a pause, the server gets only this
+    /// one, and misses the later ones.
     pub fn tick_if_due(&mut self) {
         if self.ticks.next <= self.now {
             self.ticks.next = self.now + self.ticks.length;

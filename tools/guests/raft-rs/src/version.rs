@@ -28,7 +28,7 @@ pub fn config(start: &Start) -> Config {
     }
 }
 
-/// The switches that the library resets whenever it becomes a follower, also at its start.
+/// The library's settings that it resets whenever it becomes a follower, and at its start.
 pub struct Switches {
     #[cfg(feature = "unreleased")]
     apply_unpersisted: u64,

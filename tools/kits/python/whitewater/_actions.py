@@ -43,7 +43,7 @@ def connect(peer: int) -> None:
 
 
 def apply(index: int, command: bytes) -> None:
-    """Applies a committed command: each one once and in order, and again after a restart."""
+    """Applies a committed command. Call it once for each, in order, and again after a restart."""
     if command is None or command == b"":
         checked.wrong("the command", command, "skip the entries that no client has proposed")
     act(b"A", checked.index("the index", index), checked.data("the command", command))
@@ -86,7 +86,7 @@ def take_snapshot(index: int) -> None:
 
 
 def state(index: int) -> bytes:
-    """Returns the state for a snapshot. Exactly the commands up to `index` must be applied."""
+    """Returns the state for a snapshot. Call it when exactly the log up to `index` is applied."""
     act(b"Q", checked.number("the index", index))
     return pipe.read()[1].data()
 
@@ -103,7 +103,7 @@ def answer(id: int, outcome: Outcome, value: bytes = b"", index: int = 0) -> Non
 
 
 def observe(sequence: str, position: int, data: bytes | None, watch: Watch = Watch(0)) -> None:
-    """Reports data that all servers must agree on. None: the watch is complete up to here."""
+    """Reports data that all servers must agree on. None: `watch` has seen all up to `position`."""
     checked.instance("the watch", watch, Watch)
     act(b"V", text(sequence), checked.number("the position", position),
         checked.data("the data", b"" if data is None else data),
@@ -130,7 +130,7 @@ def fail(reason: str) -> None:
 
 
 def formed() -> None:
-    """Says that this server has seen all first members join. For Supports.FORMS_CLUSTER."""
+    """Says that this server has seen all initial members join. For Supports.FORMS_CLUSTER."""
     act(b"I")
 
 

@@ -3,7 +3,9 @@ from ._checked import NUMBER_LIMIT
 from ._mistakes import mistake
 
 YEAR_2000 = 946_684_800.0
-FROZEN_READINGS, MOST_READINGS = 100, 200_000  # of the clock, in one callback
+# Within one callback, the clock stands still for the first number of readings. Beyond the second, a
+# loop that waits for a clock without a step is reported as a mistake.
+FROZEN_READINGS, MOST_READINGS = 100, 200_000
 
 
 class Clock:

@@ -12,7 +12,7 @@ from ._mistakes import mistake
 
 HEADER = struct.Struct("<QQQ")
 PROBE = Message(b"", MessageKind.PLAIN, text="probe of the connection")
-LONGEST_SILENCE = 4  # election timeouts
+LONGEST_SILENCE = 4  # a connection breaks after this many election timeouts without a packet
 
 
 class Connection:

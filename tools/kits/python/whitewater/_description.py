@@ -42,7 +42,7 @@ class Supports(Flag):
     OWN_STATE = 1 << 24
     STREAMS = 1 << 26
     FORMS_CLUSTER = 1 << 27  # the servers first join each other, and then call formed()
-    RETRANSMITS = 1 << 28  # see Message.is_retransmission
+    RETRANSMITS = 1 << 28  # the transport repeats messages, and sets Message.is_retransmission
     LIMITS_BYTES = 1 << 29
 
 
@@ -78,7 +78,7 @@ class Quorum(NamedTuple):
 
 
 def paired_term(round: int, candidate: int) -> int:
-    """Encodes a term that is a pair as one number, also for entries. See PAIRED_TERMS."""
+    """Encodes a term of Supports.PAIRED_TERMS as one number. Use it for entries, too."""
     return round * 64 + candidate
 
 
@@ -142,7 +142,7 @@ def encode_hello(raft: Raft) -> bytes:
         counted(text(name) + words(f"the option {name}", values)
                 for name, values in raft.options.items()),
         counted(b"".join(map(pack, Quorum(*quorum))) for quorum in raft.quorums),
-        text(""),  # no option chooses files
+        text(""),  # the option that lets a guest use its own files; this kit has none
         checked.constant("Raft.requests", raft.requests, RequestKind),
         words("Raft.operations", raft.operations),
         checked.number("Raft.min_heartbeats_per_election", raft.min_heartbeats_per_election)])

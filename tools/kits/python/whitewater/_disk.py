@@ -18,7 +18,7 @@ class EntryKind(Enum):
     COMMAND = 0
     NOOP = 1
     CONFIGURATION = 2
-    WRAPPED_COMMAND = 3  # its data begins with `tag` bytes of your own
+    WRAPPED_COMMAND = 3  # a command after a header of your own, whose size is the entry's `tag`
 
 
 @dataclass(frozen=True)
@@ -198,8 +198,8 @@ class Disk:
         if entries and index > self.last_index + 1:  # after a gap, the log begins again
             self._compact(index - 1)
         del self._entries[self._position(index):]
-        # The snapshot ends at 5, the log begins at 9, and a save writes entries 4 to 10. The log
-        # then begins at 6, because entries that the snapshot covers never come back.
+        # Suppose that the snapshot ends at 5, the log begins at 9, and a save writes entries 4 to
+        # 10. The log then begins at 6, because entries that the snapshot covers never come back.
         uncovered = max(index, self._snapshot.index + 1)
         if not entries or uncovered < index + len(entries):
             self._first = min(self._first, uncovered)

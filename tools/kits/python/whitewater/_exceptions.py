@@ -11,7 +11,8 @@ from typing import NoReturn
 from ._mistakes import KIT, closest, is_user_code, mistake, place
 from ._pipe import counted, pipe, text
 
-REPLACEMENTS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")  # they replace Python's
+# The kit's files that stand in for parts of Python's standard library.
+REPLACEMENTS = ("_guards.py", "_loop.py", "_output.py", "_patches.py")
 CALLERS_OF_ADAPTER = {KIT + "_invoker.py", KIT + "_node.py"}
 
 
@@ -34,8 +35,9 @@ def mixes_loops(error: BaseException) -> bool:
 def is_adapter_mistake(error: BaseException, frames: list[FrameType]) -> bool:
     if isinstance(error, (AttributeError, NameError, TypeError, UnicodeError)):
         return not frames or is_adapter_code(frames[0])
-    # An adapter's store may raise these because the library asks for an entry that doesn't exist.
-    # So they are mistakes only in a method that the kit has called, with no library in between.
+    # An adapter's store may raise the following errors because the library asks for an entry that
+    # doesn't exist. So they are mistakes only in a method that the kit has called, with no library
+    # in between.
     if isinstance(error, (KeyError, ValueError, pickle.PickleError)):
         files = (frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__))
         return not CALLERS_OF_ADAPTER.isdisjoint(files) and all(map(is_adapter_code, frames))

@@ -17,13 +17,15 @@ class Invoker:
     def __init__(self, adapter: type[Server], start: Start, loop: Loop) -> None:
         self.adapter, self.start, self.loop = adapter, start, loop
         self.server: Server | None = None
-        self.last_method: object = adapter.__init__  # a wrong result is reported at its line
+        # The adapter's method that was called last. A wrong result is reported at its line.
+        self.last_method: object = adapter.__init__
 
     def create_server(self) -> None:
         try:
             self.server = self.adapter(self.start)
         except Exception as error:
-            if self.start.incarnation == 1:  # nothing has happened yet, so the setup is wrong
+            # At the first start, no fault has happened yet, so the adapter is to blame.
+            if self.start.incarnation == 1:
                 blame_adapter(error)
             raise
         self.invoke("run")

@@ -17,7 +17,8 @@ from ._start import Start
 
 GRACE_TIMEOUTS = 10  # election timeouts within which a failed task must be awaited
 serial_numbers = itertools.count()
-kept_alive: list[object] = []  # Python would warn of them as never awaited if they were freed
+# Coroutines of canceled tasks. If they were freed, Python would warn that nobody awaited them.
+kept_alive: list[object] = []
 
 
 class StableHash:

@@ -21,9 +21,9 @@ class MessageKind(Enum):
     INSTALL_SNAPSHOT = 7
     INSTALL_SNAPSHOT_REPLY = 8
     TIMEOUT_NOW = 9
-    PLAIN = 10  # it promises nothing, such as a forwarded request
+    PLAIN = 10  # a message that promises nothing, such as a forwarded request
     FETCH = 11  # a follower asks for the entries after `index`
-    OTHER = 0  # you don't know, so it might be a vote or an acknowledgement
+    OTHER = 0  # an unknown kind, which the checks treat as a possible vote or acknowledgement
 
 
 VOTES_AND_ACKS = (MessageKind.REQUEST_VOTE_REPLY, MessageKind.APPEND_ENTRIES_REPLY)

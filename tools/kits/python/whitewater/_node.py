@@ -16,10 +16,10 @@ from ._server import Server, defines, require
 from ._start import Start
 from ._status import Role, Status, checked_time, encode_status
 
-MOST_CALLBACKS = 50_000  # in one event
-MOST_OVERDUE_TICKS = 1000  # in a row
+MOST_CALLBACKS = 50_000  # more in one event mean that the adapter's tasks never wait
+MOST_OVERDUE_TICKS = 1000  # more in a row mean that Status.next_tick is stuck in the past
 MOST_EARLY_ELECTIONS = 9
-LONGEST_WAIT = 100  # election timeouts
+LONGEST_WAIT = 100  # in election timeouts; a timer further away suggests a wrong unit of time
 UNITS = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
          "fixed_election_timeout to whitewater.Raft")
 
@@ -35,7 +35,8 @@ class Ticker:
         self.early_terms: set[int] = set()
 
     def tick(self) -> None:
-        if (lag := self.clock.now - self.next_tick) >= 0:  # otherwise, an asyncio timer is due
+        # If the tick isn't due yet, an asyncio timer has woken the server.
+        if (lag := self.clock.now - self.next_tick) >= 0:
             self.next_tick = math.inf
             # A server that ticks every 10 ms is paused for 20 s. Its next 2,000 ticks are overdue,
             # but each by less than the last. Only a tick that doesn't catch up counts.

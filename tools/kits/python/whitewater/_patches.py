@@ -54,7 +54,8 @@ def replacements() -> dict[object, Callable[..., object]]:
         asyncio.get_event_loop: event_loop,
         asyncio.new_event_loop: event_loop,
         asyncio.set_event_loop: lambda loop: None,
-        # The original puts coroutines into a set, so their addresses would decide their order.
+        # asyncio's own as_completed() puts coroutines into a set, so their addresses would decide
+        # their order.
         asyncio.as_completed: lambda fs, *, timeout=None: as_completed(
             [asyncio.ensure_future(each) for each in fs], timeout=timeout),
     }

@@ -78,7 +78,9 @@ class Pipe:
         del self.unread[:end]
         self.servers += (letter == b"B") - (letter == b"C")
         if letter == b"C" and self.servers == 0:
-            self.parent.write(letter + self.unread)  # the next run's first frame may be in there
+            # Returns the unread input to the parent, because it may hold the next run's first
+            # frame.
+            self.parent.write(letter + self.unread)
             self.parent.close()
             os._exit(0)
         return letter, fields
@@ -105,7 +107,7 @@ class Pipe:
         return False
 
     def abandon_run(self, sentence: str) -> NoReturn:
-        """Answers all further events with this error. A library might catch an exception."""
+        """Answers all further events with this error, since a library could catch exceptions."""
         self.answer.clear()
         letter = b"E"
         while True:

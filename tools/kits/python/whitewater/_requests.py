@@ -28,12 +28,12 @@ class Outcome(Enum):
 
     DONE = 1
     NO_MATCH = 2  # a get has found no such key, or a cas has not found the expected value
-    UNKNOWN = 3  # it may have taken effect, or may still
+    UNKNOWN = 3  # the request may have taken effect, or may still
 
 
 @dataclass(frozen=True)
 class Watch:
     """A subscriber that must see each position once and in order."""
 
-    subscriber: int  # your number for it, from 1 on, and new within this start
-    first_position: int = 0  # 0: it may begin anywhere
+    subscriber: int  # your number for it, from 1 on; don't reuse one until the server restarts
+    first_position: int = 0  # the position that it must see first; 0: any

@@ -29,7 +29,8 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
         WHITEWATER names another.
 
     If the adapter's folder or one above it has a whitewater.toml, the search is `whitewater test`,
-    with that file's scenarios, seeds, and known failures. Otherwise, the swarm draws 100 scenarios.
+    with that file's scenarios, seeds, and known failures. Otherwise, the swarm draws one scenario
+    per seed, by default for the seeds 1 to 100. The arguments override these choices.
     Raises RuntimeError if it can't search, as after a mistake in the adapter.
     """
     __tracebackhide__ = True  # pytest then shows the report, and not this function

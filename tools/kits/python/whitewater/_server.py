@@ -31,7 +31,7 @@ class Server:
         """Runs once after __init__, for a library whose start or main loop must be awaited."""
 
     def tick(self) -> Done:
-        """Learns that the clock has passed Status.next_tick."""
+        """Runs when the clock has passed Status.next_tick."""
 
     def receive(self, sender: int, data: bytes, /) -> Done:
         """Gets what another server has passed to send()."""
@@ -58,7 +58,7 @@ class Server:
         """Calls serve_read(id, index) or refuse(id), now or later. For Supports.READS."""
 
     def snapshot_taken(self, index: int, state: bytes, /) -> Done:
-        """May save this state as a snapshot, or take one of its own. For Supports.SNAPSHOTS."""
+        """Gets the state at `index`, to save as a snapshot if it wants. For Supports.SNAPSHOTS."""
 
     def change_members(self, wanted: Members, is_joint: bool, /) -> Done:
         """Begins the next change that leads to these members. For Supports.MEMBERSHIP."""

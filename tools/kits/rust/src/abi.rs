@@ -52,7 +52,7 @@ impl Bytes {
     ///
     /// The bytes must be an array of `T` that stays valid for `'a`.
     pub unsafe fn view<'a, T>(self) -> &'a [T] {
-        // SAFETY: That is the caller's promise.
+        // SAFETY: The caller promises that the bytes are a valid array of `T`.
         unsafe { slice(self.data.cast(), self.size / size_of::<T>()) }
     }
 
@@ -60,7 +60,7 @@ impl Bytes {
     ///
     /// The bytes must be valid.
     pub unsafe fn to_text(self) -> String {
-        // SAFETY: That is the caller's promise.
+        // SAFETY: The caller promises that the bytes are valid.
         String::from_utf8_lossy(unsafe { self.view() }).into()
     }
 }

@@ -33,7 +33,8 @@ pub fn serve_read(id: RequestId, index: u64) {
     act(|h| unsafe { ((*h).serve_read)(h, id, index) });
 }
 
-/// Returns the state for a snapshot. [`apply`] must have got exactly the commands up to `index`.
+/// Returns the state for a snapshot. Call it only when [`apply`] has got exactly the commands up to
+/// `index`.
 pub fn state(index: u64) -> Vec<u8> {
     // SAFETY: The harness keeps the bytes until its next call.
     act(|h| unsafe { ((*h).state)(h, index).view().to_vec() })
@@ -62,13 +63,13 @@ pub fn fail(reason: impl Display) {
 /// [`FORMS_CLUSTER`](crate::Supports::FORMS_CLUSTER), the scenario's steps begin once each server
 /// has said so.
 pub fn formed() {
-    // SAFETY: There is no other argument.
+    // SAFETY: The call takes only the harness's pointer, which is valid here.
     act(|h| unsafe { ((*h).formed)(h) });
 }
 
 /// Ends the server's process, because it has left the cluster or has shut down. That is no finding.
 pub fn leave() {
-    // SAFETY: There is no other argument.
+    // SAFETY: The call takes only the harness's pointer, which is valid here.
     node::with(|node| node.end_with(|h| unsafe { ((*h).leave)(h) }));
 }
 

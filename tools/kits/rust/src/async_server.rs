@@ -1,4 +1,4 @@
-//! Runs a Raft that has tasks as one that runs step by step.
+//! Wraps an `AsyncServer`, whose Raft has tasks, as a `Server`, which runs step by step.
 
 use std::cell::OnceCell;
 use std::collections::VecDeque;
@@ -92,7 +92,8 @@ impl<S: AsyncServer> Server for Async<S> {
         let (server, start) = (this.server.clone(), start.clone());
         node::with(|node| {
             node.is_async.set(true);
-            // The server has no status yet, so the checks must not see it wait for its disk.
+            // Saves block during `start`, because the server has no status yet that the checks
+            // could read while it waits for its disk.
             node.disk.borrow_mut().is_blocking = true;
             node.executor.spawn(TaskName::Kit("start"), async move {
                 let started = S::start(&start).await;
@@ -179,7 +180,7 @@ impl<S: AsyncServer> Async<S> {
 fn choose_task(node: &Node) -> Option<usize> {
     node.executor.choose(&node.clock, |task, us| {
         let place = abi::text(&if node.is_recorded { task.place() } else { String::new() });
-        // SAFETY: The place outlives the call.
+        // SAFETY: The string `place` outlives the call.
         node::act(|h| unsafe { ((*h).stall)(h, us, place.as_ptr()) });
     })
 }

@@ -34,7 +34,7 @@ impl Clock {
         }
     }
 
-    /// Sets the clock. The server must be running, and the clock reads 0 before the first call.
+    /// Sets the clock, which reads 0 before the first call. Call it only while the server runs.
     pub fn set(&self, now_us: u64) {
         self.origin();
         self.elapsed.set(self.duration(now_us));

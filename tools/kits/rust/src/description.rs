@@ -47,7 +47,7 @@ pub struct Raft {
     pub fixed_election_timeout: Option<Duration>,
     /// Returns entry 1 of term 1, if every disk must hold one before the first start.
     pub first_entry: Option<fn(&[Member]) -> Entry>,
-    /// With [`Supports::OWN_STATE`], the requests that it knows. An empty set means all.
+    /// With [`Supports::OWN_STATE`], the requests that the library handles. An empty set means all.
     pub requests: Requests,
     /// The names for [`Event::Operation`](crate::Event::Operation), such as `compact`.
     pub operations: Vec<&'static str>,
@@ -141,13 +141,15 @@ flags! {
         THREADS = 16384,
         /// Followers and learners serve reads, too.
         FOLLOWER_READS = 32768,
-        /// It follows [`apply_delay`](crate::apply_delay).
+        /// It lets committed entries wait for [`apply_delay`](crate::apply_delay) before applying
+        /// them.
         LATE_APPLYING = 65536,
         /// It wants [`Event::ChangeStep`](crate::Event::ChangeStep) in place of `ChangeMembers`.
         PLANNED_CHANGES = 131072,
         /// A restarted leader may go on leading its term.
         RESUMES_TERM = 262144,
-        /// A term is a round and a candidate: see [`paired_term`].
+        /// A term is a pair of a round and a candidate, which [`paired_term`] encodes as one
+        /// number.
         PAIRED_TERMS = 524288,
         /// Some voters never win an election while others run.
         PRIORITIES = 1048576,
@@ -159,7 +161,7 @@ flags! {
         OWN_STATE = 16777216,
         /// Its servers first have to join each other, and then call [`formed`](crate::formed).
         FORMS_CLUSTER = 134217728,
-        /// It calls [`retransmit`](crate::retransmit).
+        /// Its transport repeats lost messages, with [`retransmit`](crate::retransmit).
         RETRANSMITS = 268435456,
         /// A leader also limits the bytes in flight to a follower.
         LIMITS_BYTES = 536870912,
@@ -182,7 +184,8 @@ flags! {
         /// Whitewater does the saves of a step before its other actions, whatever the order of the
         /// calls. This hides bugs such as a vote that is sent before it is saved.
         SAVES_FIRST = 32,
-        /// A leader that has lost its vote must be told to transfer its leadership.
+        /// A leader that is no longer a voter doesn't step down, so it must be told to transfer its
+        /// leadership.
         RETIREMENT = 64,
         /// No configuration has only one or two voters.
         THREE_VOTERS = 256,
@@ -192,13 +195,14 @@ flags! {
 flags! {
     /// A set of limits in [`Start`](crate::Start). Combine them with `|`.
     Obeys {
-        /// [`Start::batch`](crate::Start::batch)
+        /// It limits the entries in one message to [`Start::batch`](crate::Start::batch).
         BATCH = 1,
-        /// [`Start::inflight`](crate::Start::inflight)
+        /// It limits unanswered appends per follower to
+        /// [`Start::inflight`](crate::Start::inflight).
         INFLIGHT = 2,
-        /// [`Start::chunk`](crate::Start::chunk)
+        /// It limits the snapshot bytes in one message to [`Start::chunk`](crate::Start::chunk).
         CHUNK = 4,
-        /// [`Start::keep`](crate::Start::keep)
+        /// It keeps [`Start::keep`](crate::Start::keep) entries although a snapshot covers them.
         KEEP = 8,
     }
 }
@@ -210,11 +214,11 @@ flags! {
         GET = 1,
         /// [`Request::Put`](crate::Request::Put), which a set must have unless it is empty.
         PUT = 2,
-        /// [`Request::Delete`](crate::Request::Delete)
+        /// The server handles [`Request::Delete`](crate::Request::Delete).
         DELETE = 4,
-        /// [`Request::Append`](crate::Request::Append)
+        /// The server handles [`Request::Append`](crate::Request::Append).
         APPEND = 8,
-        /// [`Request::Cas`](crate::Request::Cas)
+        /// The server handles [`Request::Cas`](crate::Request::Cas), compare-and-swap.
         CAS = 16,
     }
 }

@@ -27,8 +27,9 @@ pub enum Event {
     Read { id: RequestId },
     /// Take a step towards these members. The event repeats until they are reached.
     ChangeMembers { target: Vec<Member>, is_joint: bool },
-    /// Propose these changes as one entry. There is one, unless `is_joint` is set. They are planned
-    /// from the latest status, so they may repeat a change that is under way.
+    /// Propose these changes of members as one entry. There is only one change, unless `is_joint`
+    /// is set. They are planned from the latest status, so they may repeat a change that is under
+    /// way.
     ChangeStep { changes: Vec<Change>, is_joint: bool },
     /// Hand the leadership to this server. The event repeats until that has happened.
     TransferLeadership { to: u64 },

@@ -69,7 +69,7 @@ fn to_abi<S: Server>(raft: &'static Raft) -> abi::Raft<Instance<S>> {
 
 unsafe extern "C" fn first_entry(members: *const abi::Member, count: u32) -> abi::Entry {
     thread_local! {
-        /// The harness reads the entry after this function has returned.
+        /// Keeps the first entry alive, because the harness reads it after this function returns.
         static KEPT: RefCell<Option<Entry>> = const { RefCell::new(None) };
     }
     // SAFETY: The harness passes an array of this length.
@@ -85,7 +85,7 @@ struct Instance<S> {
     node: Node,
     /// The adapter's server, which is missing if its `start` has panicked.
     server: Option<S>,
-    // The harness reads these after a call has returned.
+    // The harness reads `status` and `members` through pointers, after a call has returned.
     status: Status,
     members: Vec<abi::Member>,
     stacks: CString,
@@ -95,14 +95,14 @@ impl<S: Server> Instance<S> {
     unsafe extern "C" fn start(harness: *mut abi::Harness, from: &abi::Start) -> Box<Self> {
         let mut this = Box::new(Self {
             process: Process::new(raft()),
-            // SAFETY: These are the arguments of the harness.
+            // SAFETY: `harness` and `from` are the arguments of the harness's current call.
             node: unsafe { Node::new(harness, from, raft().fixed_election_timeout) },
             server: None,
             status: Status::default(),
             members: Vec::new(),
             stacks: CString::default(),
         });
-        // SAFETY: This is the argument of the harness.
+        // SAFETY: `from` is the argument of the harness's current call.
         let start = unsafe { Start::from_abi(from, &raft().options, &this.node.clock) };
         this.run(from.now_us, |_, server| {
             static ONCE_FOR_THESE_STATICS: Once = Once::new();
@@ -119,7 +119,7 @@ impl<S: Server> Instance<S> {
     unsafe extern "C" fn step(&mut self, event: &abi::Event) {
         self.node.apply_delay_us.set(event.apply_delay_us);
         self.run(event.now_us, |node, server| {
-            // SAFETY: This is the argument of the harness.
+            // SAFETY: `event` is the argument of the harness's current call.
             let event = unsafe { Event::from_abi(event) };
             if let Event::Saved(save) = event {
                 node.disk.borrow_mut().mark_durable(save.0);

@@ -7,7 +7,7 @@ use crate::{abi, node};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(missing_docs, reason = "most are Raft's own words")]
 pub enum MessageKind {
-    /// You don't know its kind, so it might be a vote or an acknowledgement.
+    /// An unknown kind, so the checks assume that it may be a vote or an acknowledgement.
     #[default]
     Other,
     RequestVote,
@@ -70,7 +70,7 @@ pub struct Message {
 }
 
 impl Message {
-    /// Returns a message that has only these fields.
+    /// Returns a message with this kind, term, and data. Its other fields have their defaults.
     pub fn new(kind: MessageKind, term: u64, data: impl Into<Vec<u8>>) -> Self {
         Self { kind, term, data: data.into(), ..Self::default() }
     }

@@ -80,7 +80,7 @@ impl Node {
             initial_members: from.member_count as usize,
             clock: Clock::new(from, timeout),
             random: Random::new(from.seed),
-            // SAFETY: That is the caller's promise.
+            // SAFETY: The caller promises that `from` belongs to the harness's current call.
             disk: RefCell::new(unsafe { Disk::from_abi(from) }),
             calls: RefCell::default(),
             executor: Executor::new(from),
@@ -92,7 +92,8 @@ impl Node {
         self.usage.take();
         RUNNING.set(self);
         if std::panic::catch_unwind(std::panic::AssertUnwindSafe(work)).is_err() {
-            // The hook has reported a panic already, but `resume_unwind` doesn't call it.
+            // After a panic, the panic hook has already ended the server. This covers
+            // `resume_unwind`, which skips the hook.
             let reason = c"the server unwinds without a panic";
             // SAFETY: The reason is static.
             self.end_with(|h| unsafe { ((*h).fail)(h, reason.as_ptr()) });
@@ -134,7 +135,7 @@ impl Node {
         self.end_with(|h| unsafe { ((*h).unobservable)(h, sentence.as_ptr()) });
     }
 
-    /// Ends the run unless this is an `AsyncServer`. `action` completes "only an AsyncServer can".
+    /// Ends the run with the error "only an AsyncServer can `action`", unless this is one.
     pub fn require_async(&self, action: &str) {
         if !self.is_async.get() {
             misused(&format!("only an AsyncServer can {action}"));

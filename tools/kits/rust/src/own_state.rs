@@ -80,21 +80,21 @@ pub fn answer(id: RequestId, outcome: Outcome) {
 /// ```
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Observation<'a> {
-    /// A name like that of an option, such as `revision`.
+    /// The name of the sequence, such as `revision`. It follows the rules for an option's name.
     pub sequence: &'a str,
     /// The place in the sequence.
     pub position: u64,
     /// The content. Reports show its beginning, so prefer text.
     pub data: &'a [u8],
-    /// Your number for a watch, which must see each position once and in order. 0 means none.
+    /// Your number for a subscriber, which must see each position once and in order. 0 means none.
     pub subscriber: u64,
-    /// The position at which the watch must begin. 0 means any.
+    /// The position at which the subscriber must begin. 0 means any.
     pub from: u64,
-    /// There is no data: the watch is told that it has all up to `position`.
+    /// True if there is no data, and the subscriber only learns that it has all up to `position`.
     pub is_progress: bool,
 }
 
-/// Reports an observation. Any adapter may.
+/// Reports data on which all servers must agree. This works without a state machine of your own.
 pub fn observe(observation: Observation<'_>) {
     let sequence = abi::text(observation.sequence);
     let written = abi::Observation {

@@ -30,7 +30,7 @@ fn report(node: &Node, panic: &PanicHookInfo<'_>) {
     }
     let mut names: Vec<_> = process::callers().iter().map(|name| abi::text(name)).collect();
     if panic.location().is_some_and(|location| is_fault_of_kit(location.file())) {
-        names.insert(0, c"whitewater.panic".into()); // so the library gets no blame
+        names.insert(0, c"whitewater.panic".into()); // marks the panic as the kit's own
     }
     let frames: Vec<_> = names.iter().map(|name| name.as_ptr()).collect();
     let crash = abi::Crash {

@@ -24,7 +24,8 @@ pub fn search() {
 ///
 /// If the package's folder or one above it has a `whitewater.toml`, the search is `whitewater test`
 /// with this adapter. So it has the file's scenarios, seeds, and known failures. Otherwise, the
-/// swarm draws 100 scenarios.
+/// swarm draws one scenario per seed, by default for the seeds 1 to 100. The methods of this type
+/// override these choices.
 ///
 /// The program is `whitewater` on the `PATH`, unless the variable `WHITEWATER` names another.
 ///
@@ -42,12 +43,12 @@ pub struct Search {
 }
 
 impl Search {
-    /// Returns the search that [`search`] runs.
+    /// Returns a search with the default settings, as [`search`] runs it.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Searches these seeds instead.
+    /// Sets the range of seeds to search.
     pub fn seeds(self, seeds: RangeInclusive<u64>) -> Self {
         Self { seeds: Some(seeds), ..self }
     }
@@ -92,7 +93,7 @@ impl Search {
 
     fn try_run(&self) -> Result<()> {
         static COUNT: AtomicU32 = AtomicU32::new(0);
-        // This fails sooner than the build, which can take minutes.
+        // Checks first that the program can start, because the build can take minutes.
         let name = program().get_program().to_owned();
         program()
             .arg("--version")
@@ -122,7 +123,7 @@ impl Search {
         if !output.status.success() {
             return Err(format!("{printed}whitewater ended with {}", output.status).into());
         }
-        print!("{printed}"); // it names each check that was skipped
+        print!("{printed}"); // the summary names each check that was skipped
         Ok(fs::remove_dir_all(folder)?)
     }
 

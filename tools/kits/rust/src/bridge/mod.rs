@@ -16,7 +16,7 @@ pub(crate) fn install() {
     tracing::install();
 }
 
-/// Switches logging on if the running server is recorded, and else off.
+/// Switches logging on if the current run writes a trace, and else off.
 pub(crate) fn set_levels() {
     #[cfg(feature = "log")]
     ::log::set_max_level(level::level().unwrap_or(::log::LevelFilter::Info));

@@ -1,5 +1,5 @@
-//! A subscriber that writes events to the trace. It ignores spans, because the trace has the
-//! server.
+//! A subscriber of `tracing` that writes events to Whitewater's trace. It ignores spans, because
+//! the trace already names the server.
 
 use std::fmt::{Debug, Write};
 

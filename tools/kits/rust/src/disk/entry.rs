@@ -51,7 +51,7 @@ impl Entry {
     pub(super) unsafe fn from_abi(entry: &abi::Entry) -> Self {
         use EntryKind::{Command, Configuration, Noop, WrappedCommand};
         let kind = [Command, Noop, Configuration, WrappedCommand][entry.kind as usize];
-        // SAFETY: That is the caller's promise.
+        // SAFETY: The caller promises that the entry's bytes are valid.
         Self { term: entry.term, kind, tag: entry.tag, data: unsafe { entry.data.view() }.to_vec() }
     }
 
@@ -66,10 +66,9 @@ impl Entry {
 pub struct Snapshot {
     /// The index of the last entry that it covers.
     pub index: u64,
-    /// The term of that entry.
+    /// The term of the last entry that it covers.
     pub term: u64,
-    /// The bytes that Whitewater gave some server for that index, or those of your own state
-    /// machine.
+    /// The state machine's bytes at `index`: those that Whitewater gave some server, or your own.
     pub state: Vec<u8>,
     /// Bytes for the adapter, such as the members.
     pub metadata: Vec<u8>,
@@ -80,7 +79,7 @@ impl Snapshot {
     ///
     /// The snapshot's bytes must be valid.
     pub(super) unsafe fn from_abi(from: &abi::Snapshot) -> Self {
-        // SAFETY: That is the caller's promise.
+        // SAFETY: The caller promises that the snapshot's bytes are valid.
         let [state, metadata] = [from.state, from.metadata].map(|b| unsafe { b.view() }.to_vec());
         Self { index: from.index, term: from.term, state, metadata }
     }

@@ -80,7 +80,7 @@ impl Log {
 mod tests {
     use super::*;
 
-    /// Returns the indexes that are left of the entries 3 to 5, which are of term 1.
+    /// Returns the indexes that this snapshot leaves of a log with the entries 3 to 5 of term 1.
     fn after_snapshot(index: u64, term: u64) -> std::ops::Range<u64> {
         let snapshot = Snapshot { index, term, ..Snapshot::default() };
         let mut log = Log { first_index: 3, entries: vec![Entry::noop(1); 3], snapshot };

@@ -7,7 +7,8 @@ use super::statics::with_persistent_statics;
 /// Returns the functions of the library and its adapter that are running, the innermost first.
 pub(crate) fn callers() -> Vec<String> {
     let backtrace = Backtrace::force_capture();
-    // std caches megabytes of symbols in a static, which each run would else load again and leak.
+    // std caches megabytes of symbols in a static. If that were reset, each run would load them
+    // again, and leak them.
     callers_in(&with_persistent_statics(|| backtrace.to_string()))
 }
 

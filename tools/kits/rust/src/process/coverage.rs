@@ -17,7 +17,8 @@ unsafe extern "C" {
 #[unsafe(export_name = "__llvm_profile_runtime")]
 static SAVES_BY_ITSELF: c_int = 0;
 
-/// Returns the parts before and after the counters, which must survive a reset of the statics.
+/// Returns the parts of `statics` before and after the coverage counters. Only those are reset
+/// between runs.
 pub fn without_counters(statics: Range<usize>) -> [Range<usize>; 2] {
     let Range { start, end } = statics;
     [
@@ -26,7 +27,7 @@ pub fn without_counters(statics: Range<usize>) -> [Range<usize>; 2] {
     ]
 }
 
-/// Replaces this process's file in the folder. Returns 0, or the number of the error.
+/// Writes the coverage counters to this process's file in the folder. Returns 0, or an `errno`.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn whitewater_save_coverage(folder: *const c_char) -> c_int {
     let mut bytes = vec![0; __llvm_profile_get_size_for_buffer()];

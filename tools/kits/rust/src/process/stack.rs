@@ -12,7 +12,7 @@ pub(super) fn as_outermost_frame<F: FnOnce()>(work: F) {
         fn whitewater_outermost_frame(data: *mut c_void, call: extern "C" fn(*mut c_void));
     }
     extern "C" fn call<F: FnOnce()>(data: *mut c_void) {
-        // SAFETY: It is the `work` below, which nobody else uses during this call.
+        // SAFETY: `data` points to the outer function's `work`, which nobody else uses meanwhile.
         if let Some(work) = unsafe { (*data.cast::<Option<F>>()).take() } {
             work();
         }

@@ -114,7 +114,7 @@ intercept! {
     }
 
     fn nanosleep(_, duration: usize, rest: usize) -> c_int {
-        // SAFETY: For a running server, that reads no argument.
+        // SAFETY: While a server runs, our `clock_nanosleep` reads none of its arguments.
         unsafe { clock_nanosleep(0, 0, duration, rest) };
         Some(-1)
     }

@@ -75,7 +75,7 @@ pub unsafe fn add_destructor(destructor: Destructor, variable: *mut c_void) {
 /// Does for the running server what the end of a thread does.
 pub(crate) fn drop_thread_locals() {
     while let Some((destructor, variable)) = DESTRUCTORS.with(|all| all.borrow_mut().pop()) {
-        // SAFETY: That was promised to `add_destructor`.
+        // SAFETY: The caller of `add_destructor` has promised that this call is sound.
         unsafe { destructor(variable) };
     }
     DESTRUCTORS.with(|all| all.take());

@@ -71,7 +71,7 @@ impl Interruptions {
         self.pending.take().unwrap_or(Resumption::MayStall)
     }
 
-    /// Returns the microseconds for which a chosen task stalls before its turn.
+    /// Returns the microseconds for which a chosen task stalls before its turn, or `None`.
     pub fn stall_before(&self, resumption: Resumption) -> Option<u64> {
         match resumption {
             // The count is reset here, and not in `after_ready_future`. A task may await a ready

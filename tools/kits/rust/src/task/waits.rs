@@ -5,7 +5,7 @@ use std::panic::Location;
 
 /// The name of a task in reports.
 pub(crate) enum TaskName {
-    /// The kit calls this method of the adapter.
+    /// A task in which the kit calls the adapter's method of this name.
     Kit(&'static str),
     Place(&'static Location<'static>),
     Name(String),

@@ -14,13 +14,14 @@ export interface Theme {
   faint: string;
   violation: string;
   fault: string;
-  bad: string; // text about a violation
+  bad: string; // the color of text about a violation
   message: Record<Sort, string>;
   commit: string;
   accent: string;
-  // Covers the events after the current one; light, so that a later failure stays visible.
+  // The color that covers the events after the current one. It is light, so that a later failure
+  // stays visible.
   shade: string;
-  terms: string[]; // used in rotation, from term 1 on
+  terms: string[]; // the fill color of each term, used in rotation from term 1 on
 }
 
 export const light: Theme = {

@@ -26,8 +26,9 @@ export class CrashedLogs {
     return lastUpTo(this.crashes(node), seq);
   }
 
-  // Returns what is left of the log, or undefined if the trace has no facts about the disk, because
-  // it is that of another Raft. REQUIRES: the server is down after `seq`.
+  // Returns what a crash has left of the server's log on disk, or undefined if the trace has no
+  // facts about the disk, because it is that of another Raft. REQUIRES: the server is down after
+  // `seq`.
   at(node: number, seq: Seq): Remains | undefined {
     const recoveries = this.recoveries(node);
     if (this.persists(node).length + recoveries.length === 0) return undefined;

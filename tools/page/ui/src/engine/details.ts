@@ -13,8 +13,8 @@ export class Details {
     for (const row of trace.header.schema.details ?? []) this.rows.set(row[1], row);
   }
 
-  // These three return undefined if the event doesn't have the detail. number() also returns an
-  // address. It reads a number of 2^63 or more as negative.
+  // Returns a detail of an event as a number or an address, or undefined if the event lacks it.
+  // Reads a number of 2^63 or more as negative.
   number(seq: Seq, name: string): number | undefined {
     const [value] = this.values(seq, name);
     return value < 0 ? Number(BigInt.asIntN(64, exact(this.trace, value))) : value;
@@ -29,7 +29,7 @@ export class Details {
     return this.names.word(this.rows.get(name)?.[3], value) ?? String(value);
   }
 
-  // These two return [] if the event doesn't have the detail.
+  // Returns the addresses in a detail of an event, or [] if the event lacks that detail.
   nodes(seq: Seq, name: string): number[] {
     return this.values(seq, name).filter((address) => address !== 0);
   }

@@ -17,14 +17,14 @@ export interface Pending {
 }
 
 export class Disks {
-  private readonly hardStates: HardState[][] = []; // by server, by increasing seq
+  private readonly hardStates: HardState[][] = []; // each server's durable terms and votes, by seq
   private readonly files: ByNode; // the events that concern a server's files
 
   constructor(private readonly events: Events, private readonly names: Names, kinds: Kinds) {
     const { b, node: nodes, peer, term } = events;
     this.files = kinds.byNode('disk_write', 'sync_done', 'crash');
     const begun: Seq[][] = []; // by server: the writes that are not durable yet
-    const crashes: Seq[] = []; // by server: the last one
+    const crashes: Seq[] = []; // the event of each server's last crash
     for (const seq of kinds.of('persisting', 'persisted', 'recovered', 'crash')) {
       const kind = names.kindName(events.kind[seq]);
       const node = nodes[seq];

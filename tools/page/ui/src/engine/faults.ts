@@ -5,8 +5,8 @@ import type { Seq } from './trace.js';
 // A fault of the run. kv/trace_schema.cpp says which kinds of fault use which fields.
 export interface Fault {
   on: Seq;
-  off: Seq; // 0: active until the end of the run, or instantaneous
-  kind: string; // "partition"
+  off: Seq; // the event that ends the fault; 0: it lasts to the end, or is instantaneous
+  kind: string; // such as "partition"
   text: string; // only for display: "partition n1 n2 | n3 n4 n5"
   lasts: boolean;
   // True if the step `elect` caused the fault. `elect n1` drops the other servers' requests for
@@ -20,11 +20,11 @@ export interface Fault {
   isBothWays: boolean;
   messages: string; // the kind of message that it hits, or "any"
   nth: number; // it hits only the nth such message; 0: each one
-  answer: string; // of the replies: 'accepted', 'rejected', or '' for any
+  answer: string; // which replies it hits: 'accepted', 'rejected', or '' for any
   share: number; // the percentage of the messages that it hits
   rate: number; // by how many percent a clock runs too fast; negative: too slow
   by: number; // the length of a delay, or of a clock's jump (µs)
-  before: string | undefined; // it happens just before this I/O action
+  before: string | undefined; // the I/O action just before which the fault strikes
   after: string | undefined;
 }
 
@@ -53,7 +53,7 @@ function faultAt(run: Source, on: Seq): Fault {
 export class Faults {
   readonly all: Fault[] = [];
   readonly tricks = new Set<Seq>(); // the events of the faults that `elect` causes
-  // All heals. One that names nodes frees only those; one without nodes ends the faults.
+  // All `heal` faults. One that names nodes frees only those. One without nodes ends the faults.
   private readonly heals: Fault[] = [];
   private readonly byEvent = new Map<Seq, Fault>();
   private known = { seq: -1, active: [] as Fault[], groups: [] as number[][] };
@@ -89,7 +89,8 @@ export class Faults {
     return this.stateAt(seq).active;
   }
 
-  // Returns the faults that were active or happened between two events, without the tricks.
+  // Returns the faults that were active or happened between two events, except for those that the
+  // step `elect` causes.
   between(first: Seq, last: Seq): Fault[] {
     return this.all.filter((f) => !f.isTrick &&
       f.on <= last && (f.off === 0 ? f.lasts || f.on >= first : f.off >= first));

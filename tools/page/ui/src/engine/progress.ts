@@ -5,9 +5,9 @@ import type { Run } from './run.js';
 import type { Seq } from './trace.js';
 
 export interface Progress {
-  node: number; // the follower
+  node: number; // the follower's address
   match: number;
-  next: number; // 0: unknown, or the follower gets a snapshot
+  next: number; // the next index; 0: unknown, or the follower gets a snapshot
 }
 
 // The progress of a follower, as its leader knows it from the event `seq` on.
@@ -16,11 +16,14 @@ interface Change extends Progress {
   isProbing: boolean; // the leader looks for the entry up to which the logs match
 }
 
-type Histories = Map<number, { seqs: Seq[]; changes: Change[] }>; // by follower
+// The changes of progress in one term, by follower.
+type Histories = Map<number, { seqs: Seq[]; changes: Change[] }>;
 
-const known = new WeakMap<Run, Map<Seq, Histories>>(); // by the leader's election
+// A cache for each run, by the event of the leader's election.
+const known = new WeakMap<Run, Map<Seq, Histories>>();
 
-// Returns [] if the server doesn't lead after `seq`, or if its Raft doesn't report match indexes.
+// Returns each follower's match index and next index after `seq`. Returns [] if the server doesn't
+// lead then, or if its Raft doesn't report match indexes.
 export function progressOf(run: Run, leader: number, seq: Seq): Progress[] {
   if (!run.isUp(leader, seq) || run.role(leader, seq) !== 'leader') return [];
   if (run.trace.header.raft && run.kinds.of('match').length === 0) return [];

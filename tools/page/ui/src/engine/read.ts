@@ -6,9 +6,10 @@ import { Events, Facts, type Header, type Seq, type Trace } from './trace.js';
 
 const utf8 = new TextDecoder();
 
-// An instance can describe the events of one trace at a time. Short traces share an instance, and
-// are read again if another one has taken their place. A long trace has an instance of its own.
-const longFile = 1 << 20; // bytes
+// An instance of the WebAssembly module can describe the events of one trace at a time. Short
+// traces share an instance, and are read again if another one has taken their place. A long trace
+// has an instance of its own.
+const longFile = 1 << 20; // in bytes; a longer trace gets its own instance
 let shared: { instance: Instance; file?: Uint8Array } | undefined;
 let compiled: Promise<WebAssembly.Module>;
 

@@ -10,7 +10,7 @@ export interface Finding {
   verdict: string;
   name: string;
   id: string;
-  severity: 'property' | 'rule' | ''; // '': not a violation
+  severity: 'property' | 'rule' | ''; // a broken guarantee, or a broken rule of Raft; '': neither
   title: string;
   sentence: string;
   summary: string; // the sentence without its details
@@ -27,7 +27,7 @@ export interface TourStep {
   events: Seq[];
   entries: EntryName[];
   remarks: { server: string; words: string }[];
-  log?: string[]; // what another Raft logged at this step
+  log?: string[]; // the lines that an external Raft logged at this step
 }
 
 // The summary of a failure, with which the report and the terminal's output also begin.
@@ -50,7 +50,7 @@ export interface Report {
   reproduction: string;
 }
 
-// Returns the opening if it sums up this step.
+// Returns the failure's summary if this step is the failure's cause, and else undefined.
 export function openingOf(report: Report, step: TourStep): Opening | undefined {
   const { opening, explanation, cause } = report;
   const isCause = step === explanation.find(({ events }) => events[0] === cause);

@@ -1,4 +1,4 @@
-// The part of a Run that its indexes read. They can't import Run, because it imports them.
+// The part of a Run that its lookup tables read. They can't import Run, because it imports them.
 import type { Details } from './details.js';
 import type { Kinds } from './kinds.js';
 import type { Seq, Trace } from './trace.js';

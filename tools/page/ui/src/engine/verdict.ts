@@ -6,12 +6,12 @@ export interface VerdictText {
   details: string[];
 }
 
-// By verdict, for the findings that have no title of their own.
+// The title for each verdict, for the findings that have no title of their own.
 const titles: Record<string, string> = {
   safety: 'A server stopped itself', liveness: 'The cluster is stuck',
   expectation: 'A step of the scenario failed',
 };
-const maxLength = 260; // characters in the bar
+const maxLength = 260; // the most characters of the verdict in the top bar
 
 // Returns what went wrong in a few words, or '' if the run didn't fail.
 export function failureTitle({ exit, findings: [first] }: Report): string {

@@ -1,4 +1,4 @@
-// All commands of Investigate. The keys, the buttons, the command palette, and the help use them.
+// Lists all commands of the view Investigate, for its keys, buttons, command palette, and help.
 import { byId } from '../drawing/dom.js';
 import type { Landmark } from '../engine/landmarks.js';
 import { nameOf } from '../engine/names.js';

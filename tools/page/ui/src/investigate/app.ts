@@ -1,4 +1,4 @@
-// Investigate: connects the model of a run to the panels and the commands.
+// Connects the model of a run to the panels and commands of Investigate, the view for debugging.
 import { byId, h, setText } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { shortened } from '../engine/text.js';
@@ -17,8 +17,8 @@ import { SpaceTimeView } from './spacetime_view.js';
 import { TableView } from './table.js';
 import { showVerdict } from './verdict_bar.js';
 
-const farJump = 500; // events
-const longestLag = 200; // ms
+const farJump = 500; // a jump by this many events or more delays the update of the lists
+const longestLag = 200; // the longest that the lists may lag behind the current event (ms)
 
 export class App implements Page {
   private readonly element = byId('page');

@@ -1,4 +1,4 @@
-// The stage in Investigate, with the active faults above it and the clients below it.
+// Shows the picture of the cluster, with the active faults above it and the clients below it.
 import { byId } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';

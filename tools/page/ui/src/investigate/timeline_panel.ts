@@ -55,7 +55,8 @@ export class TimelinePanel implements Steps {
 function matters(run: Run, seq: Seq): boolean {
   const kind = run.kindName(seq);
   if (run.faults.tricks.has(seq)) return false;
-  if (kind === 'recovered') return run.trace.events.time[seq] > 0; // all start when the run does
+  // Skips the servers' first start, at time 0.
+  if (kind === 'recovered') return run.trace.events.time[seq] > 0;
   if (kind === 'disk_lost') return hasLostData(run, seq);
   return kind !== 'role' || run.isElection(seq);
 }

@@ -6,7 +6,7 @@ import type { Seq } from '../engine/trace.js';
 import { startedSteps } from './script.js';
 
 export interface Drop {
-  step: string; // "drop any #1 from n1 to n2"
+  step: string; // the scenario's step that drops it, such as "drop any #1 from n1 to n2"
   // The position of the scenario's step before which `step` must be inserted, because that one
   // starts at the same moment and may cause the message. -1: there is none.
   before: number;

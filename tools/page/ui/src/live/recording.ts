@@ -6,8 +6,8 @@ import type { Simulator } from './simulator.js';
 
 export interface Recording {
   trace: Trace;
-  report: string; // as JSON
-  warning?: string; // what is missing, and why
+  report: string; // the verdict and the findings, as JSON
+  warning?: string; // says which part of the report is missing, and why
 }
 
 // Judging needs about 250 bytes per event, beside those that the page holds.
@@ -15,7 +15,8 @@ const mostEvents = 5_000_000;
 
 export const noReport = '{}';
 
-// Throws Damage if the file is damaged. `report` is the one that came with it, or noReport.
+// Opens a trace, or throws Damage if the file is damaged. `report` is the verdict's JSON that came
+// with the file, or noReport.
 export async function openRecording(
   simulator: Pick<Simulator, 'judge'>,
   { bytes, report }: { bytes: Uint8Array; report: string },

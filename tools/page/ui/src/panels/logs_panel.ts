@@ -15,7 +15,7 @@ export interface LogsOptions {
   columns: number; // the number of entries shown per server
   first?: number; // the first index shown; by default, the table ends with the longest log
   outlined?: EntryName[];
-  isRoomy?: boolean; // a box has room for the names of a configuration's members
+  isRoomy?: boolean; // true if an entry's box is wide enough to name a configuration's members
 }
 
 // The contents of one entry's box in the table.

@@ -1,5 +1,5 @@
-// The stage with each server's data. The logs and stores are text below a transparent canvas, so
-// that screen readers reach them, and messages pass over them.
+// Combines the picture of the cluster with each server's data. The logs and stores are text below a
+// transparent canvas, so that screen readers reach them, and messages pass over them.
 import { h } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import type { Moment } from '../stage/moment.js';
@@ -8,7 +8,7 @@ import type { StageOptions } from '../stage/types.js';
 import { LogsPanel } from './logs_panel.js';
 import { StoresPanel } from './stores_panel.js';
 
-const storeLine = 15; // px
+const storeLine = 15; // the height of a line in a server's key-value store (px)
 
 export class Scene {
   readonly stage = new StageView();

@@ -14,7 +14,7 @@ export interface Tool {
 
 export interface ItemLook {
   when: string;
-  number: number; // 0: show the icon
+  number: number; // the step's number; 0: show the icon instead
   tools: Tool[];
 }
 
@@ -53,7 +53,7 @@ export function stepItem(row: StepRow, look: ItemLook, go: () => void): HTMLElem
   return element;
 }
 
-// The cause of a failure can take fifteen sentences, which are hard to read as one block.
+// Splits a text into groups of three sentences, because the cause of a failure can take fifteen.
 function paragraphs(text: string): HTMLElement[] {
   return (text.match(/(?:.+?(?:\. |$)){1,3}/gs) ?? []).map((part) => h('span', {}, part));
 }

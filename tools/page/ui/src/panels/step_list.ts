@@ -1,5 +1,5 @@
-// A list of steps that follows the moment: the steps of Watch, the timeline of Investigate, and the
-// explanation in both.
+// Shows a list of steps that follows the playback: a scenario's steps, a timeline, or a failure's
+// explanation.
 import { h } from '../drawing/dom.js';
 import type { StepRow } from '../stage/facts.js';
 import { stepItem, type Tool } from './step_item.js';

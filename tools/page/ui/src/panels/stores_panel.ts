@@ -4,7 +4,7 @@ import { nameOf } from '../engine/names.js';
 import { elided, quotedWord } from '../engine/text.js';
 import type { Moment } from '../stage/moment.js';
 
-const mostNamed = 20; // keys in a tooltip
+const mostNamed = 20; // the most keys that a tooltip lists
 
 export class StoresPanel {
   readonly element = h('div', { class: 'w-stores', role: 'group', 'aria-label': 'Stores' });

@@ -1,4 +1,4 @@
-// Draws the bar of the transport: who led when, and icons for the important steps.
+// Draws the bar of the playback controls: who led when, and icons for the important steps.
 import type { Pen } from '../drawing/pen.js';
 import { termColor, type Theme } from '../drawing/theme.js';
 import { leaderships } from '../engine/landmarks.js';
@@ -13,7 +13,8 @@ export interface Mark {
   words: string;
 }
 
-// The contents of the bar. Positions are times in Watch, and places on the axis in Investigate.
+// The contents of the playback bar. A position is a time in the view Watch, and a place on the
+// diagram's axis in the view Investigate.
 export interface Bar {
   run: Run;
   position(seq: Seq): number;
@@ -33,8 +34,8 @@ interface Reign {
   term: number;
   from: number;
   to: number;
-  lane: number; // 0: the top one
-  ends: number[]; // where each lane ends, among the reigns that overlap here
+  lane: number; // the row of the bar in which it is drawn; 0: the top one
+  ends: number[]; // where each row's last leadership ends, among those that overlap here
 }
 
 export const inset = 8; // px between each edge and the first or last moment, for the handle
@@ -45,8 +46,9 @@ export function xOf(position: number, { end, width }: BarSize): number {
   return inset + (width - 2 * inset) * (end > 0 ? Math.min(1, position / end) : 1);
 }
 
-// Returns the reigns that started before `end`. Those that overlap are in different lanes. The
-// answer depends on the past only, so a later leader may add a lane, but never swaps two.
+// Returns the spans of leadership that started before `end`. Those that overlap are in different
+// rows (lanes). The answer depends on the past only, so a later leader may add a lane, but never
+// swaps two.
 export function reignsOf({ run, position }: Bar, end: number): Reign[] {
   let ends: number[] = [];
   return leaderships(run).filter(({ from }) => position(from) < end).map((leadership) => {
@@ -59,8 +61,8 @@ export function reignsOf({ run, position }: Bar, end: number): Reign[] {
   });
 }
 
-// Returns the icons that it has drawn, with their places. Where two would touch, the more
-// important one stays.
+// Draws the playback bar, and returns the icons that it has drawn, with their places. Where two
+// would touch, the more important one stays.
 export function drawBar(pen: Pen, theme: Theme, bar: Bar, size: BarSize): [number, Mark][] {
   const top = Math.round(size.height / 2) - 1;
   pen.rect(0, top, size.width, thickness, { fill: theme.lane, radius: thickness / 2 });

@@ -8,12 +8,12 @@ import { controlIcon } from './icons.js';
 import { type Bar, drawBar, inset, type Mark, xOf } from './time_bar.js';
 
 export interface TransportActions {
-  play(): void; // or pause
+  play(): void; // starts or pauses the playback
   step(direction: 1 | -1): void;
   scrub(position: number): void;
   goTo(seq: Seq): void;
   speed(speed: Speed): void;
-  open?(): void; // in an embed: opens the whole page
+  open?(): void; // opens the whole page, if this one is embedded in another
 }
 
 export interface TransportState {
@@ -22,7 +22,7 @@ export interface TransportState {
   at: number; // the current position on the bar; `end` and `window` have the same unit
   end: number;
   window?: [number, number]; // the part that the diagram shows
-  words: string; // describe the moment to screen readers
+  words: string; // a description of the moment, for screen readers
   isPlaying: boolean;
   speed: Speed;
 }
@@ -79,7 +79,8 @@ export class Transport {
       Object.assign(this.range, { max: end, value: at, ariaValueText: state.words });
     }
 
-    // A move only shifts the handle and the window, so its cost doesn't grow with the run.
+    // The canvas is redrawn only if the bar's contents, size, or colors change. So the cost of
+    // moving the handle doesn't grow with the run.
     this.surface.fit();
     const size = { width: this.surface.width, height: this.surface.height, end };
     const key = [this.surface.canvas.width, size.height, end, theme.name].join();

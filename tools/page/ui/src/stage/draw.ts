@@ -1,4 +1,5 @@
-// Draws the stage: servers, links, messages, and faults. The logs and stores lie below it.
+// Draws the stage, which is the picture of the cluster: servers, links, messages, and faults. The
+// logs and stores lie below it.
 import { drawLinks } from './draw_links.js';
 import type { Pen } from '../drawing/pen.js';
 import type { Theme } from '../drawing/theme.js';
@@ -79,7 +80,7 @@ function drawMessages(
   }
 }
 
-// Returns the words for a server: its part in a conflict, or its role, and its faults.
+// Returns the labels for a server: its part in a violation, or else its role, and its faults.
 function labelsOf(theme: Theme, server: ServerFacts, { conflict }: StageOptions): Label[] {
   const remark = conflict?.remarks.get(server.node);
   const stop = !server.isUp ? 'crashed' : server.isPaused ? 'paused' : '';
@@ -99,8 +100,9 @@ function statusOf(theme: Theme, server: ServerFacts, time: number): Label[] {
   ].map((text) => ({ text, color: theme.quiet }));
 }
 
-// Returns a follower's vote while it knows no leader. A panel is for debugging, so it also tells
-// whom a server follows, and how many entries a crash would lose.
+// Returns a label with a follower's vote while it knows no leader. The style 'panel' is for
+// debugging, so there the labels also tell whom a server follows, and how many entries a crash
+// would lose.
 function notesOf(theme: Theme, server: ServerFacts, { style }: StageLayout): Label[] {
   const { durable, isUp, last, leader, role, vote } = server;
   const isFollower = isUp && role === 'follower';

@@ -4,8 +4,8 @@ import type { Theme } from '../drawing/theme.js';
 import type { Center } from './facts.js';
 import type { StageLayout } from './types.js';
 
-// Draws the count toward a majority. A wide stage gets two lines at the right. The others get one
-// line, without the note.
+// Draws the count toward a majority. The style 'wide' gets two lines at the right. The other styles
+// get one line, without `center.note`.
 export function drawCenter(pen: Pen, theme: Theme, center: Center, layout: StageLayout): void {
   const { boxes, kind, note, split = Infinity, title } = center;
   const isWide = layout.style === 'wide';

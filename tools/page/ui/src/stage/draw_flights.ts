@@ -8,7 +8,7 @@ import type { Place, StageLayout, StageStyle } from './types.js';
 
 interface Size {
   symbol: number;
-  tail: number; // px
+  tail: number; // the length of the tail behind a moving message (px)
 }
 const sizes: Record<StageStyle, Size> = {
   wide: { symbol: 17, tail: 44 }, phone: { symbol: 10, tail: 30 }, embed: { symbol: 10, tail: 30 },
@@ -98,7 +98,7 @@ function drawSymbol(
   pen.poly(points, isReply ? { fill: theme.paper, stroke: color, width: 1.5 } : { fill: color });
 }
 
-// Returns a vector of length 1.
+// Returns the path's direction at a share of its length, as a vector of length 1.
 function directionAt(path: Path, share: number): Place {
   const from = placeOn(path, Math.max(0, share - 0.02));
   const to = placeOn(path, Math.min(1, share + 0.02));

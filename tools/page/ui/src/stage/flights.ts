@@ -1,4 +1,4 @@
-// The messages that are visible on the stage: those in flight, and those that were just lost.
+// Finds the messages to draw: those in flight, and those that were just lost.
 import type { Shape } from '../engine/messages.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
@@ -23,7 +23,7 @@ export interface Flight extends Shape {
   copies: Copy[]; // the entries that it carries, as far as their columns are shown
   path: Path;
   isLost: boolean;
-  sent: number; // simulated microseconds
+  sent: number; // when it is sent, in simulated microseconds
   ends: number; // when it arrives, or is lost
   stop: number; // the share of the path that it travels
 }

@@ -1,4 +1,4 @@
-// Finds what lies under the pointer on the stage.
+// Finds what lies under the pointer in the picture of the cluster.
 import { awayFromRun } from '../drawing/geometry.js';
 import type { Seq } from '../engine/trace.js';
 import type { Moment } from './moment.js';

@@ -10,7 +10,8 @@ export interface Label {
 export const smallestNamed = 8; // the radius of the smallest server with room for its name
 const gap = 10; // px between two labels in a line
 
-// Each label gets its own line if there are enough. Otherwise, they share one, which may be cut.
+// Draws a server's labels, each on its own line if there are enough lines. Otherwise, they share
+// one, which may be cut.
 export function drawLabels(pen: Pen, labels: Label[], place: Place, layout: StageLayout): void {
   const { box, log, pitch, store, style, width } = layout;
   const hasData = log.width + store.width > 0;

@@ -57,7 +57,8 @@ export function layOutStage(
   };
 }
 
-// Divides the width of a row. Without a log, the links and the store get its room.
+// Divides a row's width among the links, the log, and the store. If the log is hidden, the other
+// two get its room.
 function spansOf(
   { hasOwnState, hidesLog }: Run, { hidden = [], style, width }: StageSize, radius: number,
 ): Pick<StageLayout, 'links' | 'log' | 'store'> {

@@ -1,4 +1,4 @@
-// What Watch shows: a run, a time, and the last event that has happened by then.
+// Defines the moment that the page shows: a run, a time, and the last event by then.
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 
@@ -13,7 +13,7 @@ export function momentAt(run: Run, time: number): Moment {
   return { run, time, seq: run.seqAt(time) };
 }
 
-// Returns a function that computes again only for another event, run, or layout.
+// Wraps `compute` in a cache, so that it runs again only for another event, run, or layout.
 export function oncePerEvent<Layout extends object, Value>(
   compute: (moment: Moment, layout: Layout) => Value): typeof compute {
   const known = new WeakMap<Layout, Moment & { value: Value }>();

@@ -3,13 +3,13 @@ import type { Place, StageLayout } from './types.js';
 
 export interface Path {
   points: Place[];
-  distances: number[]; // from the start to each point
+  distances: number[]; // the distance along the path from its start to each point
   length: number;
 }
 
 const parts = 24; // the number of straight lines that make up a curve
 
-// The layout doesn't change between two frames, so neither do its paths.
+// A cache of each layout's paths, because the layout stays the same from frame to frame.
 const known = new WeakMap<StageLayout, Map<number, Path | undefined>>();
 
 // Returns the path between two addresses, or undefined if one of them has no place.

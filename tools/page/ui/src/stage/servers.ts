@@ -1,4 +1,4 @@
-// What the stage shows about each server. It changes only with an event.
+// Collects what the picture shows about each server, which changes only with an event.
 import { type ElectionTimer, electionTimer } from '../engine/election_timer.js';
 import type { Fault } from '../engine/faults.js';
 import type { Run, ServerState } from '../engine/run.js';
@@ -10,10 +10,10 @@ import type { StageLayout } from './types.js';
 export interface ServerFacts extends ServerState {
   timer: ElectionTimer | undefined; // only a follower has one
   isIsolated: boolean;
-  membership: string; // "learner"; empty for a usual voter
-  leaseEnd: number; // 0: it has no lease
+  membership: string; // such as "learner"; empty for a usual voter
+  leaseEnd: number; // when its lease ends; 0: it has none
   successor: number; // the server to which it transfers its leadership; 0: none
-  faults: string[]; // "clock 5% fast"
+  faults: string[]; // the labels of its faults, such as "clock 5% fast"
 }
 
 export const serversAt = oncePerEvent<StageLayout, ServerFacts[]>(({ run, seq }) =>

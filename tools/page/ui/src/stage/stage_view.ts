@@ -1,4 +1,4 @@
-// The canvas of the stage, with its layout for the size of the window.
+// Holds the canvas for the picture of the cluster, with its layout for the size of the window.
 import { h, Surface } from '../drawing/dom.js';
 import { CanvasPen } from '../drawing/pen.js';
 import type { Theme } from '../drawing/theme.js';
@@ -20,7 +20,7 @@ export class StageView {
     this.layout = layOutStage(moment.run, { ...size, width, height }, clients);
   }
 
-  // Draws the stage, and returns the pen, so that the caller can draw on top of it.
+  // Draws the cluster, and returns the pen, so that the caller can draw on top of it.
   draw(theme: Theme, moment: Moment, options: StageOptions): CanvasPen {
     this.surface.fit();
     const pen = new CanvasPen(this.surface.begin());

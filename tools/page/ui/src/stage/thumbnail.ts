@@ -9,7 +9,7 @@ import { firstShown, layOutStage } from './layout.js';
 export interface ThumbnailOptions {
   width: number;
   height: number;
-  conflict?: Conflict; // its first two parties are red and connected
+  conflict?: Conflict; // a violation, whose first two nodes are drawn red and connected
 }
 
 export function drawThumbnail(

@@ -1,24 +1,24 @@
-// The geometry of the stage, and what may be highlighted on it.
+// Defines the geometry of the stage, the picture of the cluster, and what may be highlighted on it.
 import type { Place } from '../drawing/geometry.js';
 import type { Seq } from '../engine/trace.js';
 import type { Center, Conflict } from './facts.js';
 
 export type { Place };
 
-// The places where a stage is shown. 'panel' is the small stage of Investigate.
+// The places where the cluster is drawn. 'panel' is the small picture in the view Investigate.
 export type StageStyle = 'wide' | 'phone' | 'embed' | 'panel' | 'thumbnail';
 
 export interface StageSize {
   width: number;
   height: number;
   style: StageStyle;
-  top?: number; // the room that the sentence needs. By default, it depends on the style.
+  top?: number; // the room above the rows for the caption; the default depends on the style
   hidden?: string[]; // the parts that a lesson leaves out, such as "logs"
 }
 
 export interface Span {
   left: number;
-  width: number; // 0: it isn't shown
+  width: number; // in px; 0: this part of the row isn't shown
 }
 
 // Each server has a row. From left to right, it has the links, the server, its log, and its store.
@@ -28,11 +28,11 @@ export interface StageLayout {
   height: number;
   top: number; // where the rows and their headings begin
   pitch: number; // the distance from one row to the next
-  radius: number; // of a server
+  radius: number; // the radius of a server's circle
   box: number; // the height of an entry and of a store
   links: Span;
   log: Span;
-  columns: number; // the entries of a log that fit
+  columns: number; // the number of log entries that fit in a row
   store: Span;
   servers: Map<number, Place>; // by address, from the top
   clients: Map<number, Place>; // where messages of a client start and end

@@ -6,7 +6,7 @@ import { lessons } from './lessons.js';
 export type Action = 'play' | 'skip' | 'help' | 'reset' | 'back' | 'next';
 
 export interface CardState {
-  index: number; // of the note
+  index: number; // the position of the current note in the lesson
   phase: 'moving' | 'note' | 'task' | 'solved';
   title: string;
   text: string;
@@ -20,7 +20,7 @@ export class Card {
   private readonly buttons = new Map<Action, HTMLElement>();
   private readonly dots: HTMLElement[];
 
-  // `place` is the lesson's position in the tour, or -1 for somebody's own.
+  // `place` is the lesson's position in the built-in tour, or -1 for a lesson that a user wrote.
   constructor(
     lesson: Lesson, place: number, actions: Record<Action, () => void>,
     goTo: (index: number) => void) {

@@ -11,14 +11,14 @@ export interface Field {
 }
 
 export interface Note extends Field {
-  fields: Field[]; // those that follow it, such as `point`
+  fields: Field[]; // the `#> key: value` lines that follow the note, such as `point`
 }
 
 export interface Lesson {
   title: string;
   hidden: string[];
   offers?: string[]; // the only steps that the reader can add; by default, there is no limit
-  notes: Note[]; // the task is the last one
+  notes: Note[]; // the last one is the reader's task, if the lesson has one
   task?: Note;
   start?: Field; // where the run of the task begins
 }
@@ -56,7 +56,7 @@ function fieldsIn(scenario: string): Field[] {
   return fields;
 }
 
-// Throws Mistakes. Those that only a run reveals are left to rehearse().
+// Parses a lesson, or throws Mistakes. rehearse() finds the mistakes that only a run reveals.
 export function readLesson(scenario: string): Lesson {
   const lesson: Lesson = { title: '', hidden: [], notes: [] };
   for (const field of fieldsIn(scenario)) add(lesson, field);

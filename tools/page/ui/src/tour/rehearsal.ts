@@ -18,7 +18,7 @@ export interface Rehearsed extends Lesson {
 
 export interface Exercise {
   time: number; // when the reader takes over (µs)
-  unsolved: string; // the scenario with the steps up to that time
+  unsolved: string; // the scenario with only the steps before the reader takes over
   solved: string; // the scenario with all steps, including the solution
   solvedAt: number; // when the solution reaches the goal (µs)
   goals: Line[];
@@ -101,7 +101,8 @@ class Rehearsal {
   }
 }
 
-// Plants a bug. The story's `expect` steps are about a correct Raft, so they are left out.
+// Adds a planted bug to a lesson's scenario. Leaves out its `expect` steps, because they are about
+// a correct Raft.
 function withBug(story: Script, mutation: Line): Script {
   const lines = story.set('mutation', undefined).lines
     .filter(({ text }) => !/^\s*expect\s/.test(text));

@@ -10,14 +10,14 @@ import { lessons } from './lessons.js';
 import { type Rehearsed, timeOfGoal } from './rehearsal.js';
 
 export interface TourHost {
-  readonly id?: string; // of a lesson of the tour
+  readonly id?: string; // the lesson's ID, if it belongs to the built-in tour
   readonly watch: Watch;
   readonly player: Player;
   // Shows another run. Returns undefined if the reader has gone elsewhere meanwhile.
   load(scenario: string, time: number): Promise<Session | undefined>;
 }
 
-const longestScene = 5000; // ms; a longer way to the next note plays faster
+const longestScene = 5000; // in ms; playback speeds up to reach the next note in this time
 const leap = 500_000; // µs that “Skip ahead” skips
 
 export class Tour implements Guide {

@@ -1,4 +1,4 @@
-// Explains the symbols of the stage.
+// Explains the symbols in the picture of the cluster.
 import { h } from '../drawing/dom.js';
 import type { Run } from '../engine/run.js';
 

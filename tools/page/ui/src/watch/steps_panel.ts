@@ -15,14 +15,16 @@ export interface StepsActions {
 }
 
 export interface StepsState {
-  rows: StepRow[]; // in mode `violation`, how it happened; the same array while nothing changes
+  // The steps, or in the mode `violation` those that led to it. It stays the same array while
+  // nothing changes.
+  rows: StepRow[];
   moment: Moment;
-  end: number; // later rows are hidden
+  end: number; // rows after this time are hidden, except in the mode `violation`
   canUndo: boolean;
   isReadOnly: boolean;
   mode: 'now' | 'past' | 'violation';
   hint: string;
-  hasCause?: boolean; // offers to show how it happened
+  hasCause?: boolean; // true if the panel offers to show how a violation happened
   cause?: number; // the event of the first wrong decision
 }
 

@@ -41,7 +41,7 @@ export function violationCaptions(run: Run, report: Report): Caption[] {
   return captions;
 }
 
-// Returns the steps of the explanation up to the conflict.
+// Returns the steps of the failure's explanation up to the violation.
 export function howItHappened(run: Run, report: Report, conflict: Conflict): StepRow[] {
   return stepsUntil(run, report, conflict.time).map((step) => explanationRow(run, report, step));
 }
@@ -67,8 +67,8 @@ function wordsOf({ summary, title }: Finding): [string, string] {
   return [`${title}.`, summary];
 }
 
-// Returns the finding's servers, and the client that got the answer or wrote the main entry. An
-// answer is a matter between the first server and its client.
+// Returns the finding's servers, and the client that got the answer or wrote the main entry. If the
+// finding is about an answer, that client comes second, after the first server.
 function partiesOf(run: Run, { entries: [entry], event, servers }: Finding): number[] {
   const parties = servers.map(addressOf);
   if (run.kindName(event) === 'result')

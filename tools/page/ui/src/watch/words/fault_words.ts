@@ -3,7 +3,7 @@ import type { Fault } from '../../engine/faults.js';
 import { isServer, nameOf } from '../../engine/names.js';
 import { countWord, durationWords, nodeList } from './phrases.js';
 
-// `servers` is the number of servers in the cluster.
+// Words for a fault. `servers` is the number of servers in the cluster.
 type Phrase = (fault: Fault, servers: number) => string;
 type Phrases = [begins: Phrase, ends?: Phrase];
 

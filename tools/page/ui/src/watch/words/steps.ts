@@ -9,13 +9,14 @@ import { effectsAtOnce, electionsOf } from './cluster.js';
 import { faultEndWords, faultWords, mergedFault } from './fault_words.js';
 import { deedOf, durationWords, nodeList } from './phrases.js';
 
-// These only wait or check, so a viewer needn't see them.
+// The kinds of step that only wait or check, so a viewer needn't see them.
 const noise = new Set(['at', 'wait', 'await', 'expect', 'let', 'watch']);
 
 const repairs = new Set(['heal', 'restart', 'resume', 'release', 'disk_mends', 'clock_mends',
   'apply_mends']);
 
-// Returns the rows in order. Leaves out the liveness phase, which Watch doesn't show.
+// Returns a row for each step, in order. Leaves out the final check that the healed cluster
+// recovers (the liveness phase), because the view Watch doesn't show it.
 export function stepsOf(run: Run, report: Report): StepRow[] {
   const end = endOfSteps(run);
   const idle = new Set(report.findings
@@ -111,7 +112,7 @@ function requestWords(run: Run, requests: Seq[]): string {
     run.printableText(requests[0]);
 }
 
-// Returns the requests of the administrator that have no step of their own.
+// Returns rows for the administrator's requests that a random `chaos` step has made.
 function chaosRequests(run: Run): StepRow[] {
   const { cause } = run.trace.events;
   return [...run.kinds.of('requested')].filter((seq) => run.isStep(cause[seq], 'chaos'))

@@ -97,7 +97,7 @@ public final class Adapter implements Server {
   @Override
   public void snapshotTaken(long index, byte[] state) {
     controller.takeSnapshot();
-    log.maybeClean(); // the client does that once a minute, which few runs would reach
+    log.maybeClean(); // the client does so only once a minute, which few runs would reach
   }
 
   @Override

@@ -51,7 +51,8 @@ final class Addresses {
   }
 
   /**
-   * Returns the listeners of a server. With "moving", a second one has a new port at each start.
+   * Returns a server's listeners. With the option listeners=moving, a second one has a new port at
+   * each start.
    */
   static Endpoints listeners(Start start) {
     if (start.option("listeners").equals("fixed")) {

@@ -68,7 +68,7 @@ final class Channel implements NetworkChannel {
     return latestRequest != null && !latestRequest.completion.isDone();
   }
 
-  /** Handles another server's request. */
+  /** Decodes another server's request, and passes it to Kafka's client. */
   void serve(byte[] data, KafkaRaftClient<?> client, Consumer<Message> reply) {
     ApiMessage request = decode(data, ApiMessageType::newRequest);
     Consumer<ApiMessage> respond = response -> reply.accept(answer(request, response));
@@ -96,7 +96,7 @@ final class Channel implements NetworkChannel {
     client.handle(inbound);
   }
 
-  /** Returns true for an exception that {@link #answer} handles. */
+  /** Returns true if the exception arose while {@link #answer} encoded a response. */
   static boolean isFromEncoding(Throwable thrown) {
     return Stream.of(thrown.getStackTrace())
         .anyMatch(

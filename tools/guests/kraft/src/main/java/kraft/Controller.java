@@ -109,7 +109,7 @@ final class Controller implements RaftClient.Listener<byte[]> {
   private void restore(SnapshotReader<byte[]> reader) {
     try (reader) {
       if (reader.snapshotId().equals(applied)) {
-        return; // Whitewater has restored this snapshot at the start
+        return; // Whitewater has already restored this snapshot when the server started
       }
       applied = reader.snapshotId();
       while (reader.hasNext()) {

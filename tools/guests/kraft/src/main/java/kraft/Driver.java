@@ -43,8 +43,9 @@ final class Driver implements RaftMessageQueue {
       client.poll();
     }
     alarm.cancel(false);
-    // The observer n4 hears nothing for a fetch timeout. Its timer stays expired, so the real
-    // thread spins. It can only act once its request or its backoff has ended.
+    // Sets the time of the next poll. If an observer hears nothing for a fetch timeout, its timer
+    // stays expired, so Kafka's real thread would spin. It can only act once its request or its
+    // backoff has ended.
     if (timeoutMs > 0 || !channel.awaitsLatestResponse()) {
       long millis = timeoutMs > 0 ? timeoutMs : QuorumConfig.DEFAULT_QUORUM_RETRY_BACKOFF_MS;
       alarm = host.after(Duration.ofMillis(millis), this::wakeup);

@@ -25,7 +25,7 @@ final class Inspector {
   private Summary reported;
   private long highWatermark;
 
-  /** The parts of a status that the checks must see before the client's next step. */
+  /** The parts of a status whose changes are reported at once, before Kafka's next step. */
   private record Summary(Role role, int epoch, long highWatermark, VoterSet voters) {}
 
   Inspector(Host host, KafkaRaftClient<?> client, Controller controller)

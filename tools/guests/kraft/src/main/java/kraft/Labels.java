@@ -43,7 +43,7 @@ final class Labels {
       return new Message(Message.Kind.TIMEOUT_NOW, epoch, data).text(() -> name(request));
     }
     if (request instanceof FetchSnapshotRequestData fetch) {
-      // Like a reply to a chunk, it says how many bytes the follower has.
+      // This request counts as a reply to a chunk, because it says how many bytes have arrived.
       var asked = fetch.topics().get(0).partitions().get(0);
       return new Message(Message.Kind.INSTALL_SNAPSHOT_REPLY, asked.currentLeaderEpoch(), data)
           .accepted(true)

@@ -28,7 +28,8 @@ public final class Adapter implements Server {
 
   /** Describes the library, and runs its servers. */
   public static void main(String[] arguments) {
-    // Leases are missing, because the library says that LEADER_LEASE isn't linearizable.
+    // The adapter doesn't declare lease reads, because the library says that LEADER_LEASE isn't
+    // linearizable.
     Raft raft =
         Raft.named("microraft", System.getProperty("whitewater.library.version", "unknown"))
             .supports(Supports.READS, Supports.SNAPSHOTS, Supports.TRANSFER, Supports.SHUTDOWN)
@@ -70,8 +71,8 @@ public final class Adapter implements Server {
   }
 
   /**
-   * Reports a leader's status when it commits a change. If n1 commits its own removal, it steps
-   * down in the same task, and the checks would never see it commit as leader.
+   * Reports a leader's status when it commits a change of members. If n1 commits its own removal,
+   * it steps down in the same task, and the checks would never see it commit as leader.
    */
   private void reportCommittedChange() {
     if (node.state().role() == RaftRole.LEADER) {

@@ -27,19 +27,22 @@ final class BackoffRounds {
     this.host = host;
   }
 
-  /** Adds a round. If another round adds it, the delay counts from when that one was due. */
+  /**
+   * Schedules one run of the retry task. If the previous run calls this, the delay counts from when
+   * that run was due.
+   */
   void schedule(Runnable task, Duration delay) {
     Future<?> tick =
         host.after(delay.multipliedBy(ROUNDS_PER_TICK).minusNanos(lateNanos), this::catchUp);
     waiting.add(new Round(host.nanoTime() - lateNanos + delay.toNanos(), task, tick));
   }
 
-  /** Runs the rounds that are due. */
+  /** Runs the retry tasks that are due, but at most ROUNDS_PER_TICK. */
   void catchUp() {
     for (int left = ROUNDS_PER_TICK - 1; left >= 0 && isDue(); left--) {
       Round round = waiting.remove();
       round.tick().cancel(false);
-      // A paused process doesn't make up for all the rounds that it has missed.
+      // After a pause of the process, the last task in this loop drops the rest of the backlog.
       lateNanos = left == 0 ? 0 : host.nanoTime() - round.dueNanos();
       round.task().run();
     }

@@ -54,7 +54,7 @@ final class Machine implements StateMachine, InternalCommitAware {
 
   @Override
   public void installSnapshot(long index, List<Object> chunks) {
-    if (index != indexAtStart) { // Whitewater restores the snapshot on disk at a start
+    if (index != indexAtStart) { // at a start, Whitewater itself restores the saved snapshot
       host.restore(index, join(chunks));
     }
   }

@@ -7,8 +7,8 @@ import whitewater.Host;
 import whitewater.Raft;
 
 /**
- * Calls that no client of Whitewater makes. These queries may be stale, so we check only that they
- * see the index that they ask for.
+ * Extra calls of MicroRaft's API, which Whitewater's simulated clients don't make. The queries may
+ * be stale, so we check only that they see the index that they ask for.
  */
 record Operations(Host host, RaftNodeImpl node) {
   private static final int MOST_ENTRIES_AHEAD = 3;

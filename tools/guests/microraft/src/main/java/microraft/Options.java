@@ -19,7 +19,7 @@ final class Options {
     raft.option("conflicting-log", "dropped", "kept");
     // The role in which a new voter begins.
     raft.option("joins-as", "learner", "voter");
-    // The others are fields of RaftConfig.
+    // This option and the following ones are fields of RaftConfig.
     raft.option("chunks-from-followers", "on", "off");
     raft.option("max-pending", "5000", "100", "10");
   }

@@ -32,10 +32,10 @@ record Sender(Host host) implements Transport {
 
   @Override
   public boolean isReachable(RaftEndpoint server) {
-    return true; // the library accepts a guess
+    return true; // the library's interface allows a guess about reachability
   }
 
-  /** Leaves out the fields that a trace shows anyway. */
+  /** Returns a message's text, without the fields that a trace shows anyway. */
   private static String describe(RaftMessage message) {
     return message.toString().replaceAll("groupId=.*?term=[0-9]+, |, logEntries=.*]", "");
   }

@@ -13,13 +13,16 @@ import whitewater.Start;
 
 /**
  * A change of one member. The adapter plans these itself, because the library limits the number of
- * learners, and Whitewater's plans don't.
+ * learners, and the steps that Whitewater would plan ignore that limit.
  *
  * @param server the member
  * @param mode what becomes of it
  */
 record Step(RaftEndpoint server, MembershipChangeMode mode) {
-  /** Returns the next step. Servers join first, and the leader is removed last. */
+  /**
+   * Returns the next change toward the wanted members. Servers join first, and the leader is
+   * removed last.
+   */
   static Optional<Step> towards(List<Member> wanted, RaftNode leader, Start start) {
     RaftGroupMembers current = leader.getEffectiveMembers();
     int learners = current.getMembers().size() - current.getVotingMembers().size();

@@ -32,7 +32,7 @@ final class Store implements RaftStore {
   private long snapshotIndex;
   private boolean isSnapshotDeleted;
 
-  // The transaction replaces the log from tailIndex on by the tail, unless that index is 0.
+  // The open transaction replaces the log from tailIndex on by these entries, unless that is 0.
   private final List<Entry> tail = new ArrayList<>();
   private long tailIndex;
   private Save transaction;

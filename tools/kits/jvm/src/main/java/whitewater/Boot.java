@@ -36,9 +36,9 @@ record Boot(Start start, long seed, SimulatedClock clock, DiskState disk, long a
     var options = new LinkedHashMap<>(settings.options);
     options.replaceAll((name, choices) -> values.next());
     boolean isRecorded = frame.number() != 0;
-    frame.skipNumbers(3); // the rates of interruptions, which are for threads
+    frame.skipNumbers(3); // the settings for interrupting threads, which this kit lacks
     final long applyDelay = frame.number();
-    frame.skipNumbers(4); // the fields for files, which are empty
+    frame.skipNumbers(4); // the fields for a guest with its own files, which are empty here
     long snapshotEvery = frame.number();
     var start =
         new Start(

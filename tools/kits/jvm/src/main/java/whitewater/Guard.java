@@ -72,7 +72,10 @@ final class Guard {
     return value;
   }
 
-  /** Makes this the running server. Returns the result of the work, unless the server fails. */
+  /**
+   * Runs the work with this as the running server. Returns its result, or empty if the server
+   * fails.
+   */
   <T> Optional<T> run(Callable<T> work) {
     running = this;
     try {
@@ -107,8 +110,8 @@ final class Guard {
   }
 
   /**
-   * Writes a log line or a warning. Unlike {@link #act}, this leaves swallowed exceptions for
-   * later, so a line that explains one gets into the trace before the server ends.
+   * Writes a log line or a warning. Unlike {@link #act}, it doesn't first report an exception that
+   * the library has caught, so a line that explains one gets into the trace before the server ends.
    */
   void note(Frame remark) {
     if (!hasEnded) {
@@ -150,7 +153,8 @@ final class Guard {
     if (hasEnded()) {
       return;
     }
-    thrown.printStackTrace(new PrintWriter(System.err, true)); // System.err would record it again
+    // Printing directly to System.err would record the exception again.
+    thrown.printStackTrace(new PrintWriter(System.err, true));
     Throwable cause = thrown;
     for (int depth = 0; cause.getCause() != null && depth < MOST_CAUSES; depth++) {
       cause = cause.getCause();

@@ -101,7 +101,7 @@ public final class Host {
     network.call(to, message, timeout, onReply);
   }
 
-  /** Applies a committed command: each one once and in order, and again after a restart. */
+  /** Applies a committed command. Call it once for each, in order, and again after a restart. */
   public void apply(long index, byte[] command) {
     guard.act(new Frame('A').put(Guard.nonNegative(index, "an index")).put(command));
   }
@@ -111,7 +111,10 @@ public final class Host {
     return time.duration(applyDelayMicros);
   }
 
-  /** Promises that a proposal, read, or request never takes effect, and names a leader or 0. */
+  /**
+   * Promises that a proposal, read, or request never takes effect. {@code leader} is the server
+   * that the client should try next, or 0.
+   */
   public void refuse(long id, int leader) {
     guard.act(new Frame('X').put(id).put(Guard.nonNegative(leader, "the leader")));
   }
@@ -126,7 +129,10 @@ public final class Host {
     guard.act(new Frame('T').put(index));
   }
 
-  /** Returns the state for a snapshot. Exactly the commands up to this index must be applied. */
+  /**
+   * Returns the state for a snapshot. Call it only when exactly the commands up to this index have
+   * been applied.
+   */
   public byte[] state(long index) {
     return guard.ask(new Frame('Q').put(index)).bytes();
   }
@@ -148,8 +154,9 @@ public final class Host {
   }
 
   /**
-   * Reports what a watch has seen. It must see each position once and in order, beginning at {@code
-   * from}, or anywhere if that is 0. Null data says that the watch is complete up to this position.
+   * Reports what a watch, a subscriber to the sequence, has seen. It must see each position once
+   * and in order, beginning at {@code from}, or anywhere if that is 0. Null data says that the
+   * watch is complete up to this position.
    */
   public void observe(String sequence, long position, byte[] data, long subscriber, long from) {
     Frame frame = new Frame('V').put(sequence).put(position).put(data == null ? new byte[0] : data);
@@ -181,7 +188,9 @@ public final class Host {
     guard.crashed(thrown);
   }
 
-  /** Says that this server has seen all first members join, for {@link Supports#FORMS_CLUSTER}. */
+  /**
+   * Says that this server has seen all initial members join, for {@link Supports#FORMS_CLUSTER}.
+   */
   public void formed() {
     guard.act(new Frame('I'));
   }

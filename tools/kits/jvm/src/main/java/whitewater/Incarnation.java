@@ -30,7 +30,7 @@ final class Incarnation {
     OPERATION
   }
 
-  /** The adapter's constructor. */
+  /** Creates the adapter's server, usually by calling its constructor. */
   interface ServerFactory {
     Server create(Host host) throws Exception;
   }

@@ -16,7 +16,10 @@ import java.util.Set;
  * The shell command that starts a class of a test in another JVM, also after the test has ended.
  */
 record JavaCommand(Class<?> main) {
-  /** Returns the command. Reports show it, so the long class path goes to a file in the folder. */
+  /**
+   * Returns the shell command. Reports show it, so the long class path goes to a file in the
+   * folder.
+   */
   String saveIn(Path folder, List<String> flags) throws IOException {
     List<String> words = new ArrayList<>(flags);
     words.addAll(List.of("-cp", String.join(File.pathSeparator, classPath())));

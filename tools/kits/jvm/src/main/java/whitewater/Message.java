@@ -111,7 +111,10 @@ public final class Message {
     return this;
   }
 
-  /** Says that the transport repeats a message that this start has passed to {@link Host#send}. */
+  /**
+   * Marks the message as a repeat of one that the server has passed to {@link Host#send} since it
+   * last started.
+   */
   public Message retransmission() {
     isRetransmission = 1;
     return this;

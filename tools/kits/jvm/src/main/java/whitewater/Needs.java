@@ -12,7 +12,10 @@ public enum Needs {
   NO_DEMOTION,
   /** No configuration has only one voter. */
   TWO_VOTERS,
-  /** The saves of an event take effect before its other actions. This hides bugs. */
+  /**
+   * The saves of an event take effect before its other actions. This hides bugs such as a vote that
+   * is sent before it is saved.
+   */
   SAVES_FIRST,
   /** A leader that is no longer a voter is asked to transfer its leadership. */
   RETIREMENT,

@@ -2,12 +2,12 @@ package whitewater;
 
 /** A limit of a scenario that a Raft follows. The output names those that it ignores. */
 public enum Obeys {
-  /** The library follows {@link Start#batch}. */
+  /** The library limits the entries in one message to {@link Start#batch}. */
   BATCH,
-  /** The library follows {@link Start#inflight}. */
+  /** The library limits its unanswered appends per follower to {@link Start#inflight}. */
   INFLIGHT,
-  /** The library follows {@link Start#chunk}. */
+  /** The library limits the snapshot bytes in one message to {@link Start#chunk}. */
   CHUNK,
-  /** The library follows {@link Start#keep}. */
+  /** The library keeps {@link Start#keep} entries although a snapshot covers them. */
   KEEP
 }

@@ -178,7 +178,7 @@ public final class Raft {
     settings.options.forEach((option, values) -> frame.put(option).put(values));
     frame.put(quorums.size());
     quorums.forEach(sizes -> Arrays.stream(sizes).forEach(frame::put));
-    // The empty string says that no option chooses files.
+    // The empty string is for an option that lets a guest use its own files. This kit has none.
     return frame.put("").put(requests).put(operations).put(minHeartbeatsPerElection);
   }
 

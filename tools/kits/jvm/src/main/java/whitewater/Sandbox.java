@@ -11,9 +11,9 @@ import whitewater.internal.Stack;
 
 /** The simulated clock, random numbers, and log that a server's calls of the JDK are led to. */
 final class Sandbox implements Hooks.Simulation {
-  // A static initializer runs once per JVM: during seed 1 in a search, but during seed 7 in a
-  // replay of seed 7. If it drew from the server's generator, the two would differ. So each class
-  // has its own generator.
+  // The random generators of static initializers, by class. An initializer runs once per JVM:
+  // during seed 1 in a search, but during seed 7 in a replay of seed 7. If it drew from the
+  // server's generator, the two would differ. So each class has its own generator.
   private static final Map<String, SplittableRandom> INITIALIZERS = new HashMap<>();
 
   private final Host host;

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>If the working directory or one above it has a {@code whitewater.toml}, the search is {@code
  * whitewater test} with this adapter. So it has the file's scenarios, seeds, and known failures.
- * Otherwise, the swarm draws 100 scenarios.
+ * Otherwise, the swarm draws one scenario per seed, by default for the seeds 1 to 100. The methods
+ * of this class override these choices.
  *
  * <p>The program is {@code whitewater} on the {@code PATH}, unless the variable {@code WHITEWATER}
  * names another. The adapter runs in JVMs of its own, with the test's class path.

@@ -49,7 +49,10 @@ public interface Server {
     throw missing("changeMembers");
   }
 
-  /** Proposes a step that Whitewater has planned. It has one change, unless it is joint. */
+  /**
+   * Proposes a change of members that Whitewater has planned. The list has one element, unless the
+   * change is joint.
+   */
   default void changeStep(List<Change> changes, boolean isJoint) throws Exception {
     throw missing("changeStep");
   }
@@ -60,7 +63,8 @@ public interface Server {
   }
 
   /**
-   * Takes the state at an applied index, to save it. With {@link Supports#OWN_STATE}, it is empty.
+   * Receives the state at an applied index, to save it as a snapshot. With {@link
+   * Supports#OWN_STATE}, the state is empty.
    */
   default void snapshotTaken(long index, byte[] state) throws Exception {
     throw missing("snapshotTaken");

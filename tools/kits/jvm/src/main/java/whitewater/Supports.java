@@ -1,6 +1,8 @@
 package whitewater;
 
-/** A feature of a Raft, or a trait of its design. The header whitewater.h has the rules. */
+/**
+ * A feature of a Raft, or a trait of its design. The header whitewater.h explains each in detail.
+ */
 public enum Supports {
   /**
    * The library implements {@link Server#read}. Otherwise, reads go through the log as commands.
@@ -40,7 +42,7 @@ public enum Supports {
   PLANNED_CHANGES(17),
   /** A restarted leader may go on leading its term. */
   RESUMES_TERM(18),
-  /** A term is a pair. Pass 64 times its round, plus its candidate. */
+  /** A term is a pair of a round and a candidate. Pass it as 64 * round + candidate. */
   PAIRED_TERMS(19),
   /** Some voters never win an election while others are running. */
   PRIORITIES(20),

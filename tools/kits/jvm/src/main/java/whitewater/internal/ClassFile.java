@@ -88,7 +88,9 @@ final class ClassFile {
     }
   }
 
-  /** Returns the changed class, or null if it uses none of these members. */
+  /**
+   * Returns the class with its uses of these methods and fields redirected, or null if it has none.
+   */
   byte[] redirect(Map<String, Target> targets) throws IOException {
     copyUpTo(file.position());
     for (int index = 1; index < constants.length; index++) {

@@ -11,7 +11,7 @@ public final class Coverage {
 
   private Coverage() {}
 
-  /** Replaces this process's file in the folder. */
+  /** Writes this process's coverage counters to its file in the folder, replacing older ones. */
   public static void save(Path folder) throws IOException {
     try {
       Object agent = Class.forName("org.jacoco.agent.rt.RT").getMethod("getAgent").invoke(null);

@@ -85,7 +85,7 @@ public final class Hooks {
     return Instant.ofEpochSecond(0, nanoTime());
   }
 
-  /** Replaces a number that differs from one JVM to the next. */
+  /** Returns 0 in place of a number of the JDK that differs from one JVM to the next. */
   public static long zero() {
     return 0;
   }
@@ -95,7 +95,7 @@ public final class Hooks {
     return false;
   }
 
-  /** Marks a Random that was given no seed. */
+  /** Returns the special seed that marks a Random which was created without one. */
   public static long noSeed() {
     return NO_SEED;
   }

@@ -73,7 +73,7 @@ public final class Logging implements InvocationHandler {
   @Override
   public Object invoke(Object logger, Method method, Object[] arguments) throws Throwable {
     return switch (method.getName()) {
-      // The answers are the same in a run that nobody records, or a replay would run other code.
+      // The levels don't depend on whether the run is traced, or a replay would run other code.
       case "isTraceEnabled" -> LOWEST_LEVEL <= 0;
       case "isDebugEnabled" -> LOWEST_LEVEL <= 1;
       case "isInfoEnabled" -> LOWEST_LEVEL <= 2;
@@ -98,7 +98,7 @@ public final class Logging implements InvocationHandler {
     if (level == ERROR ? !Hooks.isSimulating() : !isShown(level)) {
       return;
     }
-    int pattern = method.getParameterTypes()[0] == String.class ? 0 : 1; // after a Marker
+    int pattern = method.getParameterTypes()[0] == String.class ? 0 : 1; // a Marker may come first
     Object[] values =
         method.isVarArgs() && arguments[pattern + 1] instanceof Object[] given
             ? given
@@ -160,7 +160,7 @@ public final class Logging implements InvocationHandler {
     }
   }
 
-  /** Gives each line to the server that ends it. Outside a server, it is standard error. */
+  /** An output stream that logs each line for the running server, or else to standard error. */
   private static final class Lines extends OutputStream {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 

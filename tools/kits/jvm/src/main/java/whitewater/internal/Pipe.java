@@ -24,7 +24,7 @@ public final class Pipe {
   public void write(Frame frame) {
     unsent = frame.appendTo(unsent);
     if (unsent.position() >= BUFFER_SIZE) {
-      flush(); // so Whitewater can stop a server that acts in an endless loop
+      flush(); // lets Whitewater stop a server that acts in an endless loop
     }
   }
 

@@ -29,12 +29,12 @@ public final class SimulatedClock implements InstantSource {
     this.reading = reading;
   }
 
-  /** Returns the present time for Whitewater. */
+  /** Returns the present time in Whitewater's unit, the microseconds of the scenario. */
   public long reading() {
     return reading;
   }
 
-  /** Returns the present time for the library. */
+  /** Returns the present time as the library sees it, in nanoseconds since 1970. */
   public long nanos() {
     return origin + reading * nanosPerMicrosecond;
   }
@@ -49,7 +49,10 @@ public final class SimulatedClock implements InstantSource {
     return Duration.ofNanos(micros * nanosPerMicrosecond);
   }
 
-  /** Returns the first reading at which the library's time has come. It is never 0. */
+  /**
+   * Returns Whitewater's first time, in microseconds, at which the library's clock has reached this
+   * instant. Never returns 0.
+   */
   public long readingAt(Instant instant) {
     Duration since1970 = Duration.ofSeconds(instant.getEpochSecond(), instant.getNano());
     return readingAt(TimeUnit.NANOSECONDS.convert(since1970));

@@ -14,7 +14,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Behaves like the JDK's scheduled executor with one thread, but puts its tasks among timers. */
+/** Behaves like the JDK's scheduled executor with one thread, but runs on simulated timers. */
 public final class SimulatedExecutor extends AbstractExecutorService
     implements ScheduledExecutorService {
   private final Timers timers;
