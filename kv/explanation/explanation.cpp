@@ -95,6 +95,18 @@ bool is_only_harm(const Claim& claim) {
     return check && raft::is_property(*check) && check != raft::Check::leader_append_only;
 }
 
+// The learner n4 serves a read at the index that its leader gave it. If that index is too low, we
+// can't tell which of the two has erred.
+bool is_read_of_follower(const Claim& claim, const Step& step) {
+    const auto* violation = std::get_if<ViolationClaim>(&claim);
+    if (violation == nullptr || violation->check != name_of(raft::Check::read_covers_writes))
+        return false;
+    return std::any_of(step.claims.begin(), step.claims.end(), [](const Claim& each) {
+        const auto* state = std::get_if<KnowledgeClaim>(&each);
+        return state != nullptr && state->role != raft::Role::leader;
+    });
+}
+
 // Violations before the event `grave` are only advice.
 void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace& trace,
                 Explanation& explanation) {
@@ -109,9 +121,10 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace
         return has(step, is_wrong) || has(step, is_lease);
     });
     if (cause != steps.end()) explanation.gist = gist_of(*cause, trace);
-    explanation.is_decision = cause != steps.end() && has(*cause, [&](const Claim& claim) {
-                                  return is_wrong(claim) && !is_only_harm(claim);
-                              });
+    explanation.is_decision =
+        cause != steps.end() && has(*cause, [&](const Claim& claim) {
+            return is_wrong(claim) && !is_only_harm(claim) && !is_read_of_follower(claim, *cause);
+        });
     if (explanation.is_decision) explanation.decision = decision_in(*cause);
     if (cause == steps.end())
         cause = std::find_if(steps.begin(), steps.end(),

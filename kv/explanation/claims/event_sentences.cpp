@@ -207,8 +207,8 @@ std::string sentence(const EventClaim& claim) {
         return restart_sentence(NodeSet::of(record.node), record);
     if (has_kind(record, TraceKind::leased)) return lease_sentence(record);
     if (step_kind(record) == StepKind::closing)
-        return "After the last step, Whitewater healed the network, the disks, and the clocks, and "
-               "let each client write and read.";
+        return "After the last step, Whitewater returned the network to its setup, healed the "
+               "disks and the clocks, and let each client write and read.";
     if (has_kind(record, TraceKind::step))
         return fmt::format("Scenario step: {}.", shortened(claim.text));
     return filled_in(form_of(claim), claim);

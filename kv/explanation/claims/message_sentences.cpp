@@ -132,7 +132,7 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
     return "no answer came from " + who;
 }
 
-// Returns "asked for votes 12 times: n2 refused; n3 was down".
+// Returns "asked for votes 12 times, and in the end n2 refused; n3 was down".
 std::string requests_phrase(const WaitClaim::Requests& requests) {
     std::uint64_t count = 0;
     std::string fates;
@@ -152,8 +152,12 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
                                           "sent entries or heartbeats", "", "sent a snapshot", "",
                                           "", "sent its request", "", "", "asked for a read index"},
                                static_cast<std::uint64_t>(requests.kind));
-    return fmt::format("{} {}: {}", verb, count == 1 ? "once" : fmt::format("{} times", count),
-                       fates);
+    if (count == 1) return fmt::format("{} once: {}", verb, fates);
+    const bool is_uneven = requests.kind != MessageKind::request &&
+                           std::any_of(requests.answers.begin(), requests.answers.end(),
+                                       [count](const auto& each) { return each.sent != count; });
+    return fmt::format("{} {}{} times{}, and in the end {}", verb, is_uneven ? "up to " : "", count,
+                       is_uneven ? " per server" : "", fates);
 }
 
 }  // namespace

@@ -67,6 +67,10 @@ std::string field_of(const KnowledgeClaim& state, std::string_view field) {
     CHECK(field == "role");
     if (state.role == raft::Role::leader)
         return fmt::format("the leader of term {}", state.term.value);
+    // n1 votes for itself in term 2, and waits for that save. A trace of another Raft shows it as a
+    // candidate only afterwards, so "follower" could be false.
+    if (state.role == raft::Role::follower && state.vote == state.node)
+        return fmt::format("a server that had voted for itself in term {}", state.term.value);
     return fmt::format("a {} in term {}", spaced(raft::name_of(state.role)), state.term.value);
 }
 

@@ -90,7 +90,11 @@ class LogTable {
         const kv::ServerView& view = views_[id];
         if (!view.is_up) return "down";
         std::string state = term_words(view.term);
-        if (!unreported_.contains(raft::Evidence::roles))
+        // n1 votes for itself, and waits for that save. A trace of another Raft shows it as a
+        // candidate only afterwards, so "follower" could be false.
+        const bool may_stand =
+            view.role == raft::Role::follower && view.vote == id && view.leader == nobody;
+        if (!unreported_.contains(raft::Evidence::roles) && !may_stand)
             state = fmt::format("{}, {}", name_of(view.role), state);
         std::replace(state.begin(), state.end(), '_', '-');
         if (const auto snapshot = snapshots_.find(id); snapshot != snapshots_.end())

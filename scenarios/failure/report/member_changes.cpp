@@ -28,7 +28,9 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
     using enum kv::TraceKind;
     std::vector<MemberChange> changes;
     bool was_asked = false;
-    for (const sim::Record& event : std::span(trace.records).first(last)) {
+    for (const sim::Record& event : trace.records) {
+        // One call may commit a change, break a rule, and only then report the new members.
+        if (last == 0 || event.time > trace.records[last - 1].time) break;
         was_asked = was_asked || has_kind(event, requested);
         const auto change = std::find_if(changes.begin(), changes.end(), [&](const auto& each) {
             return each.appended->a == event.a && each.appended->term == event.term;
@@ -37,10 +39,11 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
             if (has_kind(event, appended) &&
                 raft::EntryKind{event.label} == raft::EntryKind::configuration)
                 changes.push_back({&event, was_asked});
-        } else if (has_kind(event, configured)) {
+        } else if (has_kind(event, configured) && change->used.empty()) {
+            // Only the first use counts. After a restart, a server with a bug may take other
+            // members for the same entry.
             change->members = trace.text_of(event.seq);
-            if (change->used.empty())
-                change->used = name_of(event.node) + " at " + full_time(event.time);
+            change->used = name_of(event.node) + " at " + full_time(event.time);
         } else if (has_kind(event, members)) {
             change->members = trace.text_of(event.seq);
             change->committed = full_time(event.time);

@@ -91,7 +91,7 @@ class LivenessPhase {
 };
 
 // Returns "all faults were healed at 2s". `liveness core`, a lost disk, or a removal may leave a
-// server down, and then it says so.
+// server down, and `network loss` goes on. In these cases, it says so.
 std::string healing_words(Time healed, const kv::Cluster& cluster);
 
 // Returns facts that may explain why the cluster makes no progress, such as lost disks.

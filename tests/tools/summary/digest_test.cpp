@@ -40,7 +40,7 @@ TEST(Digest, ListsTheWorstNewFailureFirstAndOthersInOneLine) {
 
 NEW    lost write (durability.at_election), in 1 run
        n1 lacks a write.
-       It needs: a crash, a snapshot
+       Seen with: a crash, a snapshot
        It also fails: a.b
 
 NEW    no leader (recovery.no_leader), in 9 runs

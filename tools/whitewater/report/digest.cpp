@@ -128,7 +128,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
     };
     if (!failure.finding.hint.empty() && !failure.was_printed)
         facts.push_back("Hint: " + failure.finding.hint);
-    add("It needs: ", failure.needs, Length::complete);
+    add("Seen with: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? short_harm_note(failure.harm) : failure.harm);
     // Never cut, because any of these may be as grave as a lost write.

@@ -114,8 +114,8 @@ class FollowerExchange {
                      "{2.log}. A correct leader keeps sending to every member (§3.5).",
                      {run_.never(appends(), last), run_.state(leader_, run_.end()),
                       run_.state(follower_, run_.end())})
-                .in_short("The leader {0.node} sent {0.peer} nothing for {0.span}, although "
-                          "{0.peer} was behind."));
+                .in_short("The leader {0.node} sent {0.peer} neither entries nor a heartbeat for "
+                          "{0.span}, although {0.peer} was behind."));
     }
 
     // Blames a leader that never sends the entry `needed`, although the follower keeps answering.
@@ -148,8 +148,8 @@ class FollowerExchange {
         stall_.blame(
             said.add(" A correct leader goes on after what a follower has acknowledged, and "
                      "retries until it has every entry (§3.5).")
-                .in_short("The leader {0.node} stopped sending {0.peer} the first entry that "
-                          "{0.peer} had not acknowledged, although {0.peer} kept answering."));
+                .in_short("From here on, the leader {0.node} never sent {0.peer} the first entry "
+                          "for which it had no acknowledgment, although {0.peer} kept answering."));
     }
 
     void find_missing_acknowledgment(std::uint64_t needed) {

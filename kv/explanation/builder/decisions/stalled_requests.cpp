@@ -70,7 +70,7 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     } else if (access == Access::write) {
         said.add(
             " It never appended the write to its log in the next {0.span}. A correct leader "
-            "appends a client's write, and replicates it (§3.5).",
+            "refuses writes only for a while, as during a transfer of leadership (§3.10).",
             {run.never(proposes, arrival)});
     } else {
         said.add(
