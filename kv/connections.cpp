@@ -12,7 +12,8 @@ Connections::Arrival Connections::arrive(const Command& command, std::uint64_t i
     if (number < latest.number) return {};
     if (number == latest.number) {
         if (latest.id == raft::ProposalId{}) return {};
-        return {.again = incarnation == latest.incarnation ? latest.answered : unanswered};
+        return {.duplicate_reply =
+                    incarnation == latest.incarnation ? latest.answered : unanswered};
     }
     std::erase_if(open_, [&](const auto& each) {
         return each.second.client == command.client && each.second.reply.op != command.op;

@@ -25,8 +25,8 @@ class Connections {
     // The decision about a request that has reached a server. If neither field is set, it is
     // dropped.
     struct Arrival {
-        raft::ProposalId id{};        // the server gets the request under this ID
-        std::optional<Call> again{};  // set for a duplicate: the reply to send again
+        raft::ProposalId id{};                  // the server gets the request under this ID
+        std::optional<Call> duplicate_reply{};  // set for a duplicate: the reply to send again
     };
 
     // Decides whether the server gets the request. `incarnation` counts the server's starts: if it

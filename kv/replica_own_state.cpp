@@ -6,8 +6,10 @@
 namespace whitewater::kv {
 
 void Replica::pass_to_own_state(const Command& command) {
-    const auto [id, again] = settings_.connections->arrive(command, machine_.incarnation());
-    if (again) answer(again->client, again->reply, again->kind);
+    const auto [id, duplicate_reply] =
+        settings_.connections->arrive(command, machine_.incarnation());
+    if (duplicate_reply)
+        answer(duplicate_reply->client, duplicate_reply->reply, duplicate_reply->kind);
     if (id == raft::ProposalId{}) return;
     constexpr std::uint32_t kinds[] = {WW_GET, WW_PUT, WW_DELETE, WW_APPEND, WW_CAS};
     const auto field = [](std::string_view text) { return ww_bytes{text.data(), text.size()}; };

@@ -68,7 +68,7 @@ std::string decision_in(const Step& step) {
             // Advice says why it was harmless at that moment. Harm may have followed since.
             text += violation->sentence.substr(0, violation->sentence.find(" That is harmless"));
             text += text.ends_with('.') ? " " : ". ";
-            rule = fmt::format("In a correct Raft, {}. ", demand_of(*check));
+            rule = fmt::format("In a correct Raft, {}. ", requirement_of(*check));
         } else if (message != nullptr) {
             const sim::Record& sent = message->sent;
             input = fmt::format("{} had received {} from {}. {}", name_of(sent.peer),
@@ -120,7 +120,7 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace
     auto cause = std::find_if(steps.begin(), steps.end(), [&](const Step& step) {
         return has(step, is_wrong) || has(step, is_lease);
     });
-    if (cause != steps.end()) explanation.gist = gist_of(*cause, trace);
+    if (cause != steps.end()) explanation.gist = summary_of_step(*cause, trace);
     explanation.is_decision =
         cause != steps.end() && has(*cause, [&](const Claim& claim) {
             return is_wrong(claim) && !is_only_harm(claim) && !is_read_of_follower(claim, *cause);
@@ -180,23 +180,23 @@ Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trac
     explanation.decision = in_terms_of(traits, std::move(explanation.decision));
     explanation.gist = in_terms_of(traits, std::move(explanation.gist));
     if (!trace.findings.empty() && trace.findings.front().verdict == "liveness")
-        explanation.complaint = log.repeated_complaint();
+        explanation.complaint = log.most_frequent_warning();
     explanation.evidence = evidence_for(explanation, trace);
     return explanation;
 }
 
 // Returns a wrong decision that precedes the violation that `told` has, if any. A wrong message
 // explains a later decision only if that is made by one of its two servers.
-decisions::Decision unreported_decision(const decisions::TraceQueries& run,
-                                        const Explanation& told) {
+decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
+                                             const Explanation& told) {
     const sim::TraceFinding* finding = run.index().finding();
     if (finding == nullptr) return {};
     const bool is_stall = finding->name == "recovery";
-    decisions::Decision last;
-    if (told.gist.empty()) last = is_stall ? omission(run) : decision_behind_stop(run);
+    decisions::WrongDecision last;
+    if (told.gist.empty()) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
     if (!last && told.gist.empty()) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
     const sim::Record& later = run[last ? last->seq : told.cause];
-    decisions::Decision wrong = wrong_message(run, later.seq + 1);
+    decisions::WrongDecision wrong = wrong_message(run, later.seq + 1);
     if (wrong && (run[wrong->seq].node == later.node || run[wrong->seq].peer == later.node))
         return wrong;
     return last;
@@ -240,7 +240,7 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.is_decision = decision.form.find(" correct ") != std::string::npos;
     const std::string words = words_of(decision);
     explanation.decision = explanation.is_decision ? words : "";
-    explanation.gist = words_of(Statement{decision.seq, decision.gist, decision.grounds});
+    explanation.gist = words_of(Statement{decision.seq, decision.gist, decision.cited_facts});
     insert_in_order({words, events_in(decision)}, explanation.sentences);
 }
 
@@ -292,13 +292,14 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
     if (index.finding() != nullptr && index.finding()->name == "storage")
         return with_files(around_failed_store(index, trace), trace);
     std::vector<Step> steps = ExplanationBuilder(index, detected).build();
-    const raft::Violation* grave = first_grave(detected.findings);
+    const raft::Violation* grave = first_serious_violation(detected.findings);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
     const decisions::TraceQueries run(trace, index, detected.findings);
     if (explanation.is_decision && !names_a_message(steps, explanation.cause))
-        if (const Statement input = run.occasion_of(explanation.cause); is_confirmed(input, trace))
+        if (const Statement input = run.trigger_sentence(explanation.cause);
+            is_confirmed(input, trace))
             explanation.decision.insert(0, words_of(input));
-    const decisions::Decision decision = unreported_decision(run, explanation);
+    const decisions::WrongDecision decision = unreported_decision(run, explanation);
     if (decision && !is_confirmed(*decision, trace)) {
         explanation.refuted.push_back("the trace does not confirm this: " + words_of(*decision));
     } else if (decision) {

@@ -12,7 +12,7 @@ namespace whitewater::kv {
 
 namespace {
 
-constexpr std::size_t most_evidence = 6;
+constexpr std::size_t max_cited_events = 6;
 
 template <class Kind>
 const Kind* wrong_claim_in(const Step& step) {
@@ -22,7 +22,7 @@ const Kind* wrong_claim_in(const Step& step) {
     return nullptr;
 }
 
-std::string gist_of_read(const Step& step, const sim::Trace& trace) {
+std::string summary_of_read(const Step& step, const sim::Trace& trace) {
     if (const auto* c = wrong_claim_in<UnconfirmedLeaderClaim>(step))
         return fmt::format(
             "{} answered a read although no majority had confirmed that it still led: it had heard "
@@ -42,7 +42,7 @@ std::string gist_of_read(const Step& step, const sim::Trace& trace) {
     return {};
 }
 
-std::string gist_of_storing(const Step& step) {
+std::string summary_of_storing(const Step& step) {
     if (const auto* c = wrong_claim_in<UnsyncedAckClaim>(step)) return words_of(Claim{*c});
     if (const auto* c = wrong_claim_in<ForgottenStateClaim>(step))
         return fmt::format("{} restarted without {}term {}, although its disk had held that.",
@@ -58,7 +58,7 @@ std::string gist_of_storing(const Step& step) {
     return {};
 }
 
-std::string gist_of_agreement(const Step& step) {
+std::string summary_of_agreement(const Step& step) {
     if (const auto* c = wrong_claim_in<OldTermCommitClaim>(step))
         return fmt::format(
             "{}, the leader of term {}, committed {}, although {} could still win an election and "
@@ -77,7 +77,7 @@ std::string gist_of_agreement(const Step& step) {
 
 // Returns the violation's first sentence, which usually says why the action is wrong. A short one,
 // such as "n1 saved term 2 after term 3", doesn't, so it gets the broken rule appended.
-std::string gist_of_violation(const ViolationClaim& violation) {
+std::string summary_of_violation(const ViolationClaim& violation) {
     constexpr std::ptrdiff_t min_words = 10;
     std::string action = first_sentence_of(violation.sentence);
     const std::optional<raft::Check> check = raft::check_named(violation.check);
@@ -85,7 +85,7 @@ std::string gist_of_violation(const ViolationClaim& violation) {
         std::count(action.begin(), action.end(), ' ') >= min_words)
         return action;
     action.pop_back();
-    return fmt::format("{}, but in a correct Raft, {}.", action, demand_of(*check));
+    return fmt::format("{}, but in a correct Raft, {}.", action, requirement_of(*check));
 }
 
 // Returns true if the event deserves a row in the report's table of evidence. Violations and steps
@@ -116,7 +116,7 @@ sim::Seq last_restore(NodeId server, sim::Seq seq, const sim::Trace& trace) {
 
 // Drops the words before a colon in the check's description, because they describe the check and
 // not Raft's rule.
-std::string_view demand_of(raft::Check check) {
+std::string_view requirement_of(raft::Check check) {
     const std::string_view meaning = raft::check_row(check).meaning;
     const std::size_t colon = meaning.find(": ");
     return meaning.substr(colon == std::string_view::npos ? 0 : colon + 2);
@@ -129,12 +129,12 @@ std::string first_sentence_of(std::string_view text) {
 
 // Sums up a step of an explanation in one sentence. Prefers a server's wrong decision to the step's
 // violation, which shows only the effect.
-std::string gist_of(const Step& step, const sim::Trace& trace) {
+std::string summary_of_step(const Step& step, const sim::Trace& trace) {
     for (std::string gist :
-         {gist_of_read(step, trace), gist_of_storing(step), gist_of_agreement(step)})
+         {summary_of_read(step, trace), summary_of_storing(step), summary_of_agreement(step)})
         if (!gist.empty()) return gist;
     const auto* violation = wrong_claim_in<ViolationClaim>(step);
-    return violation == nullptr ? "" : gist_of_violation(*violation);
+    return violation == nullptr ? "" : summary_of_violation(*violation);
 }
 
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace) {
@@ -170,7 +170,7 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
     std::erase(cited, 0);
     std::vector<sim::Seq> evidence;
     for (const sim::Seq seq : cited)
-        if (evidence.size() < most_evidence &&
+        if (evidence.size() < max_cited_events &&
             std::count(evidence.begin(), evidence.end(), seq) == 0 &&
             (seq == cause || is_worth_citing(trace.records[seq - 1], cited, trace)))
             evidence.push_back(seq);

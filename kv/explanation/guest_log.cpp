@@ -30,7 +30,7 @@ bool may_have_lines(const Record& event) {
 
 }  // namespace
 
-std::string GuestLog::repeated_complaint() const {
+std::string GuestLog::most_frequent_warning() const {
     constexpr std::size_t repetitions = 3;
     std::map<std::pair<NodeId, std::string>, std::size_t> counts;
     std::size_t most = repetitions - 1;

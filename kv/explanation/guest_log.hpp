@@ -22,7 +22,7 @@ class GuestLog {
 
     // Returns "n1 logged this at least 57 times: ..." for the most frequent warning or error in the
     // second half of the run's time, or an empty string.
-    std::string repeated_complaint() const;
+    std::string most_frequent_warning() const;
 
   private:
     const sim::Trace& trace_;

@@ -207,7 +207,7 @@ Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violat
 bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& detected) {
     const raft::Traits traits = traits_in(trace);
     if (traits.hides_log) return true;
-    if (const raft::Violation* grave = first_grave(detected.findings))
+    if (const raft::Violation* grave = first_serious_violation(detected.findings))
         return raft::check_named(grave->property) == raft::Check::agreed_observations;
     return traits.has_own_state &&
            (detected.contradiction() != nullptr ||
@@ -216,7 +216,7 @@ bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& de
 
 Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& detected) {
     std::vector<Sentence> failures;
-    if (const raft::Violation* grave = first_grave(detected.findings))
+    if (const raft::Violation* grave = first_serious_violation(detected.findings))
         failures.push_back(failure_sentence(trace, *grave));
     if (detected.contradiction() != nullptr)
         failures.push_back(failure_sentence(trace, *detected.contradiction()));

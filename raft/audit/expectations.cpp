@@ -147,7 +147,7 @@ void Rule::fail(std::string_view variant, std::string_view what) const {
                     name_of(step.settings.self), name_of(step.before.role), step.before.term.value,
                     occasion_of(step), what, outcome_of(step),
                     expected.empty() ? "" : " Expected: " + expected + "."),
-        old_relation(name, variant, what), std::string(variant), step.settings.self};
+        old_rule_words(name, variant, what), std::string(variant), step.settings.self};
 }
 
 }  // namespace whitewater::raft::audit

@@ -95,18 +95,20 @@ ActionRecorder::ActionRecorder(Context& context, Applier& applier, const Store& 
 // then its TCP sends the acknowledgement again. That is no false promise: the original was judged
 // when it left, and the network could have delayed it for just as long. So the mark can hide
 // nothing as long as the copy has the same bytes and labels, and waits for the same save.
-std::optional<ActionRecorder::Original> ActionRecorder::original_of(const ww_message& message) {
-    Original own{.after_save = message.after_save};
+std::optional<ActionRecorder::RetransmittableMessage> ActionRecorder::original_of(
+    const ww_message& message) {
+    RetransmittableMessage own{.after_save = message.after_save};
     if (context_.adapter.supports(WW_RETRANSMITS)) {
         own.hash = hash_bytes(view_of(message.data), combine(message.term, mix(message.index)));
         for (const std::uint32_t label : {message.to, message.kind, message.accepted})
             own.hash = combine(own.hash, label);
-        if (message.is_retransmission == 0) originals_.push_back(own);
+        if (message.is_retransmission == 0) retransmittable_.push_back(own);
     }
     if (message.is_retransmission == 0) return own;
-    const auto found = std::find_if(originals_.rbegin(), originals_.rend(),
-                                    [&own](const Original& each) { return each.hash == own.hash; });
-    return found == originals_.rend() ? std::nullopt : std::optional(*found);
+    const auto found =
+        std::find_if(retransmittable_.rbegin(), retransmittable_.rend(),
+                     [&own](const RetransmittableMessage& each) { return each.hash == own.hash; });
+    return found == retransmittable_.rend() ? std::nullopt : std::optional(*found);
 }
 
 void ActionRecorder::send(const ww_message& message) {
@@ -127,14 +129,14 @@ void ActionRecorder::send(const ww_message& message) {
     if (message.kind >= std::size(message_kinds))
         return context_.fail("adapter", "message_kind",
                              fmt::format("send() got the kind {}", message.kind));
-    const std::optional<Original> original = original_of(message);
+    const std::optional<RetransmittableMessage> original = original_of(message);
     if (!original)
         return context_.fail(
             "adapter", "retransmission",
             fmt::format("send() got a retransmission to {}, but no earlier message of this "
                         "start was the same, or WW_RETRANSMITS isn't declared",
                         name_of(to)));
-    awaited_ = std::max(awaited_, message.after_save);
+    awaited_save_id_ = std::max(awaited_save_id_, message.after_save);
     auto& sending = std::get<Call::Sending>(
         context_.call.actions.emplace_back(std::in_place_type<Call::Sending>));
     sending.after_save = std::max(message.after_save, original->after_save);
@@ -165,9 +167,10 @@ void ActionRecorder::send(const ww_message& message) {
 }
 
 void ActionRecorder::require_awaited_saves() {
-    if (awaited_ > store_.last_save_id())
-        context_.fail("adapter", "unknown_save",
-                      fmt::format("a message waits for save {}, which doesn't exist", awaited_));
+    if (awaited_save_id_ > store_.last_save_id())
+        context_.fail(
+            "adapter", "unknown_save",
+            fmt::format("a message waits for save {}, which doesn't exist", awaited_save_id_));
 }
 
 void ActionRecorder::report(When when) {

@@ -40,20 +40,21 @@ class ActionRecorder {
 
   private:
     // A message that the server may retransmit.
-    struct Original {
+    struct RetransmittableMessage {
         std::uint64_t hash = 0;
         std::uint64_t after_save = 0;
     };
 
-    std::optional<Original> original_of(const ww_message& message);
+    std::optional<RetransmittableMessage> original_of(const ww_message& message);
 
     Context& context_;
     Applier& applier_;
     const Store& store_;
     StatusFilter filter_;
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // the count of messages to each server
-    std::vector<Original> originals_;  // filled only if the adapter declares WW_RETRANSMITS
-    std::uint64_t awaited_ = 0;        // the highest ID of a save that a message waits for
+    std::vector<RetransmittableMessage>
+        retransmittable_;                // filled only if the adapter declares WW_RETRANSMITS
+    std::uint64_t awaited_save_id_ = 0;  // the highest ID of a save that a message waits for
 };
 
 }  // namespace whitewater::raft::guest

@@ -11,24 +11,26 @@
 namespace whitewater::raft::guest {
 
 void Applier::apply(std::uint64_t index, ByteView command) {
-    unplaced_.push_back(context_.call.actions.size());
+    unmatched_commands_.push_back(context_.call.actions.size());
     context_.call.actions.emplace_back(
         Call::Applying{index, append(command, context_.call.bytes), {}});
 }
 
-std::optional<Applier::Mismatch> Applier::find_entries() {
+std::optional<Applier::Mismatch> Applier::match_applied_entries() {
     std::optional<Mismatch> mismatch;
     std::size_t found = 0;
-    while (found < unplaced_.size() && !mismatch) {
-        mismatch = find_entry(std::get<Call::Applying>(context_.call.actions[unplaced_[found]]));
+    while (found < unmatched_commands_.size() && !mismatch) {
+        mismatch =
+            find_entry(std::get<Call::Applying>(context_.call.actions[unmatched_commands_[found]]));
         if (!mismatch) ++found;
     }
-    unplaced_.erase(unplaced_.begin(), unplaced_.begin() + static_cast<std::ptrdiff_t>(found));
+    unmatched_commands_.erase(unmatched_commands_.begin(),
+                              unmatched_commands_.begin() + static_cast<std::ptrdiff_t>(found));
     return mismatch;
 }
 
-void Applier::require_entries() {
-    if (auto mismatch = find_entries())
+void Applier::require_applied_entries() {
+    if (auto mismatch = match_applied_entries())
         context_.fail("impossible state", mismatch->variant, std::move(mismatch->sentence));
 }
 
@@ -43,8 +45,8 @@ std::optional<Applier::Mismatch> Applier::find_entry(Call::Applying& applying) {
 // Finds the entry of an applied command in `log`. If the adapter gave index 0, it must be the next
 // command there.
 std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Applying& applying) {
-    const Index expected =
-        next(skip_others(log, applying.index == 0 ? log.last().index : previous({applying.index})));
+    const Index expected = next(skip_non_commands(
+        log, applying.index == 0 ? log.last().index : previous({applying.index})));
     const Index at = applying.index == 0 ? expected : Index{applying.index};
     if (at != expected)
         return Mismatch{"out_of_order", fmt::format("it applied the command at index {}, but the "
@@ -64,14 +66,14 @@ std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Ap
                         fmt::format("it applied {} bytes at index {}, which are not the {} bytes "
                                     "of the entry that it saved there",
                                     command.size(), at.value, saved.size())};
-    applying.entries = apply_others_up_to(log, previous(at));
+    applying.entries = apply_non_commands_up_to(log, previous(at));
     context_.call.applied.push_back({{entry.term, at}, entry.kind, applying.command});
     ++applying.entries.end;
     applied_ = last_command_ = at;
     return std::nullopt;
 }
 
-Index Applier::skip_others(const Log& log, Index end) const {
+Index Applier::skip_non_commands(const Log& log, Index end) const {
     Index index = applied_;
     if (index < log.base().index) return index;
     while (index < std::min(end, log.last().index) &&
@@ -81,18 +83,18 @@ Index Applier::skip_others(const Log& log, Index end) const {
 }
 
 // Applies the next entries that hold no command, up to `end`. The adapter doesn't mention them.
-Call::Part Applier::apply_others_up_to(const Log& log, Index end) {
+Call::Part Applier::apply_non_commands_up_to(const Log& log, Index end) {
     const std::size_t begin = context_.call.applied.size();
-    for (const Index last = skip_others(log, end); applied_ < last;) {
+    for (const Index last = skip_non_commands(log, end); applied_ < last;) {
         applied_ = next(applied_);
         context_.call.applied.push_back({log.id_at(applied_), pass(log), {}});
     }
     return {begin, context_.call.applied.size()};
 }
 
-void Applier::apply_others(Index end) {
-    if (end <= applied_ || !unplaced_.empty()) return;
-    const Call::Part entries = apply_others_up_to(context_.disk.log(), end);
+void Applier::apply_non_commands(Index end) {
+    if (end <= applied_ || !unmatched_commands_.empty()) return;
+    const Call::Part entries = apply_non_commands_up_to(context_.disk.log(), end);
     if (entries.begin != entries.end)
         context_.call.actions.emplace_back(Call::Applying{0, {}, entries});
 }
@@ -100,17 +102,17 @@ void Applier::apply_others(Index end) {
 // The new state replaces the effects of all earlier commands, so those whose entries are still
 // unknown no longer matter.
 void Applier::restore(Index index, ByteView state) {
-    find_entries();
-    unplaced_.clear();
+    match_applied_entries();
+    unmatched_commands_.clear();
     Snapshot contents = SealedState::open(state, index).contents;
     context_.disk.restored(contents);
     context_.call.actions.emplace_back(Call::Restoring{std::move(contents)});
-    applied_ = last_command_ = offered_ = index;
+    applied_ = last_command_ = offered_snapshot_ = index;
 }
 
 ByteView Applier::state_at(Index index) {
-    require_entries();
-    apply_others(index);
+    require_applied_entries();
+    apply_non_commands(index);
     if (context_.failure) return {};
     CHECK(index <= applied_, "it has applied the log only up to index {}, not {}", applied_.value,
           index.value);
@@ -132,26 +134,26 @@ ByteView Applier::state_at(Index index) {
         }
     }
     const StateMachine::State state = context_.machine->state_after(restore, entries);
-    offered_ = std::max(offered_, index);
-    asked_state_ = SealedState::seal({index, state.bytes, state.hash}, context_.disk.log(),
-                                     context_.disk.configured_at(index));
-    return asked_state_.bytes();
+    offered_snapshot_ = std::max(offered_snapshot_, index);
+    last_state_copy_ = SealedState::seal({index, state.bytes, state.hash}, context_.disk.log(),
+                                         context_.disk.configured_at(index));
+    return last_state_copy_.bytes();
 }
 
 void Applier::follow_status(Index applied) {
-    if (applied > context_.reporter.bootstrapped()) apply_others(applied);
+    if (applied > context_.reporter.bootstrapped()) apply_non_commands(applied);
 }
 
 bool Applier::wants_snapshot() const {
     const std::uint64_t every = context_.settings.snapshot_every;
-    const bool is_due = (every > 0 && applied_.value - offered_.value >= every) ||
-                        (offered_ < wanted_ && wanted_ <= applied_);
+    const bool is_due = (every > 0 && applied_.value - offered_snapshot_.value >= every) ||
+                        (offered_snapshot_ < wanted_snapshot_ && wanted_snapshot_ <= applied_);
     return is_due && context_.adapter.supports(WW_SUPPORTS_SNAPSHOTS);
 }
 
 std::optional<Snapshot> Applier::offer(const Compact& state) {
     const Disk& disk = context_.disk;
-    const Index index = offered_ = state.applied;
+    const Index index = offered_snapshot_ = state.applied;
     if (index <= disk.snapshot().last().index) return std::nullopt;
     if (context_.has_own_state()) return Snapshot{};  // the server makes the bytes itself
     if (index > disk.log().last().index) return std::nullopt;
@@ -165,8 +167,8 @@ std::optional<Snapshot> Applier::offer(const Compact& state) {
 // entries without a command as soon as they are committed. A server that reports its applied index
 // may get there later, for example once they are on its disk.
 bool Applier::has_applied(Index index) const {
-    const bool never_says = said_applied_ == Index{} && last_command_ != Index{};
-    return never_says || index <= std::max(said_applied_, last_command_);
+    const bool never_says = reported_applied_ == Index{} && last_command_ != Index{};
+    return never_says || index <= std::max(reported_applied_, last_command_);
 }
 
 bool Applier::is_early_snapshot_due() const {

@@ -33,23 +33,23 @@ class Applier {
 
     // Finds the log entries of the applied commands. Returns why one has none, or nullopt if all
     // have.
-    std::optional<Mismatch> find_entries();
+    std::optional<Mismatch> match_applied_entries();
     // Finds the log entries of the applied commands, and fails the run if one has none.
-    void require_entries();
+    void require_applied_entries();
     // Adds an action that applies the next entries without a command, up to `end`.
-    void apply_others(Index end);
-    // Returns the last index up to `end` that apply_others() would reach.
-    virtual Index skip_others(const Log& log, Index end) const;
+    void apply_non_commands(Index end);
+    // Returns the last index up to `end` that apply_non_commands() would reach.
+    virtual Index skip_non_commands(const Log& log, Index end) const;
 
     // Returns the applied index, including commands that are recorded but haven't taken effect yet.
     Index applied() const { return applied_; }
     // Sets the applied index of a server whose log we can't see, so there are no entries to follow.
-    void jump_to(Index applied) { applied_ = offered_ = applied; }
+    void jump_to(Index applied) { applied_ = offered_snapshot_ = applied; }
     // Catches up with the applied index that the server reports at the end of a call.
     virtual void follow_status(Index applied);
-    void remember_status(const ww_status& status) { said_applied_ = {status.applied_index}; }
+    void remember_status(const ww_status& status) { reported_applied_ = {status.applied_index}; }
 
-    void take_snapshot(Index index) { wanted_ = index; }
+    void take_snapshot(Index index) { wanted_snapshot_ = index; }
     bool wants_snapshot() const;
     // Returns the snapshot to give to the server now, if any. One that the server isn't ready for
     // waits for take_early_snapshot().
@@ -67,22 +67,22 @@ class Applier {
     virtual EntryKind pass(const Log& log) { return log.at(applied_).kind; }
 
     Context& context_;
-    Index said_applied_;  // the applied index in the server's last status
+    Index reported_applied_;  // the applied index in the server's last status
 
   private:
     std::optional<Mismatch> find_entry(Call::Applying& applying);
     std::optional<Mismatch> find_entry_in(const Log& log, Call::Applying& applying);
-    Call::Part apply_others_up_to(const Log& log, Index end);
+    Call::Part apply_non_commands_up_to(const Log& log, Index end);
     bool has_applied(Index index) const;
 
     // The applied commands whose entries are unknown, as positions in Call::actions.
-    std::vector<std::size_t> unplaced_;
+    std::vector<std::size_t> unmatched_commands_;
     Index applied_;
     Index last_command_;
-    Snapshot asked_state_;                    // the latest result of state_at()
+    Snapshot last_state_copy_;                // the latest result of state_at()
     std::optional<Snapshot> early_snapshot_;  // waits until the server has applied its index
-    Index offered_;  // the index of the last snapshot offered with WW_SNAPSHOT_TAKEN
-    Index wanted_;   // the index last passed to take_snapshot()
+    Index offered_snapshot_;  // the index of the last snapshot offered with WW_SNAPSHOT_TAKEN
+    Index wanted_snapshot_;   // the index last passed to take_snapshot()
 };
 
 }  // namespace whitewater::raft::guest

@@ -167,7 +167,7 @@ void Guest::synced(const Synced& sync) {
 void Guest::go_on() {
     if (playback_->is_blocked()) return;
     if (context_->call.leaves || playback_->has_actions_left()) return playback_->play();
-    if (playback_->has_open_commit()) return playback_->follow_commit();
+    if (playback_->has_unprocessed_commit()) return playback_->follow_commit();
     if (store_->saved_id() != 0) return deliver({WW_SAVED, {}, store_->take_saved_id()});
     if (applier_->is_early_snapshot_due()) {
         const Snapshot state = applier_->take_early_snapshot();
@@ -252,7 +252,7 @@ void Guest::rethrow_first_failure() const {
 // recovered, still belong in the trace.
 void Guest::end_call() {
     harness_->is_in_call = false;
-    applier_->require_entries();
+    applier_->require_applied_entries();
     recorder_->require_awaited_saves();
     if (context_->failure && context_->effects->notes.empty() &&
         !context_->adapter.has_files(context_->settings.options))
@@ -278,7 +278,7 @@ void Guest::conclude() {
     effects.durable = store_->durable();
     effects.has_formed = context_->has_formed && !playback_->is_busy();
     const bool has_work = playback_->is_busy() || store_->saved_id() != 0 || !waiting_.empty() ||
-                          applier_->is_early_snapshot_due() || playback_->has_open_commit();
+                          applier_->is_early_snapshot_due() || playback_->has_unprocessed_commit();
     effects.has_more =
         context_->failure || (has_work && !playback_->is_blocked() && !effects.has_left);
     effects.wants_snapshot = !has_work && applier_->wants_snapshot();

@@ -57,7 +57,7 @@ OwnStore& own_store(Store& store) {
     return *own;
 }
 
-void require_our_state(const Context& context) {
+void require_our_state_machine(const Context& context) {
     CHECK(!context.has_own_state(),
           "with WW_OWN_STATE, call answer(), and report the applied index in the status");
 }
@@ -107,7 +107,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
         perform(h, "apply", {.bytes = command.size}, [&](Guest& g) {
-            require_our_state(*g.context_);
+            require_our_state_machine(*g.context_);
             g.applier_->apply(index, view_of(command));
         });
     };
@@ -116,7 +116,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
         perform(h, "serve_read", {}, [&](Guest& g) {
-            require_our_state(*g.context_);
+            require_our_state_machine(*g.context_);
             g.recorder_->serve_read(id, {index});
         });
     };
@@ -134,7 +134,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     };
     restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
         perform(h, "restore", {.bytes = given.size}, [&](Guest& g) {
-            require_our_state(*g.context_);
+            require_our_state_machine(*g.context_);
             g.applier_->restore({index}, view_of(given));
         });
     };
@@ -158,7 +158,7 @@ void Harness::add_later_functions() {
     state = [](ww_harness* h, std::uint64_t index) {
         ByteView found;
         perform(h, "state", {}, [&](Guest& g) {
-            require_our_state(*g.context_);
+            require_our_state_machine(*g.context_);
             found = g.applier_->state_at({index});
         });
         return bytes_of(found);

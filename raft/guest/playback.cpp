@@ -92,7 +92,7 @@ void Playback::place_commands(Call::Part changes) {
 
 void Playback::play(const Call::Sending& sending) {
     Outgoing& message = context_.effects->messages.emplace_back(sending.message);
-    message.after = store_.write_of(sending.after_save);
+    message.after = store_.write_token_of(sending.after_save);
     message.bytes = copy_out(message.bytes);
     if (!context_.hides_log() && !message.is_retransmission)
         context_.reporter.sends(played_, message);
@@ -106,7 +106,7 @@ void Playback::play(const Call::Restoring& restoring) {
 }
 
 void Playback::play(const Call::Applying& applying) {
-    if (applying.said) return play_said(*applying.said);
+    if (applying.said) return play_state_machine_output(*applying.said);
     for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
         Applied& entry = context_.effects->applied.emplace_back(context_.call.applied[i]);
         context_.reporter.relies_on(played_, entry.entry.index);
@@ -115,7 +115,7 @@ void Playback::play(const Call::Applying& applying) {
 }
 
 // An adapter may answer before it saves, so the term of the entry is known only now.
-void Playback::play_said(std::size_t position) {
+void Playback::play_state_machine_output(std::size_t position) {
     auto* answer = std::get_if<OwnAnswer>(
         &context_.effects->said.emplace_back(std::move(context_.call.said[position])));
     if (answer == nullptr) return;
@@ -131,19 +131,19 @@ void Playback::play_said(std::size_t position) {
 void Playback::play(const Call::Reporting& reporting) {
     if (store_.is_recovering()) return;
     const ww_status& status = context_.call.statuses[reporting.status].fields;
-    if (context_.hides_log()) return show_hidden(status, context_, applier_);
+    if (context_.hides_log()) return report_hidden_log_status(status, context_, applier_);
     context_.reporter.reports(status);
     lease_end_us_ = static_cast<std::int64_t>(status.lease_end_us);
 }
 
-bool Playback::has_open_commit() const {
+bool Playback::has_unprocessed_commit() const {
     if (!may_follow_commit_ || context_.failure || store_.is_recovering() || context_.hides_log())
         return false;
     const Index claimed{context_.latest_status().commit_index};
     const Index applied = applier_.applied();
     if (claimed <= std::max(applied, context_.reporter.bootstrapped())) return false;
     return claimed > context_.observer.commit() ||
-           applier_.skip_others(context_.disk.log(), claimed) > applied;
+           applier_.skip_non_commands(context_.disk.log(), claimed) > applied;
 }
 
 // Reports the latest status again after all earlier actions, because its entries may be committed
@@ -151,7 +151,7 @@ bool Playback::has_open_commit() const {
 void Playback::follow_commit() {
     may_follow_commit_ = false;
     context_.reporter.reports(context_.latest_status());
-    applier_.apply_others(context_.observer.commit());
+    applier_.apply_non_commands(context_.observer.commit());
     play();
 }
 

@@ -33,9 +33,10 @@ class Playback {
 
     // Returns true if follow_commit() has work: the checkers haven't heard of the last commit index
     // yet, or it covers entries without a command that our state machine hasn't passed.
-    bool has_open_commit() const;
+    bool has_unprocessed_commit() const;
     void follow_commit();
-    // After hold_commit(), has_open_commit() is false until release_commit() or the end of a call.
+    // After hold_commit(), has_unprocessed_commit() is false until release_commit() or the end of a
+    // call.
     void hold_commit() { may_follow_commit_ = false; }
     void release_commit() { may_follow_commit_ = true; }
 
@@ -48,7 +49,7 @@ class Playback {
     void play(const Refused& refused) { context_.effects->refused.push_back(refused); }
     void play(const ReadAnswer& answer) { context_.effects->reads.push_back(answer); }
     void play(const Call::Reporting& reporting);
-    void play_said(std::size_t position);
+    void play_state_machine_output(std::size_t position);
     void place_commands(Call::Part changes);
     ByteRange copy_out(ByteRange range);
 

@@ -78,7 +78,7 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     CHECK(context.machine != nullptr || !context.has_own_state(), "there is no state machine");
     applier_ = context.has_own_state() ? std::make_unique<OwnState>(context)
                                        : std::make_unique<Applier>(context);
-    if (context.hides_log()) start_hidden(context);
+    if (context.hides_log()) start_with_hidden_log(context);
     std::optional<Corruption> corruption;
     if (context.adapter.has_files(context.settings.options)) {
         CHECK(make_folder_ != nullptr && context.machine != nullptr,

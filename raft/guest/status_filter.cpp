@@ -15,29 +15,32 @@ void show_as_follower(ww_status& status, Term term) {
 }  // namespace
 
 void StatusFilter::sends(const Outgoing& message) {
-    sent_in_ = std::max(sent_in_, message.term);
-    if (message.kind == MessageKind::request_vote) asked_in_ = std::max(asked_in_, message.term);
-    if (is_from_a_leader(message.kind)) led_in_ = std::max(led_in_, message.term);
+    last_send_term_ = std::max(last_send_term_, message.term);
+    if (message.kind == MessageKind::request_vote)
+        last_candidate_term_ = std::max(last_candidate_term_, message.term);
+    if (is_from_a_leader(message.kind))
+        last_leader_term_ = std::max(last_leader_term_, message.term);
 }
 
-void StatusFilter::filter(Call::Status& status, const Moment& moment) {
+void StatusFilter::filter(Call::Status& status, const ServerFacts& moment) {
     const Term term{status.fields.term};
     const bool leads = status.fields.role == WW_LEADER;
-    const bool is_idle = !moment.is_waiting && moment.now_us >= awake_us_;
+    const bool is_idle = !moment.is_waiting && moment.now_us >= stall_end_us_;
     // A sole voter sends no messages that show that it leads. But an entry of the term in which it
     // voted for itself does show that.
     const bool has_own_entry =
         moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term;
-    const bool has_led = led_in_ == term || has_own_entry;
-    if (term > claimed_.value_or(term)) old_role_since_us_ = moment.now_us;
+    const bool has_led = last_leader_term_ == term || has_own_entry;
+    if (term > claimed_term_.value_or(term)) old_role_since_us_ = moment.now_us;
     // A server that looks idle may be halfway through a change of term: n1 sets term 2, and waits
     // under its mutex for a thread that sleeps. So wait for a message in that term, or for a
     // timeout.
     const bool has_finished =
-        sent_in_ == term || moment.now_us >= old_role_since_us_.value_or(0) + patience_us_;
+        last_send_term_ == term || moment.now_us >= old_role_since_us_.value_or(0) + patience_us_;
     if (!leads || has_led || (is_idle && has_finished)) old_role_since_us_.reset();
     // Count candidates, too, because one may win term 1 and hear of term 2 between two statuses.
-    claimed_ = leads || status.fields.role == WW_CANDIDATE ? std::optional(term) : std::nullopt;
+    claimed_term_ =
+        leads || status.fields.role == WW_CANDIDATE ? std::optional(term) : std::nullopt;
 
     // A reported term may lag behind the saved one. But one below an earlier report has gone back,
     // which is a bug that must stay visible.
@@ -46,7 +49,7 @@ void StatusFilter::filter(Call::Status& status, const Moment& moment) {
     if (old_role_since_us_ || lags)
         show_as_follower(status.fields, std::max(term, moment.saved.term));
     if (is_idle) return;
-    if (asked_in_ != term) std::fill(status.votes.begin(), status.votes.end(), 0);
+    if (last_candidate_term_ != term) std::fill(status.votes.begin(), status.votes.end(), 0);
     if (!has_led) std::fill(status.matches.begin(), status.matches.end(), 0);
 }
 

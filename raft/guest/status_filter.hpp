@@ -24,7 +24,7 @@ namespace whitewater::raft::guest {
 class StatusFilter {
   public:
     // The facts about the server at the moment of a status.
-    struct Moment {
+    struct ServerFacts {
         std::int64_t now_us = 0;
         HardState saved;
         Term last_term;          // the term of the server's last entry
@@ -36,18 +36,18 @@ class StatusFilter {
     StatusFilter(NodeId self, Duration patience) : self_(self), patience_us_(patience.us) {}
 
     void sends(const Outgoing& message);
-    void stalls_until(std::int64_t end_us) { awake_us_ = std::max(awake_us_, end_us); }
-    void filter(Call::Status& status, const Moment& moment);
+    void stalls_until(std::int64_t end_us) { stall_end_us_ = std::max(stall_end_us_, end_us); }
+    void filter(Call::Status& status, const ServerFacts& moment);
 
   private:
     NodeId self_;
     std::int64_t patience_us_;
-    Term sent_in_;               // the last term in which the server sent anything
-    std::int64_t awake_us_ = 0;  // a thread stalls until then
-    Term asked_in_;              // the last term in which the server asked for votes
-    Term led_in_;                // the last term in which the server sent what only a leader sends
+    Term last_send_term_;            // the last term in which the server sent anything
+    std::int64_t stall_end_us_ = 0;  // a thread stalls until then
+    Term last_candidate_term_;       // the last term in which the server asked for votes
+    Term last_leader_term_;  // the last term in which the server sent what only a leader sends
     // The term of the last status, if that was a leader's or a candidate's.
-    std::optional<Term> claimed_;
+    std::optional<Term> claimed_term_;
     // The highest term that the server has reported or found on its disk.
     std::optional<Term> highest_term_;
     // The time since which the server says that it leads a new term, only because it led an earlier

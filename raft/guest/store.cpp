@@ -60,7 +60,7 @@ void SimulatedStore::save(const ww_save& change) {
             "adapter", "save_id",
             fmt::format("save() got the ID {} after {}", change.id, last_save_id_));
     const ww_save whole = checked(change);
-    if (whole.snapshot.index != 0 || whole.compact_index != 0) applier_.find_entries();
+    if (whole.snapshot.index != 0 || whole.compact_index != 0) applier_.match_applied_entries();
     last_save_id_ = std::max(last_save_id_, whole.id);
     Call& call = context_.call;
     const std::size_t first_change = call.changes.size();
@@ -102,7 +102,7 @@ bool SimulatedStore::is_writing() const {
     return std::any_of(saves_.begin(), saves_.end(), [](Save each) { return each.id != 0; });
 }
 
-Token SimulatedStore::write_of(std::uint64_t save_id) const {
+Token SimulatedStore::write_token_of(std::uint64_t save_id) const {
     Token token;
     for (const Save& each : saves_) {
         if (save_id == 0 || each.id > save_id) break;

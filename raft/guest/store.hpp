@@ -43,7 +43,7 @@ class Store {
     // Returns the flags for ww_event.disk_faults.
     virtual std::uint32_t disk_faults() const { return 0; }
     // Returns the write that a message waits for if it follows the save with this ID.
-    virtual Token write_of(std::uint64_t /*save_id*/) const { return {}; }
+    virtual Token write_token_of(std::uint64_t /*save_id*/) const { return {}; }
 
     Token durable() const { return durable_; }
     std::uint64_t last_save_id() const { return last_save_id_; }
@@ -75,7 +75,7 @@ class SimulatedStore final : public Store {
     Wakeup synced(const Synced& sync) override;
     bool is_blocked() const override { return blocked_until_ > durable_; }
     bool is_writing() const override;
-    Token write_of(std::uint64_t save_id) const override;
+    Token write_token_of(std::uint64_t save_id) const override;
 
   private:
     struct Save {

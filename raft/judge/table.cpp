@@ -43,7 +43,7 @@ constexpr JudgeRow all[] = {
 
     // n1 is the only voter. It restarts, and leads term 2 again without an election, as libraft
     // does. Once it sends a message, the checker reports that again without this fact.
-    {"election_safety", unheard, advice, "as long as no other server hears from it",
+    {"election_safety", leader_was_unheard, advice, "as long as no other server hears from it",
      "OnlyVoterHabits.AVoteIsGoodForOneElection"},
 
     // A server whose log we can't see leads the same term again after a restart. Nobody can tell
@@ -53,7 +53,7 @@ constexpr JudgeRow all[] = {
 
     // n1 gets the vote of n2 while its own vote is still being written. It leads in memory, but its
     // messages wait for that write.
-    {"quorum_recount", unheard, advice, "as long as no other server hears from it",
+    {"quorum_recount", leader_was_unheard, advice, "as long as no other server hears from it",
      "ElectionHabits.ACandidateMayLeadInMemoryIfItsMessagesWaitForItsVote"},
 
     // n4 votes for n2 in term 1, but n1 wins. openraft then saves n1 as the vote. That
@@ -215,7 +215,7 @@ constexpr JudgeRow all[] = {
      "MemberHabits.AServerMustGiveUpAConfigurationThatItsLogHasReplaced"},
 
     // n2 has saved the entry that adds n4, and still uses three voters while it only follows.
-    {"latest_configuration", only_lags, advice, "as long as it counts no votes",
+    {"latest_configuration", config_only_lags, advice, "as long as it counts no votes",
      "MemberHabits.AServerMaySwitchLateButNotCountVotesWithOldVoters"},
 
     // n3 saves a snapshot with new members, but fails to open it. hashicorp/raft then goes on with
@@ -232,7 +232,7 @@ constexpr JudgeRow all[] = {
 
     // n2 applies the entry that leaves it as the only voter. In the same call, it wins an election,
     // and commits more. No status shows the members in between.
-    {"committed_configuration", decides_alone, lawful, "because it is the only voter",
+    {"committed_configuration", is_sole_voter, lawful, "because it is the only voter",
      "CommittedConfiguration.TheOnlyVoterMayActBeforeItsMembersShow"},
 
     // n2 has committed the entry that adds the learner n4, and stands before it has applied it.
@@ -359,7 +359,7 @@ constexpr JudgeRow all[] = {
     // The setup has a latency of up to 100 ms, and elections after 150 ms. Each leader of
     // hashicorp/raft loses its lease before its followers' answers arrive. MicroRaft needs four
     // syncs for a vote, so with slow ones, each candidate times out.
-    {"recovery", Facts(round_outlasts_timeout) | terms_come_and_go, advice,
+    {"recovery", Facts(round_outlasts_timeout) | many_elections, advice,
      "Raft promises progress only if a round trip and a sync are shorter than an election timeout "
      "(§3.9)",
      "Verdicts.EndlessElectionsAreAdviceOnlyInASlowSetup"},

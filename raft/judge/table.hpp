@@ -16,7 +16,7 @@ enum class Fact : std::uint8_t {
     // Elections
     never_restarted,     // the leader has run ever since it first won this term
     kept_its_term,       // the leader's disk has the term, its vote, and all entries that it sent
-    unheard,             // the leader's own vote may not be saved, but no server has heard from it
+    leader_was_unheard,  // the leader's own vote may not be saved, but no server has heard from it
     vote_was_unused,     // the earlier vote was never sent, and didn't elect the server itself
     vote_is_for_winner,  // the new vote is for the server that has already won the term
     term_was_unsaved,    // the server's term went back, but not below the term on its disk
@@ -46,14 +46,14 @@ enum class Fact : std::uint8_t {
     no_rival_change,     // no other log has a change of members with a disjoint majority
     same_voters,         // the two configurations differ only in their learners
     uses_saved_members,  // the server uses the configuration that is on its disk
-    only_lags,           // the server uses an older configuration of its log, but counts no votes
+    config_only_lags,    // the server uses an older configuration of its log, but counts no votes
     snapshot_not_restored,  // the server has a snapshot that its state machine hasn't loaded
     // Recovery
     majority_lost_disks,
     voters_in_use_lost_disks,
     no_voter_can_win,        // the best log is at a server that believes it is no voter
     round_outlasts_timeout,  // the setup makes an election round slower than its timeout
-    terms_come_and_go,       // the final check of recovery saw ten or more elections, won or not
+    many_elections,          // the final check of recovery saw ten or more elections, won or not
     members_changed,
     leader_changed,
     needs_vote_of_leader,  // the candidate needs the leader's vote, and there is no check-quorum
@@ -76,7 +76,7 @@ enum class Fact : std::uint8_t {
     known,              // --known names the finding
     follows_from_known,   // the finding is a consequence of one that --known names
     transfer_outvoted,    // a transfer of the leadership began an election that its target lost
-    decides_alone,        // the server is the only voter of the committed configuration
+    is_sole_voter,        // the server is the only voter of the committed configuration
     refused_a_candidate,  // the server has refused a vote, and followed no later term's leader
 };
 static_assert(static_cast<int>(Fact::refused_a_candidate) < 64, "Facts has a bit for each");

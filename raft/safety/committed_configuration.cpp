@@ -6,9 +6,9 @@ namespace whitewater::raft {
 
 namespace {
 
-Facts facts_of_waiting(const ObservedServer& s, const ConfigurationEntry& waiting) {
+Facts facts_of_pending_change(const ObservedServer& s, const ConfigurationEntry& waiting) {
     return {{Fact::same_voters, have_same_voters(s.configuration, waiting.configuration)},
-            {Fact::decides_alone, is_majority(NodeSet::of(s.self), waiting.configuration)}};
+            {Fact::is_sole_voter, is_majority(NodeSet::of(s.self), waiting.configuration)}};
 }
 
 }  // namespace
@@ -50,7 +50,7 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     }
     const ConfigurationEntry* waiting = unapplied_change(s);
     if (waiting == nullptr) return;
-    report_with(Check::committed_configuration, facts_of_waiting(s, *waiting), [&] {
+    report_with(Check::committed_configuration, facts_of_pending_change(s, *waiting), [&] {
         return details({"early_election", {s.self}, {waiting->id}},
                        "{} began an election for term {} with the configuration '{}', although it "
                        "had committed '{}' in entry {} and not yet applied it.",
@@ -67,7 +67,7 @@ void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryI
     count_comparison(Check::committed_configuration);
     const ConfigurationEntry* waiting = unapplied_change(s);
     if (waiting == nullptr) return;
-    report_with(Check::committed_configuration, facts_of_waiting(s, *waiting), [&] {
+    report_with(Check::committed_configuration, facts_of_pending_change(s, *waiting), [&] {
         return details({"early_change", {s.self}, {entry, waiting->id}},
                        "{}, leader of term {}, proposed a change of members as entry {}, although "
                        "it had committed '{}' in entry {} and not yet applied it.",

@@ -76,7 +76,8 @@ void Checkers::election_safety(const ObservedServer& s) {
         const bool is_alone = is_majority_for(s, NodeSet::of(s.self));
         const Facts facts{{Fact::kept_its_term, has_kept_its_term(s)}};
         if (is_alone) unproven_.push_back({s.self, s.term, true, facts});
-        return election_safety_of_restart(s, s.term, facts | Facts{{Fact::unheard, is_alone}});
+        return election_safety_of_restart(s, s.term,
+                                          facts | Facts{{Fact::leader_was_unheard, is_alone}});
     }
     report(Check::election_safety, [&] {
         const char* rival = server(other->leader).leads_in(s.term)
@@ -127,7 +128,7 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
         (is_majority_for(s, votes | self) || is_skipped(Check::quorum_recount));
     if (may_be_unproven && earlier == nullptr)
         unproven_.push_back({.leader = s.self, .term = s.term});
-    const Facts facts{{Fact::unheard, may_be_unproven},
+    const Facts facts{{Fact::leader_was_unheard, may_be_unproven},
                       {Fact::kept_its_term,
                        earlier != nullptr && earlier->leader == s.self && has_kept_its_term(s)}};
     report_with(Check::quorum_recount, facts, [&] {

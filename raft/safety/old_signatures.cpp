@@ -273,7 +273,7 @@ std::string old_signature(std::string_view id, const std::vector<std::string>& p
     return fmt::vformat(form, arguments);
 }
 
-std::string old_relation(std::string_view rule, std::string_view variant, std::string_view what) {
+std::string old_rule_words(std::string_view rule, std::string_view variant, std::string_view what) {
     if (variant.empty()) return fmt::format("a server {}", what);
     const std::string_view text = text_for(fmt::format("audit_{}.{}", rule, variant), audit_rules);
     return text.empty() ? "" : fmt::format("a server {}", text);
@@ -294,7 +294,7 @@ std::string old_path(const std::string& file) {
     return moved.empty() ? file : std::string(moved);
 }
 
-std::string old_circumstances(std::string_view call) {
+std::string old_call_words(std::string_view call) {
     if (call.empty()) return {};
     if (const std::string_view text = text_for(call, calls); !text.empty())
         return fmt::format(" while a server {}", text);

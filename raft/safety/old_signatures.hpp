@@ -17,11 +17,11 @@ std::string old_signature(std::string_view id, const std::vector<std::string>& p
 
 // Returns the words with which earlier releases identified a broken protocol rule, such as "a
 // server did not answer". Returns an empty string if this variant had none.
-std::string old_relation(std::string_view rule, std::string_view variant, std::string_view what);
+std::string old_rule_words(std::string_view rule, std::string_view variant, std::string_view what);
 // Returns the path that a source file had in earlier releases, which used it to identify findings.
 std::string old_path(const std::string& file);
 // Returns words such as " while a server started" for the call in which a process died.
-std::string old_circumstances(std::string_view call);
+std::string old_call_words(std::string_view call);
 
 // Returns the IDs of the safety violations and broken protocol rules that earlier releases
 // identified by a text, each with a clause that says what happened.

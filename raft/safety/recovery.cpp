@@ -17,7 +17,7 @@ void Checkers::persisting(ObservedServer& s, const Observation& o) {
 }
 
 void Checkers::persisted(ObservedServer& s, Token token) {
-    latest_configuration(s, Fact::only_lags);
+    latest_configuration(s, Fact::config_only_lags);
     s.disk.persisted(token);
     s.certain_term.reset();
     if (!unproven_.empty()) prove_election(s);

@@ -107,8 +107,8 @@ std::span<const CommonName> common_names() {
 std::string common_name(const Finding& finding) {
     if (finding.verdict == Verdict::internal_error) return name_of(finding.verdict);
     if (is_stale_read(finding))
-        return has_any(finding.sentence, {after_recovery}) ? "lost data" : "stale read";
-    if (finding.id.starts_with("failure.") && has_any(finding.sentence, {broken_promise}))
+        return has_any(finding.sentence, {after_recovery_suffix}) ? "lost data" : "stale read";
+    if (finding.id.starts_with("failure.") && has_any(finding.sentence, {broken_promise_prefix}))
         return "broken promise";
     const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
     if (check == "durability" && raft::tells_of_logged_read(finding.sentence)) return "lost commit";

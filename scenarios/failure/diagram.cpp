@@ -27,7 +27,7 @@ namespace {
 constexpr std::array<std::pair<char, std::string_view>, 5> lookalikes = {
     {{'#', "\u266F"}, {';', "\u037E"}, {'<', "\u2039"}, {'&', "\uFF06"}, {'\\', "\u2216"}}};
 
-constexpr std::size_t longest_words = 110;  // longer ones would push the lifelines far apart
+constexpr std::size_t max_label_length = 110;  // longer ones would push the lifelines far apart
 
 // Returns the time of the trace's first finding, or Time::never() if no finding names an event.
 Time failed_at(const Trace& trace) {
@@ -94,8 +94,8 @@ class Diagram {
 
     std::string line_of(const Record& record) const {
         const std::string words =
-            mermaid_text(cut_to(diagram_words(formatter_, record), longest_words));
-        const std::string when = full_time(record.time);
+            mermaid_text(cut_to(diagram_words(formatter_, record), max_label_length));
+        const std::string when = time_with_six_decimals(record.time);
         const std::string node = name_of(record.node);
         if (record.kind == Kind::deliver)
             return fmt::format("    {}->>{}: {} {}\n", name_of(record.peer), node, when, words);

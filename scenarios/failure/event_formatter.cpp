@@ -149,7 +149,8 @@ FactWords EventFormatter::describe(const Fact& fact) const {
     const bool is_address = field == "vote" || field == "leader";
     const auto text = [&](std::uint64_t number) {
         if (field == "deadline")
-            return number == 0 ? "-" : full_time(Time{static_cast<std::int64_t>(number)});
+            return number == 0 ? "-"
+                               : time_with_six_decimals(Time{static_cast<std::int64_t>(number)});
         return is_address && number < max_addresses
                    ? name_of(NodeId{static_cast<std::uint32_t>(number)})
                    : word_or_number(words, number);

@@ -28,9 +28,9 @@ namespace {
 
 constexpr std::size_t largest_scenario = 6'000;  // in bytes
 constexpr std::size_t largest_block = 3'000;
-constexpr std::size_t words_of_a_report = 550;
-constexpr std::size_t fewest_words_of_a_story = 150;
-constexpr std::size_t words_of_a_lone_story = 350;  // for a report without logs and a diagram
+constexpr std::size_t max_report_words = 550;
+constexpr std::size_t min_story_words = 150;
+constexpr std::size_t max_words_of_story_alone = 350;  // for a report without logs and a diagram
 
 // Returns the text with a capital first letter, unless it begins with a name such as "n1".
 std::string capitalized(std::string text) {
@@ -59,7 +59,9 @@ std::vector<const Finding*> leading_findings(const RunResult& result, const std:
 class ReportText {
   public:
     ReportText(const RecordedRun& run, const ReportContext& context)
-        : run_(run), context_(context), leading_(leading_findings(run.result, context.harm_id)) {
+        : run_(run),
+          context_(context),
+          main_findings_(leading_findings(run.result, context.harm_id)) {
         std::string steps;
         for (const std::string_view line : lines_of(context.scenario_text))
             if (!line.starts_with('#') && !(line.empty() && steps.empty()))
@@ -68,25 +70,28 @@ class ReportText {
     }
 
     std::string text() const {
-        const std::string top = title() + harm() + difference() + cause() + stop() + details() +
-                                files() + members() + section("The scenario", scenario()) + logs();
-        std::string diagram = is_of_store() || is_beyond_raft(run_) ? "" : report_diagram(run_);
+        const std::string top = title() + harm() + difference() + cause() + self_stop_section() +
+                                details() + files() + members() +
+                                section("The scenario", scenario()) + logs();
+        std::string diagram =
+            is_storage_failure() || is_outside_raft_log(run_) ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
         const std::string end = section("The messages that matter", diagram) +
                                 section("To repeat it", commands()) + origin();
         const std::size_t used =
-            std::min(word_count(top + end), words_of_a_report - fewest_words_of_a_story);
+            std::min(word_count(top + end), max_report_words - min_story_words);
         const std::size_t room =
-            is_beyond_raft(run_) ? words_of_a_lone_story : words_of_a_report - used;
-        return top + section("How it happens", story_list(run_, leading_, room)) + own_logs() + end;
+            is_outside_raft_log(run_) ? max_words_of_story_alone : max_report_words - used;
+        return top + section("How it happens", story_list(run_, main_findings_, room)) +
+               own_logs() + end;
     }
 
   private:
-    const Finding& worst() const { return *leading_.front(); }
+    const Finding& worst() const { return *main_findings_.front(); }
 
     // Returns true if a server's storage code failed. The report then omits messages and the logs
     // of other servers, which would only distract.
-    bool is_of_store() const { return worst().name == "storage"; }
+    bool is_storage_failure() const { return worst().name == "storage"; }
 
     // Returns the ID of the finding that the failure's folder is named after.
     const std::string& id() const {
@@ -100,12 +105,13 @@ class ReportText {
     std::string title() const {
         const std::string raft = raft_name();
         const bool is_advice = worst().gravity == raft::Gravity::advice;
-        return fmt::format("# {} {} {}\n", prose(capitalized(common_name(worst()))),
-                           is_advice ? "on" : "in", prose(raft.substr(0, raft.rfind(", "))));
+        return fmt::format("# {} {} {}\n", markdown_escaped(capitalized(common_name(worst()))),
+                           is_advice ? "on" : "in",
+                           markdown_escaped(raft.substr(0, raft.rfind(", "))));
     }
 
     std::string loss_of(const Finding& finding) const {
-        const std::string loss = without_line_numbers(loss_in(finding, run_.explanation));
+        const std::string loss = without_line_numbers(summary_headline(finding, run_.explanation));
         return loss.ends_with('.') ? loss : loss + ".";
     }
 
@@ -113,19 +119,20 @@ class ReportText {
     // full.
     std::string details() const {
         std::string text;
-        for (const Finding* each : leading_) {
+        for (const Finding* each : main_findings_) {
             const std::string words =
                 without_line_numbers(each->summary.empty() ? each->sentence : each->summary);
             const std::size_t states = start_of_states(words);
             if (each->verdict == Verdict::liveness && states != std::string::npos)
-                text += "- The servers" + prose(words.substr(states)) + "\n";
+                text += "- The servers" + markdown_escaped(words.substr(states)) + "\n";
             else if (!has_any(loss_of(*each) + run_.explanation.decision, {words}))
-                text += "- " + prose(capitalized(words)) + "\n";
+                text += "- " + markdown_escaped(capitalized(words)) + "\n";
         }
         const std::string above = loss_of(worst()) + run_.explanation.gist;
         for (std::string_view rest = run_.explanation.decision; !rest.empty();) {
             const std::string sentence = kv::first_sentence_of(rest);
-            if (!has_any(above, {sentence})) text += "- " + prose(capitalized(sentence)) + "\n";
+            if (!has_any(above, {sentence}))
+                text += "- " + markdown_escaped(capitalized(sentence)) + "\n";
             rest.remove_prefix(std::min(rest.size(), sentence.size() + 1));
         }
         text += rule();
@@ -141,7 +148,7 @@ class ReportText {
     }
 
     std::string members() const {
-        if (is_of_store()) return {};
+        if (is_storage_failure()) return {};
         return section("The last changes of members", member_table(run_, event_of_failure()));
     }
 
@@ -152,12 +159,13 @@ class ReportText {
 
     std::string harm() const {
         std::string text;
-        for (const Finding* each : leading_) {
-            text += fmt::format("\n{}\n", prose(capitalized(loss_of(*each))));
-            if (!each->hint.empty()) text += fmt::format("\nHint: {}\n", prose(each->hint));
+        for (const Finding* each : main_findings_) {
+            text += fmt::format("\n{}\n", markdown_escaped(capitalized(loss_of(*each))));
+            if (!each->hint.empty())
+                text += fmt::format("\nHint: {}\n", markdown_escaped(each->hint));
         }
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
-            text += prose(context_.harm_note) + "\n";
+            text += markdown_escaped(context_.harm_note) + "\n";
         return text;
     }
 
@@ -170,8 +178,8 @@ class ReportText {
                 fenced("text", run_.first_difference, largest_block));
     }
 
-    std::string stop() const {
-        if (is_of_store()) return {};
+    std::string self_stop_section() const {
+        if (is_storage_failure()) return {};
         std::string lines = stack_excerpt(run_);
         if (has_stopped_itself(run_) && !run_.calls.empty())
             lines += "The last call:\n" + last_call_text(run_);
@@ -195,13 +203,14 @@ class ReportText {
     std::string files() const {
         const kv::FileStory story = kv::file_story(run_.trace);
         std::vector<std::string> paragraphs;
-        for (const kv::Sentence& loss : story.losses) paragraphs.push_back(prose(loss.text) + "\n");
+        for (const kv::Sentence& loss : story.losses)
+            paragraphs.push_back(markdown_escaped(loss.text) + "\n");
         std::string rows;
         for (const kv::FileStory::Row& row : story.rows)
             rows += fmt::format("{}event {}: {} {}{}\n", row.follows_gap ? "...\n" : "", row.event,
                                 name_of(story.server), row.words,
                                 row.fate.empty() ? "" : "   <== " + row.fate);
-        if (is_of_store()) rows += error_of_last_call();
+        if (is_storage_failure()) rows += error_of_last_call();
         if (!rows.empty()) paragraphs.push_back(fenced("text", rows, largest_block));
         if (!context_.found_files.empty())
             paragraphs.push_back(
@@ -238,7 +247,7 @@ class ReportText {
     // failure. If the finding names no server, as with a stall, any server may be quoted.
     std::string own_logs() const {
         constexpr std::size_t most_servers = 2;
-        if (!is_beyond_raft(run_)) return {};
+        if (!is_outside_raft_log(run_)) return {};
         std::vector<NodeId> servers = worst().servers;
         if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
             servers = {run_.calls.back().node};
@@ -257,7 +266,7 @@ class ReportText {
     }
 
     std::string logs() const {
-        if (is_of_store() || is_beyond_raft(run_)) return {};
+        if (is_storage_failure() || is_outside_raft_log(run_)) return {};
         const Finding* const broken = finding_of_decision();
         const auto& entries =
             broken != nullptr && !broken->entries.empty() ? broken->entries : worst().entries;
@@ -293,23 +302,23 @@ class ReportText {
         std::string text = fmt::format(
             "\nWhitewater {}, a deterministic simulator, ran the Raft's real code on servers (n1, "
             "...) with key-value clients (c1, ...). Finding: {}",
-            WHITEWATER_VERSION, prose(id()));
+            WHITEWATER_VERSION, markdown_escaped(id()));
         if (!context_.rule_id.empty())
             return fmt::format("{}, which `{}` shows alone. It leads to {}.\n", text,
-                               failure_files::shrunk, prose(context_.harm_id));
+                               failure_files::shrunk, markdown_escaped(context_.harm_id));
         const std::string_view gravity = gravity_of(gravest_of_failure(run_.result));
         return text + (gravity.empty() ? ".\n" : fmt::format(" ({}).\n", gravity));
     }
 
     const RecordedRun& run_;
     const ReportContext& context_;
-    std::vector<const Finding*> leading_;
+    std::vector<const Finding*> main_findings_;
     std::string scenario_;  // without the comments, which repeat the finding
 };
 
 }  // namespace
 
-bool is_beyond_raft(const RecordedRun& run) {
+bool is_outside_raft_log(const RecordedRun& run) {
     const raft::Traits traits = kv::traits_in(run.trace);
     const auto check = raft::check_named(run.result.findings.front().name);
     return traits.hides_log || check == raft::Check::agreed_observations ||

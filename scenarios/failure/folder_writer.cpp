@@ -22,7 +22,8 @@ namespace {
 
 constexpr const char* found_files = "files";  // with a folder for each server
 
-std::string bare_command(const Finder& finder, const std::string& file, std::uint64_t seed) {
+std::string command_without_comment(const FailureOrigin& finder, const std::string& file,
+                                    std::uint64_t seed) {
     if (finder.needs_test) return finder.test_command;
     std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
                                       option_words(finder.options));
@@ -54,7 +55,7 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
     return json;
 }
 
-Json verdict_json(const Scenario& scenario, const RunResult& result, const Finder& finder,
+Json verdict_json(const Scenario& scenario, const RunResult& result, const FailureOrigin& finder,
                   const std::string& folder) {
     Json json = parse_json(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
     json["format"] = folder_format_version;
@@ -98,13 +99,13 @@ void recall_difference(const FailureFolder& folder, RecordedRun& run) {
 }  // namespace
 
 std::string FolderWriter::text_of(const Shrunk& shrunk) const {
-    return with_found_with(to_text(shrunk), finder_.raft);
+    return with_found_with(to_text(shrunk), failure_origin_.raft);
 }
 
 std::string FolderWriter::command_for(const std::string& file, std::uint64_t seed) const {
-    std::string command = bare_command(finder_, file, seed);
-    if (!finder_.needs_test && !finder_.source.is_empty())
-        command += "   # " + printable(finder_.raft);
+    std::string command = command_without_comment(failure_origin_, file, seed);
+    if (!failure_origin_.needs_test && !failure_origin_.source.is_empty())
+        command += "   # " + printable(failure_origin_.raft);
     return command;
 }
 
@@ -126,11 +127,11 @@ bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenari
     return !problem || write(folder.file(failure_files::verdict), verdict);
 }
 
-bool FolderWriter::save_briefly(const FailureFolder& folder, const Scenario& scenario,
-                                const RunResult& result, const std::string& symptom) {
-    Json verdict = verdict_json(scenario, result, finder_, folder.path());
+bool FolderWriter::save_without_report(const FailureFolder& folder, const Scenario& scenario,
+                                       const RunResult& result, const std::string& symptom) {
+    Json verdict = verdict_json(scenario, result, failure_origin_, folder.path());
     if (!symptom.empty()) verdict["symptom"] = symptom;
-    if (!begin(folder, with_found_with(print(scenario), finder_.raft), json_line(verdict)))
+    if (!begin(folder, with_found_with(print(scenario), failure_origin_.raft), json_line(verdict)))
         return false;
     if (!result.standard_error.empty())
         write(folder.file(failure_files::standard_error), result.standard_error);
@@ -139,17 +140,18 @@ bool FolderWriter::save_briefly(const FailureFolder& folder, const Scenario& sce
 
 bool FolderWriter::save(const FailureFolder& folder, const Scenario& scenario,
                         const RunResult& result, const std::string& symptom) {
-    return save_briefly(folder, scenario, result, symptom) && add_report(folder, scenario, result);
+    return save_without_report(folder, scenario, result, symptom) &&
+           add_report(folder, scenario, result);
 }
 
 bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scenario,
                               const RunResult& result) {
-    const std::string text = with_found_with(print(scenario), finder_.raft);
+    const std::string text = with_found_with(print(scenario), failure_origin_.raft);
     // Parse the saved text again, so that line numbers in the report refer to that file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
     ReportContext context{failure_files::scenario, text};
     context.is_shrunk = false;
-    if (!tell(folder, run, failure_files::trace) ||
+    if (!write_run_files(folder, run, failure_files::trace) ||
         !write(folder.file(failure_files::report), report_of(run, context)))
         return false;
     if (!run.trace.records.empty()) add_plain_form(folder, run);
@@ -159,7 +161,8 @@ bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scena
 // Writes plain.scenario, in which each fault is a step, if that version fails with the same ID.
 void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun& run) {
     const auto save_as_plain = [&](const Scenario& scenario) {
-        write(folder.file(failure_files::plain), with_found_with(print(scenario), finder_.raft));
+        write(folder.file(failure_files::plain),
+              with_found_with(print(scenario), failure_origin_.raft));
     };
     // Without chaos, each fault is a step already, and no further run has to confirm that.
     if (!has_step_of<Chaos>(run.scenario)) return save_as_plain(run.scenario);
@@ -174,13 +177,13 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
     ReportContext context = context_of(shrunk);
     // A finished search for harm replaces this report. The note stays if the search is interrupted
     // or killed.
-    if (may_lead_to_harm(shrunk.finding.id) && !finder_.needs_test)
+    if (may_lead_to_harm(shrunk.finding.id) && !failure_origin_.needs_test)
         context.harm_note = "No search for the harm that this run can lead to has finished.";
     return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, context, "");
 }
 
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
-                       const HarmAnswer& answer) {
+                       const HarmSearchResult& answer) {
     if (!keep_earlier(folder, shrunk)) return false;
     const char* cutoff =
         answer.cutoff == Cutoff::time
@@ -236,14 +239,15 @@ std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder
     if (!result || result->findings.empty()) return std::nullopt;
     RecordedRun run{saved, *result};
     // Write the scenario last, because its presence marks the shrunk run's files as complete.
-    const bool is_written = tell(folder, run, failure_files::shrunk_trace) &&
+    const bool is_written = write_run_files(folder, run, failure_files::shrunk_trace) &&
                             write(folder.file(failure_files::report),
                                   report.empty() ? report_of(run, context) : report) &&
                             write(saved.source.file, text);
     return is_written ? std::optional(std::move(run)) : std::nullopt;
 }
 
-bool FolderWriter::tell(const FailureFolder& folder, RecordedRun& run, const char* trace_name) {
+bool FolderWriter::write_run_files(const FailureFolder& folder, RecordedRun& run,
+                                   const char* trace_name) {
     using namespace failure_files;
     const std::string command = command_for(run.scenario.source.file, run.result.seed);
     if (!write(folder.file(reproduce), command + "\n")) return false;
@@ -276,12 +280,13 @@ ReportContext FolderWriter::context_of(const Shrunk& shrunk) const {
 }
 
 std::string FolderWriter::report_of(const RecordedRun& run, ReportContext context) const {
-    const RaftSource& source = finder_.source;
+    const RaftSource& source = failure_origin_.source;
     // zsh takes a pasted comment for arguments, so the command has none.
-    context.command = bare_command(finder_, context.scenario_file, run.result.seed);
+    context.command =
+        command_without_comment(failure_origin_, context.scenario_file, run.result.seed);
     context.has_paths =
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
-    if (finder_.needs_test) context.scenario_file.clear();
+    if (failure_origin_.needs_test) context.scenario_file.clear();
     const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
     for (NodeId id{1}; is_node(id); ++id.value)
         if (const std::string name = fmt::format("{}/{}", found_files, name_of(id));

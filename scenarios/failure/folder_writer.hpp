@@ -18,7 +18,7 @@ class FoundFiles;
 
 // How the failure was found: the options, the Raft, and the test program. The folder saves this, so
 // that the failure can be repeated.
-struct Finder {
+struct FailureOrigin {
     SavedOptions options;  // without the settings that the scenario has
     std::string raft{};    // the Raft's title and hash; empty for our own Raft
     RaftSource source{};   // relative to the working directory
@@ -32,7 +32,7 @@ struct Finder {
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.
 class FolderWriter {
   public:
-    explicit FolderWriter(Finder finder) : finder_(std::move(finder)) {}
+    explicit FolderWriter(FailureOrigin finder) : failure_origin_(std::move(finder)) {}
     virtual ~FolderWriter() = default;
 
     // Creates the folder for a run that failed, and removes the files of an earlier failure there.
@@ -42,17 +42,17 @@ class FolderWriter {
               const std::string& symptom = "");
     // Like save(), but writes only the files that other commands need to repeat the run. It doesn't
     // run the scenario.
-    bool save_briefly(const FailureFolder& folder, const Scenario& scenario,
-                      const RunResult& result, const std::string& symptom);
-    // Adds the report, the trace, and the page to a folder from save_briefly(). This takes several
-    // runs.
+    bool save_without_report(const FailureFolder& folder, const Scenario& scenario,
+                             const RunResult& result, const std::string& symptom);
+    // Adds the report, the trace, and the page to a folder from save_without_report(). This takes
+    // several runs.
     bool add_report(const FailureFolder& folder, const Scenario& scenario, const RunResult& result);
     // Adds the shrunk run, and rewrites the report, the page, and the command to describe it.
     // Returns false if it doesn't fail again, after Ctrl-C, or if something could not be written.
     bool add(const FailureFolder& folder, const Shrunk& shrunk);
     // Adds the shrunk run, and the result of a search for the harm that its broken rule leads to.
     // If harm was found, that run is saved in harm/.
-    bool add(const FailureFolder& folder, const Shrunk& shrunk, const HarmAnswer& answer);
+    bool add(const FailureFolder& folder, const Shrunk& shrunk, const HarmSearchResult& answer);
 
     // Returns the text of the file with a shrunk scenario.
     std::string text_of(const Shrunk& shrunk) const;
@@ -90,11 +90,11 @@ class FolderWriter {
     std::optional<RecordedRun> save_shrunk(const FailureFolder& folder, const Shrunk& shrunk,
                                            const ReportContext& context, const std::string& report);
     // Records the run, and writes its command, trace, page, and list of calls, but not the report.
-    bool tell(const FailureFolder& folder, RecordedRun& run, const char* trace_name);
+    bool write_run_files(const FailureFolder& folder, RecordedRun& run, const char* trace_name);
     ReportContext context_of(const Shrunk& shrunk) const;
     std::string report_of(const RecordedRun& run, ReportContext context) const;
 
-    Finder finder_;
+    FailureOrigin failure_origin_;
 };
 
 }  // namespace whitewater::scenarios

@@ -163,7 +163,7 @@ void tap_actions(ww_harness& harness) {
 }
 
 template <auto function, class... Arguments>
-void pass_on(ww_harness* tapped, Arguments... arguments) {
+void forward_to_harness(ww_harness* tapped, Arguments... arguments) {
     ww_harness* real = static_cast<TappedServer*>(tapped)->real_harness;
     (real->*function)(real, arguments...);
 }
@@ -197,9 +197,9 @@ void tap_files(ww_harness& harness) {
         h = tell_action(h, change, fmt::format("halt: {}", or_empty(reason)));
         h->halt(h, reason);
     };
-    harness.loaded = pass_on<&ww_harness::loaded>;
-    harness.unobservable = pass_on<&ww_harness::unobservable>;
-    harness.warn = pass_on<&ww_harness::warn>;
+    harness.loaded = forward_to_harness<&ww_harness::loaded>;
+    harness.unobservable = forward_to_harness<&ww_harness::unobservable>;
+    harness.warn = forward_to_harness<&ww_harness::warn>;
 }
 
 void tap_own_state(ww_harness& harness) {

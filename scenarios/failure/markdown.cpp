@@ -10,7 +10,7 @@
 
 namespace whitewater::scenarios {
 
-std::string prose(std::string_view text) {
+std::string markdown_escaped(std::string_view text) {
     constexpr std::size_t longest_prose = 1'200;
     const std::string plain = printable(text);
     const auto is_letter = [&plain](std::size_t i) {

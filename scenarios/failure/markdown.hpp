@@ -9,7 +9,7 @@ namespace whitewater::scenarios {
 
 // Returns the text on one line, such that Markdown finds no markup in it, and GitHub no mention.
 // Cuts it after 1,200 bytes.
-std::string prose(std::string_view text);
+std::string markdown_escaped(std::string_view text);
 
 // Returns the text as a fenced code block, truncated after `most_bytes`.
 std::string fenced(std::string_view language, std::string_view text, std::size_t most_bytes);

@@ -52,7 +52,7 @@ const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call) {
     return has_event ? &run.trace.records[call.after - 1] : nullptr;
 }
 
-bool tells_actions(const RecordedRun& run) {
+bool calls_include_actions(const RecordedRun& run) {
     return std::any_of(run.calls.begin(), run.calls.end(),
                        [](const CallPart& part) { return part.kind != CallPart::Kind::call; });
 }

@@ -33,7 +33,7 @@ std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event)
 const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call);
 
 // Returns whether `run.calls` has the actions of the Raft. If not, they are events of the trace.
-bool tells_actions(const RecordedRun& run);
+bool calls_include_actions(const RecordedRun& run);
 
 // Returns the events of the faults and clock changes that `elect` steps inject to make their
 // candidate win.

@@ -34,7 +34,7 @@ std::string shell_word(const std::string& word) {
     return quoted + "'";
 }
 
-std::string full_time(Time time) {
+std::string time_with_six_decimals(Time time) {
     return fmt::format("{}.{:06}s", time.us / 1'000'000, time.us % 1'000'000);
 }
 

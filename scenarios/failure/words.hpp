@@ -13,7 +13,7 @@ namespace whitewater::scenarios {
 std::string shell_word(const std::string& word);
 
 // Returns the time with six decimals: "0.205093s".
-std::string full_time(Time time);
+std::string time_with_six_decimals(Time time);
 
 // Returns the text or, if it is longer than `most_bytes`, its beginning and "...".
 std::string cut_to(std::string_view text, std::size_t most_bytes);

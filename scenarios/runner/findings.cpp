@@ -28,10 +28,10 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     const bool has_fields = !failure.kind.empty() || !failure.frames.empty();
     const bool has_ended = failure.name == "exit";
     std::string_view text = failure.relation;
-    if (text.starts_with(broken_promise)) text.remove_prefix(broken_promise.size());
+    if (text.starts_with(broken_promise_prefix)) text.remove_prefix(broken_promise_prefix.size());
     const CrashReport told{crash_reason(failure.kind, text), first_own_function(failure.frames)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
-    const CrashReport plain = has_ended ? CrashReport{std::string(last_words_in(text))} : told;
+    const CrashReport plain = has_ended ? CrashReport{std::string(last_own_line_in(text))} : told;
     const CrashReport printed = crash_in(text).value_or(plain);
     CrashReport crash = has_fields  ? told
                         : has_ended ? crash_at_end_of(text).value_or(plain)
@@ -39,7 +39,7 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
-    if (is_of_kit(crash, failure.frames))
+    if (is_adapter_kit_panic(crash, failure.frames))
         finding.old_id += " " + std::exchange(finding.id, "adapter.kit_panic");
 }
 

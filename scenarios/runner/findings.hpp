@@ -19,10 +19,10 @@ namespace whitewater::scenarios {
 
 // The prefix of an adapter's reason for fail() if the library keeps running, but has violated its
 // own interface. It selects the failure's common name, and is left out of the ID.
-inline constexpr std::string_view broken_promise = "broken promise: ";
+inline constexpr std::string_view broken_promise_prefix = "broken promise: ";
 
 // The end of the sentence about a wrong answer that came after the recovery.
-inline constexpr std::string_view after_recovery = "; the cluster had recovered by then";
+inline constexpr std::string_view after_recovery_suffix = "; the cluster had recovered by then";
 
 // Returns a finding whose name and signature follow from its ID, which is `check.variant`. Only
 // the signatures in old_signatures.cpp need `parts`.

@@ -145,7 +145,7 @@ kv::ConsensusFactory GuestRaft::factory() {
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     for (const Feature feature : requirements_of(scenario))
         if (!has(feature)) return std::string(row_of(feature).if_lacking);
-    return state_obstacle(scenario, *this);
+    return why_steps_cannot_run(scenario, *this);
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {

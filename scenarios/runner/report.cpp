@@ -176,14 +176,14 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     text += fmt::format("FAILED  {}  seed {}{}\n", printable(scenario.source.file), result.seed,
                         raft_of(result));
     text += fmt::format("  {}: {}\n", name_of(result.verdict), first.name);
-    text +=
-        fmt::format("  {}\n", is_told(first, explanation) ? printable(loss_in(first, explanation))
-                                                          : sentence_of(first));
+    text += fmt::format("  {}\n", is_told(first, explanation)
+                                      ? printable(summary_headline(first, explanation))
+                                      : sentence_of(first));
     if (first.event != 0)
         text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
     if (!first.hint.empty()) text += fmt::format("  hint: {}\n", printable(first.hint));
     text += other_lines(result, explanation, wording);
-    text += stack_lines(first, result.stacks) + telling_lines(first, result.standard_error);
+    text += stack_lines(first, result.stacks) + relevant_stderr_lines(first, result.standard_error);
     text += excused_lines(result, wording) + exemption_lines(result.exemptions);
     // Advice fails a run only on request, or with our own Raft. So the reader needs that word.
     if (wording == Wording::complete ? !gravity_of(first).empty() : gravity_of(first) == "advice")

@@ -75,7 +75,7 @@ class Run {
             is_ours() ? options_.consensus : features_.watching(options_.consensus));
         settings.can_replace = is_ours();
         if (options_.guest != nullptr) settings.quorums = options_.guest->quorums();
-        judge_.instruct(settings);
+        judge_.configure_checkers(settings);
         settings.raft.is_recorded = options_.trace != nullptr;
         settings.trace = options_.recording;
         if (settings.trace == nullptr && options_.trace != nullptr) settings.trace = &collector_;
@@ -394,7 +394,7 @@ class Run {
         if (!judged.finding) return;
         if (judged.finding->verdict == Verdict::undecided) return add(std::move(*judged.finding));
         if (recovered_ != 0 && judged.finding->event > recovered_)
-            judged.finding->sentence += after_recovery;
+            judged.finding->sentence += after_recovery_suffix;
         judge_.admit(std::move(*judged.finding), result_);
     }
 

@@ -15,7 +15,7 @@ namespace whitewater::scenarios {
 namespace {
 
 // Returns how the feature was asked for, if it was and never worked. Otherwise returns null.
-const Tally::Demand* unmet_demand(const Tally& tally, const WatchedFeature& feature) {
+const Tally::FeatureRequests* unmet_demand(const Tally& tally, const WatchedFeature& feature) {
     const auto found = tally.asked.find(std::string(feature.name));
     return found == tally.asked.end() || tally.worked.contains(found->first) ? nullptr
                                                                              : &found->second;
@@ -35,7 +35,7 @@ std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
     std::vector<Finding> findings;
     for (const WatchedFeature& feature : watched_features)
         if (const auto* demand = unmet_demand(tally, feature);
-            demand != nullptr && demand->fairness >= enough_fairness)
+            demand != nullptr && demand->fairness >= min_evidence_weight)
             findings.push_back(make_finding(
                 Verdict::vacuous, fmt::format("unused_feature.{}", feature.name),
                 fmt::format("the adapter declares {}, and {} runs asked for it, but {}",
@@ -49,7 +49,7 @@ std::string listed(std::string_view title, const std::vector<std::string_view>& 
 
 }  // namespace
 
-RunResult judge_substance(const Tally& tally, const std::set<std::string>& known) {
+RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known) {
     RunResult all;
     std::vector<Finding> findings = reasons_for_vacuity(tally);
     if (findings.empty()) return all;
@@ -72,7 +72,7 @@ std::string coverage_line(const Tally& tally) {
     std::vector<std::string_view> unproven;
     for (const WatchedFeature& feature : watched_features)
         if (const auto* demand = unmet_demand(tally, feature);
-            demand != nullptr && demand->fairness < enough_fairness)
+            demand != nullptr && demand->fairness < min_evidence_weight)
             unproven.push_back(feature.name);
     if (tally.checked->none()) return fmt::format("checked 0 of {}\n", raft::check_count);
     return fmt::format("checked {} of {}{}{}{}\n", tally.checked->count(), raft::check_count,

@@ -12,12 +12,12 @@ namespace whitewater::scenarios {
 
 // A search fails as vacuous if a declared feature never worked, although the runs that requested it
 // add up to this weight. A run weighs 5 without faults, 1 with random ones, and 0 with chosen ones.
-inline constexpr std::uint64_t enough_fairness = 10;
+inline constexpr std::uint64_t min_evidence_weight = 10;
 
 // Returns a result with a vacuous finding for each reason why the runs prove too little: a known
 // finding ended all of them, nothing was answered, or a feature never worked. If a run has failed,
 // that is the greater problem, and there is none.
-RunResult judge_substance(const Tally& tally, const std::set<std::string>& known);
+RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known);
 
 // Returns a line such as "checked 27 of 29", with the other checks and with the features that never
 // worked but can't be judged. Returns an empty string if no run says what it has checked.

@@ -86,7 +86,7 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
     const RunId run{result.seed, scenario};
     if (runs++ == 0) warnings = result.warnings;
     const auto is_of_adapter = [](const std::string& each) {
-        return each.starts_with(adapter_says);
+        return each.starts_with(adapter_warning_prefix);
     };
     std::erase_if(warnings, [&](const std::string& warning) {
         return !is_of_adapter(warning) &&

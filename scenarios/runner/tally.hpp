@@ -31,7 +31,7 @@ struct Group {
 
 struct Tally {
     // The runs that asked for a feature.
-    struct Demand {
+    struct FeatureRequests {
         std::uint64_t runs = 0;
         // The runs' total weight as evidence: 5 for each without faults, else 1 or 0.
         std::uint64_t fairness = 0;
@@ -55,7 +55,7 @@ struct Tally {
     std::uint64_t operations = 0;
     std::uint64_t answered = 0;
     std::optional<raft::CheckSet> checked;
-    std::map<std::string, Demand> asked;
+    std::map<std::string, FeatureRequests> asked;
     std::set<std::string> worked;
 
     // Counts a run. Returns true if it failed, and has the lowest seed so far among those with its

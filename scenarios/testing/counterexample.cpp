@@ -37,7 +37,7 @@ std::string raft_under_test() {
 
 class TestFolderWriter final : public scenarios::FolderWriter {
   public:
-    TestFolderWriter(scenarios::Finder finder, const PropertyExecutor& executor)
+    TestFolderWriter(scenarios::FailureOrigin finder, const PropertyExecutor& executor)
         : FolderWriter(std::move(finder)), executor_(executor) {}
 
     bool write(const std::string& file, std::string_view content) override {
@@ -86,9 +86,10 @@ std::string command_of_test(const std::filesystem::path& folder) {
                        selector.empty() ? "" : " " + shell_word(selector));
 }
 
-scenarios::Finder finder_of_test(const std::filesystem::path& folder, const RunResult& result) {
+scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
+                                        const RunResult& result) {
     const scenarios::RunOptions& run = run_options();
-    scenarios::Finder finder{{{}, std::nullopt, run.known, run.strict, run.fail_on}};
+    scenarios::FailureOrigin finder{{{}, std::nullopt, run.known, run.strict, run.fail_on}};
     for (const scenarios::FaultKind kind : run.inert)
         finder.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
     if (run.max_events != scenarios::default_max_events) finder.options.max_events = run.max_events;
@@ -119,7 +120,7 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
         std::filesystem::absolute(
             std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name), unknown)
             .lexically_normal();
-    const scenarios::Finder finder = finder_of_test(folder, found.result);
+    const scenarios::FailureOrigin finder = origin_of_test(folder, found.result);
     TestFolderWriter writer(finder, executor);
     const std::string text = writer.text_of(shrunk);
     found.result.raft = finder.raft;

@@ -261,7 +261,7 @@ TestSelector& selector_of_test() {
 
 std::string vacuity() {
     std::string text;
-    for (const auto& finding : judge_substance(recent_runs(), run_options().known).findings)
+    for (const auto& finding : judge_vacuity(recent_runs(), run_options().known).findings)
         text += fmt::format("vacuous: {}: {}\n", finding.id, finding.sentence);
     return text;
 }
@@ -274,7 +274,7 @@ bool have_all_ended() {
 std::string take_exemptions() {
     const scenarios::Tally runs = std::exchange(recent_runs(), {});
     return exemption_counts(runs, seed_of) +
-           exemption_lines(judge_substance(runs, run_options().known).exemptions) +
+           exemption_lines(judge_vacuity(runs, run_options().known).exemptions) +
            coverage_and_advice(runs, seed_of);
 }
 

@@ -29,7 +29,7 @@ std::string file_of_project() {
 
 scenarios::RetryRunner runner_with(const scenarios::RunOptions& options) {
     const auto executor = [options](const std::set<std::string>& known) {
-        return std::make_unique<scenarios::LocalExecutor>(knowing(options, known));
+        return std::make_unique<scenarios::LocalExecutor>(with_known_ids(options, known));
     };
     return {executor, options.guest};
 }
@@ -80,15 +80,15 @@ void TestProject::apply_settings(scenarios::Swarm& swarm) const {
     swarm.base.setup = base.setup;
 }
 
-const scenarios::RetryResult& TestProject::trial_of(const KeptExample& example) {
-    if (const auto found = trials_.find(example.folder); found != trials_.end())
+const scenarios::RetryResult& TestProject::retry_result_of(const KeptExample& example) {
+    if (const auto found = retry_results_.find(example.folder); found != retry_results_.end())
         return found->second;
     scenarios::RunOptions options = run_options();
     example.add_options_to(options);
-    return trials_[example.folder] = try_again(example, runner_with(options));
+    return retry_results_[example.folder] = try_again(example, runner_with(options));
 }
 
-const KeptFailure* TestProject::owner_of(const scenarios::FailedRun& failed) {
+const KeptFailure* TestProject::kept_failure_for(const scenarios::FailedRun& failed) {
     const auto explains_it = [&failed](const std::optional<scenarios::Cause>& cause) {
         return cause && has_cause(failed.pattern, *cause);
     };
@@ -98,7 +98,7 @@ const KeptFailure* TestProject::owner_of(const scenarios::FailedRun& failed) {
             // process.
             const bool may_fit =
                 explains_it(example.cause) || ids_of(failed).contains(example.finding.id);
-            if (kept.entry && may_fit && explains_it(trial_of(example).cause)) return &kept;
+            if (kept.entry && may_fit && explains_it(retry_result_of(example).cause)) return &kept;
         }
     return nullptr;
 }
@@ -108,7 +108,7 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
     if (result.findings.empty() || kept_.empty()) return {};
     const KeptFailure* owner = nullptr;
     for (const auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
-        owner = owner_of(failed);
+        owner = kept_failure_for(failed);
         if (owner == nullptr) return failed.behind;
         result.exemptions.push_back(exemption_for(failed.finding, *owner));
     }
@@ -121,11 +121,11 @@ std::string TestProject::retry_kept() {
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
             if (kept.entry) continue;
-            const scenarios::RetryResult& trial = trial_of(example);
+            const scenarios::RetryResult& trial = retry_result_of(example);
             for (const scenarios::JudgedRun& run : trial.runs)
                 for (const scenarios::FailedRun& failed : run.failures) {
                     const bool is_back = trial.cause && has_cause(failed.pattern, *trial.cause);
-                    if (!is_back && owner_of(failed) != nullptr) continue;
+                    if (!is_back && kept_failure_for(failed) != nullptr) continue;
                     scenarios::RunResult alone = run.result;
                     alone.verdict = failed.finding.verdict;
                     alone.findings = {failed.finding};

@@ -33,14 +33,14 @@ class TestProject {
 
   private:
     std::vector<Diagnostic> read(const std::string& file);
-    const scenarios::KeptFailure* owner_of(const scenarios::FailedRun& failed);
-    const scenarios::RetryResult& trial_of(const scenarios::KeptExample& example);
+    const scenarios::KeptFailure* kept_failure_for(const scenarios::FailedRun& failed);
+    const scenarios::RetryResult& retry_result_of(const scenarios::KeptExample& example);
 
     std::string mistakes_;
     scenarios::OptionValues options_;
     std::vector<std::string> settings_;
     std::vector<scenarios::KeptFailure> kept_;
-    std::map<std::string, scenarios::RetryResult> trials_;  // by folder
+    std::map<std::string, scenarios::RetryResult> retry_results_;  // by folder
 };
 
 }  // namespace whitewater::testing

@@ -128,9 +128,9 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     const kv::decisions::TraceQueries run(trace, index, findings);
     const kv::Statement decision = kv::decisions::omission(run).value();
     EXPECT_TRUE(is_confirmed(decision, trace));
-    for (std::size_t i = 0; i < decision.grounds.size(); ++i) {
+    for (std::size_t i = 0; i < decision.cited_facts.size(); ++i) {
         kv::Statement altered = decision;
-        kv::Ground* ground = &altered.grounds[i];
+        kv::CitedFact* ground = &altered.cited_facts[i];
         if (auto* cited = std::get_if<kv::CitedEvent>(ground)) ++cited->details.at(0).value;
         if (auto* state = std::get_if<kv::KnowledgeClaim>(ground)) ++state->term.value;
         if (auto* counted = std::get_if<kv::EventCount>(ground)) ++counted->count;
@@ -138,9 +138,9 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     }
     const auto appends =
         kv::decisions::sends(run[decision.seq].node, raft::MessageKind::append_entries);
-    for (const kv::Ground& wrong :
+    for (const kv::CitedFact& wrong :
          {run.never(appends, 1), run.majority(appends, decision.seq, decision.seq),
-          kv::Ground{kv::ExitMessage{"panic"}}})
+          kv::CitedFact{kv::ExitMessage{"panic"}}})
         EXPECT_FALSE(is_confirmed(kv::Statement{1, "", {wrong}}, trace));
 }
 

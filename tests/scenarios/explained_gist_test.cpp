@@ -20,7 +20,7 @@ TEST(Gist, IsOneShortSentenceForEachPlantedBug) {
             EXPECT_EQ(kv::first_sentence_of(told.gist), told.gist) << run.name;
         }
         EXPECT_LE(word_count(told.gist), 40U) << run.name << ": " << told.gist;
-        const std::string loss = loss_in(findings_of(run.trace).at(0), told);
+        const std::string loss = summary_headline(findings_of(run.trace).at(0), told);
         EXPECT_LE(word_count(kv::first_sentence_of(loss)), 40U) << run.name << ": " << loss;
         EXPECT_NE(loss, told.gist) << run.name;
     }
@@ -71,9 +71,9 @@ TEST(Complaint, IsTheErrorThatAServerStillRepeatsAtTheEnd) {
     log(20, "[ERROR] cannot reach n3, attempt ");
     log(18, "[INFO] heartbeat ");
     log(2, "[ERROR] log not found at ");
-    EXPECT_EQ(kv::GuestLog(trace).repeated_complaint(), "");
+    EXPECT_EQ(kv::GuestLog(trace).most_frequent_warning(), "");
     log(1, "[ERROR] log not found at ");
-    EXPECT_EQ(kv::GuestLog(trace).repeated_complaint(),
+    EXPECT_EQ(kv::GuestLog(trace).most_frequent_warning(),
               "n2 logged this at least 3 times: [ERROR] log not found at 41");
 }
 

@@ -25,7 +25,7 @@ Seq last_since_start(const TraceIndex& trace, NodeId server, Seq seq, Kinds... k
     return found == 0 || trace.is(found, TraceKind::recovered) ? 0 : found;
 }
 
-Index snapshot_of(const TraceIndex& trace, NodeId server, Seq seq) {
+Index snapshot_index_at(const TraceIndex& trace, NodeId server, Seq seq) {
     const Seq found =
         last_since_start(trace, server, seq, TraceKind::snapshot_taken, TraceKind::snapshot_loaded);
     return Index{found == 0 ? 0 : trace.event(found).a};
@@ -134,7 +134,7 @@ KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at) {
         known.log.back().first = index;
     }
     std::reverse(known.log.begin(), known.log.end());
-    known.snapshot = snapshot_of(trace, server, at);
+    known.snapshot = snapshot_index_at(trace, server, at);
     known.durable = view.durable;
     known.committed = view.committed;
     const Seq configured = last_since_start(trace, server, at, TraceKind::configured);
@@ -205,7 +205,7 @@ std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election) {
         const EntryId offered = last_entry(trace, won.node, trace.event(request).msg);
         votes.push_back({vote, request, voter, won.node, Term{won.term},
                          last_entry(trace, voter, request), offered,
-                         snapshot_of(trace, voter, request), 0, nobody, Duration{}});
+                         snapshot_index_at(trace, voter, request), 0, nobody, Duration{}});
     }
     return votes;
 }

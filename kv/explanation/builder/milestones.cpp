@@ -27,10 +27,10 @@ class Milestones {
     Milestones(TraceIndex& trace, Seq first_violation, Steps& steps)
         : trace_(trace), first_violation_(first_violation), steps_(steps) {
         for (const Step& step : steps.all()) {
-            told_.insert(seq_of(step));
+            explained_events_.insert(seq_of(step));
             for (const Claim& claim : step.claims)
                 if (const auto* event = std::get_if<EventClaim>(&claim))
-                    told_.insert(event->record.seq);
+                    explained_events_.insert(event->record.seq);
         }
     }
 
@@ -108,7 +108,7 @@ class Milestones {
 
     void add(const Record& event) {
         if (event.kind == Kind::crash) add_lost_bytes(event);
-        if (told_.contains(event.seq)) return;
+        if (explained_events_.contains(event.seq)) return;
         steps_.add(Step::Importance::context, {claim_of(event)});
         if (trace_.is(event.seq, TraceKind::snapshot_loaded)) add_origin_of(event);
     }
@@ -147,7 +147,7 @@ class Milestones {
     TraceIndex& trace_;
     Seq first_violation_;
     Steps& steps_;
-    std::set<Seq> told_;                // the events that the explanation already has
+    std::set<Seq> explained_events_;    // the events that the explanation already has
     std::set<OperationId> operations_;  // the client operations that steps of the scenario began
     bool has_load_ = false;  // true once clients may also act without a step of the scenario
     NodeSet crashed_;

@@ -32,7 +32,7 @@ inline bool is_success(const Record& result) {
 
 // Returns the first violation that isn't merely advice (a harmless deviation); null if there is
 // none.
-const raft::Violation* first_grave(const raft::Findings& findings);
+const raft::Violation* first_serious_violation(const raft::Findings& findings);
 
 // circumstances.cpp: what a server knew when it acted
 

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t max_scenario_steps = 60;
 
 // Returns the last event that is part of the failure.
-Seq horizon_of(const TraceIndex& trace, const std::vector<Step>& explanation) {
+Seq last_event_of_failure(const TraceIndex& trace, const std::vector<Step>& explanation) {
     const sim::TraceFinding* finding = trace.finding();
     if (finding == nullptr || finding->event == 0) return trace.last();
     Seq horizon = std::min(finding->event, trace.last());
@@ -28,7 +28,7 @@ Seq horizon_of(const TraceIndex& trace, const std::vector<Step>& explanation) {
 
 // Returns true if this step of the explanation only says that events happened, and draws no
 // conclusion.
-bool is_plain(const Step& step) {
+bool only_lists_events(const Step& step) {
     return std::all_of(step.claims.begin(), step.claims.end(), [](const Claim& claim) {
         return std::holds_alternative<EventClaim>(claim) ||
                std::holds_alternative<ScenarioStepClaim>(claim);
@@ -40,7 +40,7 @@ bool is_plain(const Step& step) {
 std::optional<TrafficClaim> traffic_of(const TraceIndex& trace, Seq fault, Seq horizon) {
     using enum TrafficClaim::Fate;
     const Record& begin = trace.event(fault);
-    const std::optional<TrafficClaim::Fate> fate = fate_under(sim::row_of(begin));
+    const std::optional<TrafficClaim::Fate> fate = effect_on_messages(sim::row_of(begin));
     if (!fate) return std::nullopt;
     TrafficClaim made{fault, fault, *fate, 0, {}, {}};
     const auto ends = [&](const Record& each) {
@@ -70,29 +70,30 @@ class Story {
     std::vector<Step> with(const std::vector<Seq>& scenario) {
         for (const Seq step : scenario) {
             tell_events_before(step);
-            untold_.push_back(
+            pending_steps_.push_back(
                 {step, StepKind{trace_.event(step).label}, std::string(trace_.text(step))});
-            if (!acts(step)) continue;
+            if (!acts_on_cluster(step)) continue;
             tell_open_action();
-            action_ = step;
+            last_acting_step_ = step;
         }
         tell_events_before(trace_.last() + 1);
         tell_open_action();
         // The last event may be later than scenario steps that have no sentence yet. Then those
         // steps join its sentence.
         Step last;
-        if (!untold_.empty() && !told_.empty() && seq_of(told_.back()) > untold_.front().seq) {
-            last = std::move(told_.back());
-            told_.pop_back();
+        if (!pending_steps_.empty() && !sentences_.empty() &&
+            seq_of(sentences_.back()) > pending_steps_.front().seq) {
+            last = std::move(sentences_.back());
+            sentences_.pop_back();
         }
         tell(std::move(last), trace_.last() + 1);
-        return std::move(told_);
+        return std::move(sentences_);
     }
 
   private:
     // Returns true if the scenario's step does something to the cluster, and doesn't only wait or
     // check.
-    bool acts(Seq step) const {
+    bool acts_on_cluster(Seq step) const {
         using enum StepKind;
         return trace_.is(step, fault) || trace_.is(step, request) || trace_.is(step, operation) ||
                trace_.is(step, closing);
@@ -101,16 +102,16 @@ class Story {
     void tell_events_before(Seq end) {
         for (; next_ < events_.size() && seq_of(events_[next_]) < end; ++next_) {
             Step& event = events_[next_];
-            const bool is_effect = action_ != 0 && is_effect_of(action_, event);
-            if (!is_effect || trace_.is(action_, StepKind::closing)) tell_open_action();
-            if (is_effect && is_told(action_) && continues_last_sentence(event)) {
-                std::vector<Claim>& claims = told_.back().claims;
+            const bool is_effect = last_acting_step_ != 0 && is_effect_of(last_acting_step_, event);
+            if (!is_effect || trace_.is(last_acting_step_, StepKind::closing)) tell_open_action();
+            if (is_effect && has_sentence(last_acting_step_) && continues_last_sentence(event)) {
+                std::vector<Claim>& claims = sentences_.back().claims;
                 std::move(event.claims.begin(), event.claims.end(), std::back_inserter(claims));
             } else {
                 // Scenario steps after the one that caused this event go into the next sentence.
-                const Seq last = is_effect ? action_ : end;
+                const Seq last = is_effect ? last_acting_step_ : end;
                 tell(std::move(event), last);
-                if (!is_effect) action_ = 0;
+                if (!is_effect) last_acting_step_ = 0;
             }
         }
     }
@@ -119,11 +120,15 @@ class Story {
     // both must be within 50 ms.
     bool continues_last_sentence(const Step& event) const {
         constexpr Duration moment = milliseconds(50);
-        return !told_.empty() && is_plain(event) && is_plain(told_.back()) &&
-               trace_.event(seq_of(event)).time - trace_.event(seq_of(told_.back())).time < moment;
+        return !sentences_.empty() && only_lists_events(event) &&
+               only_lists_events(sentences_.back()) &&
+               trace_.event(seq_of(event)).time - trace_.event(seq_of(sentences_.back())).time <
+                   moment;
     }
 
-    bool is_told(Seq step) const { return untold_.empty() || untold_.front().seq > step; }
+    bool has_sentence(Seq step) const {
+        return pending_steps_.empty() || pending_steps_.front().seq > step;
+    }
 
     bool is_effect_of(Seq step, const Step& told) const {
         const Record& event = trace_.event(seq_of(told));
@@ -139,8 +144,8 @@ class Story {
     // Gives the scenario's latest action a sentence of its own, unless the sentence about its
     // effect has included it.
     void tell_open_action() {
-        if (action_ == 0 || is_told(action_)) return;
-        tell({beginning_of(action_), Step::Importance::context}, action_);
+        if (last_acting_step_ == 0 || has_sentence(last_acting_step_)) return;
+        tell({beginning_of(last_acting_step_), Step::Importance::context}, last_acting_step_);
     }
 
     // Returns checkable facts about the faults, operations, and requests that the scenario's step
@@ -154,10 +159,10 @@ class Story {
                                 sim::row_of(event).course != FaultRow::Course::repairs;
             if (const auto traffic = begins ? traffic_of(trace_, seq, horizon_) : std::nullopt)
                 return {*traffic};
-            const bool is_told = event.kind == Kind::fault_off || (begins && claims.empty()) ||
-                                 trace_.is(seq, TraceKind::invoke) ||
-                                 trace_.is(seq, TraceKind::requested);
-            if (is_told) claims.emplace_back(trace_.claim_about(seq));
+            const bool has_sentence = event.kind == Kind::fault_off || (begins && claims.empty()) ||
+                                      trace_.is(seq, TraceKind::invoke) ||
+                                      trace_.is(seq, TraceKind::requested);
+            if (has_sentence) claims.emplace_back(trace_.claim_about(seq));
         }
         return claims;
     }
@@ -165,30 +170,31 @@ class Story {
     // Adds the sentence to the result, together with the scenario's steps up to the event `last`
     // that have no sentence yet.
     void tell(Step sentence, Seq last) {
-        const auto end = std::find_if(untold_.begin(), untold_.end(),
+        const auto end = std::find_if(pending_steps_.begin(), pending_steps_.end(),
                                       [&](const ScenarioStepClaim& s) { return s.seq > last; });
-        for (auto step = untold_.begin(); step != end; ++step)
+        for (auto step = pending_steps_.begin(); step != end; ++step)
             if (step->kind != StepKind::closing) sentence.claims.emplace_back(*step);
-        untold_.erase(untold_.begin(), end);
-        if (!sentence.claims.empty()) told_.push_back(std::move(sentence));
+        pending_steps_.erase(pending_steps_.begin(), end);
+        if (!sentence.claims.empty()) sentences_.push_back(std::move(sentence));
     }
 
     TraceIndex& trace_;
     Seq horizon_;
-    std::vector<Step> events_;               // in the order of time
-    std::size_t next_ = 0;                   // the first of `events_` that isn't in the result
-    std::vector<Step> told_;                 // the result so far
-    std::vector<ScenarioStepClaim> untold_;  // the scenario's steps that have no sentence yet
+    std::vector<Step> events_;     // in the order of time
+    std::size_t next_ = 0;         // the first of `events_` that isn't in the result
+    std::vector<Step> sentences_;  // the result so far
+    std::vector<ScenarioStepClaim>
+        pending_steps_;  // the scenario's steps that have no sentence yet
     // The scenario's last step that acted on the cluster; 0 once an unrelated event has followed
     // it.
-    Seq action_ = 0;
+    Seq last_acting_step_ = 0;
 };
 
 // Returns true if this step of the explanation only says that a step of the scenario was taken, or
 // began a fault.
 bool repeats_the_scenario(const TraceIndex& trace, const Step& step, Seq horizon) {
     const Record& event = trace.event(seq_of(step));
-    if (!is_plain(step) || event.seq > horizon) return false;
+    if (!only_lists_events(step) || event.seq > horizon) return false;
     return trace.is(event.seq, TraceKind::step) ||
            (event.kind == Kind::fault_on && event.cause != 0 &&
             trace.is(event.cause, StepKind::fault));
@@ -205,7 +211,7 @@ std::vector<Seq> scenario_steps(const TraceIndex& trace, Seq horizon) {
 
 std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
                                 Seq first_violation) {
-    const Seq horizon = horizon_of(trace, explanation);
+    const Seq horizon = last_event_of_failure(trace, explanation);
     const std::vector<Seq> scenario = scenario_steps(trace, horizon);
     const bool has_chaos = std::any_of(scenario.begin(), scenario.end(),
                                        [&](Seq step) { return trace.is(step, StepKind::chaos); });

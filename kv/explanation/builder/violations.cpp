@@ -26,7 +26,7 @@ const Violation& earliest_of(const raft::Findings& findings) {
 
 }  // namespace
 
-const Violation* first_grave(const raft::Findings& findings) {
+const Violation* first_serious_violation(const raft::Findings& findings) {
     for (const Violation& found : findings.all())
         if (found.gravity != raft::Gravity::advice) return &found;
     return nullptr;
@@ -43,7 +43,7 @@ void ExplanationBuilder::add_violations() {
     const Violation* property = detected_.findings.first_property();
     if (&earliest != property) add_violation(earliest, ViolationClaim::Place::first_rule);
     // Advice calls itself harmless, so it can't be the decision behind anything graver.
-    const Violation* grave = first_grave(detected_.findings);
+    const Violation* grave = first_serious_violation(detected_.findings);
     if (grave != nullptr && grave->event > earliest.event &&
         grave->severity == Violation::rule_broken) {
         std::vector<Claim> claims = trigger_of(trace_, grave->event);

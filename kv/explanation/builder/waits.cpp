@@ -66,7 +66,7 @@ class Requests {
         const auto request = request_of(static_cast<MessageKind>(arrival.label));
         if (!request) return;
         const sim::Details details = trace_.details(arrival.msg);
-        note(*request, arrival.peer, fate_in(details),
+        note(*request, arrival.peer, outcome_of_reply(details),
              details.find(TraceDetail::reason).value_or(0));
     }
 

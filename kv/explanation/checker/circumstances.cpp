@@ -14,17 +14,17 @@ using sim::Seq;
 
 namespace {
 
-bool brings(const Record& event, MessageKind kind) {
+bool is_delivery_of(const Record& event, MessageKind kind) {
     return event.kind == Kind::deliver && static_cast<MessageKind>(event.label) == kind;
 }
 
-bool brings_log(const Record& event) {
-    return brings(event, MessageKind::append_entries) ||
-           brings(event, MessageKind::install_snapshot);
+bool delivers_entries_or_snapshot(const Record& event) {
+    return is_delivery_of(event, MessageKind::append_entries) ||
+           is_delivery_of(event, MessageKind::install_snapshot);
 }
 
 // Groups a log's entries by term, and returns the last few groups. `terms[0]` is that of entry 1.
-std::vector<KnowledgeClaim::Run> runs_in(const std::vector<std::uint64_t>& terms) {
+std::vector<KnowledgeClaim::Run> group_by_term(const std::vector<std::uint64_t>& terms) {
     std::vector<KnowledgeClaim::Run> runs;
     for (std::size_t i = 0; i < terms.size(); ++i) {
         const raft::Index index{i + 1};
@@ -71,7 +71,7 @@ bool ClaimChecker::holds(const KnowledgeClaim& claim) const {
            says(Field::term, claim.term.value) && says(Field::vote, claim.vote.value) &&
            says(Field::durable, claim.durable.value) &&
            says(Field::committed, claim.committed.value) &&
-           runs_in(log(claim.node, claim.at)) == claim.log &&
+           group_by_term(log(claim.node, claim.at)) == claim.log &&
            snapshot_of(claim.node, claim.at) == claim.snapshot && members == claim.members;
 }
 
@@ -107,13 +107,13 @@ bool ClaimChecker::holds(const VoteClaim& claim) const {
     if (vote == nullptr || request == nullptr || claim.request >= claim.seq) return false;
     const auto parties = std::tuple(claim.voter, claim.candidate, claim.term.value);
     const bool is_vote = is(claim.seq, TraceKind::voted) || is(claim.seq, TraceKind::vote_sent);
-    if (!is_vote || !brings(*request, MessageKind::request_vote)) return false;
+    if (!is_vote || !is_delivery_of(*request, MessageKind::request_vote)) return false;
     if (std::tuple(vote->node, vote->peer, vote->term) != parties) return false;
     if (std::tuple(request->node, request->peer, request->term) != parties) return false;
     const Record* heard = nullptr;
     for (const Record& each : trace_.records)
-        if (each.seq < claim.request && each.node == claim.voter && brings_log(each) &&
-            each.peer != claim.candidate)
+        if (each.seq < claim.request && each.node == claim.voter &&
+            delivers_entries_or_snapshot(each) && each.peer != claim.candidate)
             heard = &each;
     const bool has_heard = heard != nullptr && heard->seq == claim.heard &&
                            heard->peer == claim.heard_from &&
@@ -142,16 +142,16 @@ bool ClaimChecker::holds(const RepliesClaim& claim) const {
         std::optional<RepliesClaim::Reply> reply;
         for (const Record& each : trace_.records) {
             if (each.seq >= claim.seq || each.node != claim.leader) continue;
-            if (brings(each, MessageKind::request) && each.op == action->op)
+            if (is_delivery_of(each, MessageKind::request) && each.op == action->op)
                 read_age = action->time - each.time;
             const bool is_acceptance =
-                brings(each, MessageKind::append_entries_reply) && accepts(each);
+                is_delivery_of(each, MessageKind::append_entries_reply) && accepts(each);
             if (!is_acceptance || each.peer != peer || each.term != claim.term.value) continue;
             const raft::Index highest{std::max(each.a, reply ? reply->acknowledged.value : 0)};
             reply = {peer, highest, action->time - each.time, std::nullopt};
             // The reply has details, so its `send` event exists.
             const Record* request = event(event(each.msg)->cause);
-            if (request != nullptr && brings_log(*request) && request->msg != 0)
+            if (request != nullptr && delivers_entries_or_snapshot(*request) && request->msg != 0)
                 reply->asked = action->time - event(request->msg)->time;
         }
         if (reply) replies.push_back(*reply);

@@ -49,9 +49,10 @@ bool confirms(const sim::Trace& trace, const ExitMessage& words) {
 
 bool is_confirmed(const Statement& statement, const sim::Trace& trace) {
     if (statement.seq == 0 || statement.seq > trace.records.size()) return false;
-    return std::all_of(statement.grounds.begin(), statement.grounds.end(), [&](const Ground& each) {
-        return std::visit([&](const auto& ground) { return confirms(trace, ground); }, each);
-    });
+    return std::all_of(
+        statement.cited_facts.begin(), statement.cited_facts.end(), [&](const CitedFact& each) {
+            return std::visit([&](const auto& ground) { return confirms(trace, ground); }, each);
+        });
 }
 
 }  // namespace whitewater::kv

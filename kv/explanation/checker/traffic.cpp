@@ -34,7 +34,7 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
         };
         if (is_own && each.kind == Kind::deliver && label == reply_to(kind)) {
             const sim::Details details = trace.details_of(each.msg);
-            set(fate_in(details), details.find(TraceDetail::reason).value_or(0));
+            set(outcome_of_reply(details), details.find(TraceDetail::reason).value_or(0));
             has_reply = true;
         }
         if (has_reply) continue;
@@ -74,7 +74,7 @@ bool ClaimChecker::holds(const TrafficClaim& claim) const {
     const auto slowest =
         std::max_element(met.begin(), met.end(),
                          [&](const Record* a, const Record* b) { return took(a) < took(b); });
-    return fate_under(sim::row_of(*fault)) == claim.fate && !met.empty() &&
+    return effect_on_messages(sim::row_of(*fault)) == claim.fate && !met.empty() &&
            met.size() == claim.count && (*slowest)->msg == claim.example.seq &&
            took(*slowest) == claim.took &&
            holds(

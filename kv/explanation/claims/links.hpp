@@ -9,7 +9,7 @@
 namespace whitewater::kv {
 
 // Returns whether the fault loses, delays, or duplicates messages; nullopt for any other fault.
-constexpr std::optional<TrafficClaim::Fate> fate_under(const FaultRow& fault) {
+constexpr std::optional<TrafficClaim::Fate> effect_on_messages(const FaultRow& fault) {
     const std::string_view label = fault.label;
     if (label == "partition" || label == "cut" || label == "drop") return TrafficClaim::Fate::lost;
     if (label == "slow" || label == "delay" || label == "hold") return TrafficClaim::Fate::late;

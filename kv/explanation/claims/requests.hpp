@@ -40,7 +40,7 @@ inline bool is_refusal(sim::Details reply) {
 }
 
 // Returns whether the reply with these details grants, refuses, or doesn't say.
-inline WaitClaim::Answer::Fate fate_in(sim::Details reply) {
+inline WaitClaim::Answer::Fate outcome_of_reply(sim::Details reply) {
     using enum WaitClaim::Answer::Fate;
     if (!reply.find(TraceDetail::outcome)) return answered;
     return is_refusal(reply) ? refused : granted;

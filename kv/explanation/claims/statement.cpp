@@ -102,7 +102,7 @@ EventPattern EventPattern::with(NodeId other) const {
     return narrower;
 }
 
-EventPattern EventPattern::saying(Answer said) const {
+EventPattern EventPattern::with_answer(Answer said) const {
     EventPattern narrower = *this;
     narrower.answer = said;
     return narrower;
@@ -112,7 +112,7 @@ EventPattern EventPattern::in_term(std::uint64_t term) const {
     return where(&EventPattern::min_term, term).where(&EventPattern::max_term, term);
 }
 
-EventPattern EventPattern::reaching(std::uint64_t index) const {
+EventPattern EventPattern::index_at_least(std::uint64_t index) const {
     return where(&EventPattern::min_index, index);
 }
 
@@ -136,10 +136,11 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
 // Appends the template `more`, and renumbers its placeholders. After two earlier pieces of
 // evidence, "{0.node}" becomes "{2.node}". A number stays one character, so 10 is ':', which
 // follows '9' in ASCII.
-Statement& Statement::add(const char* more, std::initializer_list<Ground> its_grounds) {
+Statement& Statement::add(const char* more, std::initializer_list<CitedFact> its_facts) {
     for (const char c : std::string_view(more))
-        form += form.ends_with('{') ? static_cast<char>(c + static_cast<int>(grounds.size())) : c;
-    for (const Ground& ground : its_grounds) grounds.push_back(ground);
+        form +=
+            form.ends_with('{') ? static_cast<char>(c + static_cast<int>(cited_facts.size())) : c;
+    for (const CitedFact& ground : its_facts) cited_facts.push_back(ground);
     return *this;
 }
 
@@ -171,8 +172,9 @@ std::string words_of(const Statement& statement) {
         const std::size_t close = rest.find('}', open);
         const std::string_view field = rest.substr(open + 3, close - open - 3);
         text += rest.substr(0, open);
-        text += std::visit([&](const auto& ground) { return field_of(ground, field); },
-                           statement.grounds.at(static_cast<std::size_t>(rest[open + 1] - '0')));
+        text +=
+            std::visit([&](const auto& ground) { return field_of(ground, field); },
+                       statement.cited_facts.at(static_cast<std::size_t>(rest[open + 1] - '0')));
         rest.remove_prefix(close + 1);
     }
     return text.append(rest);
@@ -180,7 +182,7 @@ std::string words_of(const Statement& statement) {
 
 std::vector<sim::Seq> events_in(const Statement& statement) {
     std::vector<sim::Seq> events{statement.seq};
-    for (const Ground& ground : statement.grounds) {
+    for (const CitedFact& ground : statement.cited_facts) {
         const auto* cited = std::get_if<CitedEvent>(&ground);
         if (cited == nullptr) continue;
         const sim::Seq seq = cited->event.record.seq;

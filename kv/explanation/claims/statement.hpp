@@ -27,10 +27,10 @@ struct EventPattern {
     // Requires that the event's peer is `other`.
     EventPattern with(NodeId other) const;
     // Requires a reply that says yes, or one that says no.
-    EventPattern saying(Answer said) const;
+    EventPattern with_answer(Answer said) const;
     EventPattern in_term(std::uint64_t term) const;
     // Requires that the event's log index is at least `index`.
-    EventPattern reaching(std::uint64_t index) const;
+    EventPattern index_at_least(std::uint64_t index) const;
 
     bool matches(const sim::Trace& trace, const sim::Record& event) const;
 
@@ -73,21 +73,21 @@ struct ExitMessage {
 };
 
 // One piece of evidence for a Statement, which is_confirmed() can check against the trace.
-using Ground = std::variant<CitedEvent, KnowledgeClaim, EventCount, ExitMessage>;
+using CitedFact = std::variant<CitedEvent, KnowledgeClaim, EventCount, ExitMessage>;
 
 // Sentences about the event `seq`, as a template and the evidence that fills it in. In `form`,
 // "{1.node}" stands for a field of grounds[1]. statement.cpp lists the fields.
 struct Statement {
     sim::Seq seq = 0;
     std::string form{};
-    std::vector<Ground> grounds{};
-    std::string gist{};  // the template of a one-sentence summary, filled in from `grounds`
+    std::vector<CitedFact> cited_facts{};
+    std::string gist{};  // the template of a one-sentence summary, filled in from `cited_facts`
 
-    // Appends the template `more`, in which {0} is the first of `its_grounds`. REQUIRES: there are
+    // Appends the template `more`, in which {0} is the first of `its_facts`. REQUIRES: there are
     // at most ten of those.
-    Statement& add(const char* more, std::initializer_list<Ground> its_grounds = {});
+    Statement& add(const char* more, std::initializer_list<CitedFact> its_facts = {});
     // Sets the template of the summary.
-    Statement& in_short(const char* its_gist) {
+    Statement& with_summary(const char* its_gist) {
         gist = its_gist;
         return *this;
     }

@@ -32,7 +32,7 @@ class FileHistory {
     }
 
     // Returns true if the store has reported no successful save since a crash or an I/O error.
-    bool is_recovering() const { return std::max(crash_, error_) > promise_; }
+    bool is_recovering() const { return std::max(crash_, error_) > last_save_event_; }
 
     FileStory story() const {
         FileStory story{server_, {}, losses()};
@@ -67,14 +67,15 @@ class FileHistory {
         has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
         if (event.kind == Kind::crash) note_crash(event);
-        if (event.kind == Kind::file_call && is_file_sync(event)) fates_[event.seq] = "unfinished";
-        if (event.kind == Kind::file_synced) fates_.erase(event.cause);
+        if (event.kind == Kind::file_call && is_file_sync(event))
+            loss_words_[event.seq] = "unfinished";
+        if (event.kind == Kind::file_synced) loss_words_.erase(event.cause);
         if (event.kind == Kind::file_error) {
             error_ = is_file_sync(event) ? event.cause : event.seq;
-            fates_[error_] = "failed";
+            loss_words_[error_] = "failed";
         }
         if (event.kind != Kind::file_lost || event.a == 0 || event.a >= event.seq) return;
-        fates_[event.a] = file_fate_word(event);
+        loss_words_[event.a] = file_fate_word(event);
         if (!lost_.empty() && lost_.back().cause != event.cause) lost_.clear();
         lost_.push_back(event);
     }
@@ -85,7 +86,7 @@ class FileHistory {
     void note_crash(const Record& crash) {
         crash_ = crash.seq;
         if (lost_.empty() || recovery_ < lost_.back().seq) return;
-        for (const Record& loss : lost_) fates_[loss.a] += " in an earlier crash";
+        for (const Record& loss : lost_) loss_words_[loss.a] += " in an earlier crash";
         earlier_loss_ = lost_.front().a;
         lost_.clear();
     }
@@ -97,7 +98,7 @@ class FileHistory {
         const FileChange::Kind kind{call.label};
         const std::string_view path = paths_in(call, trace_.text_of(call.seq)).second;
         const bool is_first_change = !is_file_sync(call) && changed_.insert(path).second;
-        if (call.seq > crash_ || fates_.contains(call.seq)) return;
+        if (call.seq > crash_ || loss_words_.contains(call.seq)) return;
         if (kind <= rename && path == trace_.text_of(removal_)) removal_ = 0;
         if (kind == unlink && is_first_change) removal_ = call.seq;
     }
@@ -107,7 +108,8 @@ class FileHistory {
     // the term without touching `log`.
     bool is_unrelated_to_term(const Record& loss) const {
         const std::string& id = trace_.findings.front().id;
-        return (id == "storage.lost_term" || id == "storage.lost_vote") && loss.a > promise_ &&
+        return (id == "storage.lost_term" || id == "storage.lost_vote") &&
+               loss.a > last_save_event_ &&
                FileChange::Kind{loss.label} == FileChange::Kind::write && !term_paths_.empty() &&
                !term_paths_.contains(trace_.text_of(loss.seq));
     }
@@ -117,12 +119,12 @@ class FileHistory {
         if (event.kind == Kind::file_call ||
             (event.kind == Kind::file_error && !is_file_sync(event)))
             add_call(event);
-        if (has_kind(event, TraceKind::recovered)) last_promised_ = event.a;
+        if (has_kind(event, TraceKind::recovered)) last_saved_index_ = event.a;
         if (has_kind(event, TraceKind::truncated)) add_truncation(event);
-        if (has_kind(event, TraceKind::persisting)) add_promise(event);
+        if (has_kind(event, TraceKind::persisting)) add_successful_save(event);
         // If we can't see the log, the trace has no reports of finished saves. An applied entry
         // then shows that the store works.
-        if (has_kind(event, TraceKind::applied) && event.term == 0) note_promise(event.seq);
+        if (has_kind(event, TraceKind::applied) && event.term == 0) note_successful_save(event.seq);
         if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
         const CrashStyle style{event.label};
@@ -131,8 +133,8 @@ class FileHistory {
     }
 
     void add_call(const Record& call) {
-        const auto known = fates_.find(call.seq);
-        const std::string fate = known == fates_.end() ? "" : known->second;
+        const auto known = loss_words_.find(call.seq);
+        const std::string fate = known == loss_words_.end() ? "" : known->second;
         const std::string_view path = trace_.text_of(call.seq);
         const bool is_write =
             call.kind == Kind::file_call && FileChange::Kind{call.label} == FileChange::Kind::write;
@@ -154,33 +156,34 @@ class FileHistory {
     // Adds a row for a truncation. One beyond the entries reported as saved is really a failed
     // append, which the trace records as a removal of those entries.
     void add_truncation(const Record& cut) {
-        if (cut.a > last_promised_) {
+        if (cut.a > last_saved_index_) {
             has_failed_ = true;
             return add_once(cut.seq, fmt::format("failed to append entry {}", cut.a));
         }
         add_once(cut.seq, fmt::format("began to remove the entries from {} on", cut.a));
-        last_promised_ = cut.a - 1;
+        last_saved_index_ = cut.a - 1;
         truncation_ = cut.seq;
     }
 
     // Adds a row for the state that the store has reported as saved. After a failed append, the
     // trace repeats the old state, which gets no row.
-    void add_promise(const Record& state) {
+    void add_successful_save(const Record& state) {
         std::vector<std::string> parts{fmt::format("term {}", state.term)};
         if (state.peer != nobody) parts.push_back("its vote for " + name_of(state.peer));
         if (state.a != 0) parts.push_back(fmt::format("its log up to entry {}", state.a));
         const std::string words = "promised " + joined(parts);
-        last_promised_ = state.a;
+        last_saved_index_ = state.a;
         if (std::exchange(has_failed_, false)) return;
         add_once(state.seq, words);
-        const Record* before = promise_ == 0 ? nullptr : &trace_.records[promise_ - 1];
+        const Record* before =
+            last_save_event_ == 0 ? nullptr : &trace_.records[last_save_event_ - 1];
         if (before == nullptr || before->term != state.term || before->peer != state.peer)
             term_paths_ = changed_;
-        note_promise(state.seq);
+        note_successful_save(state.seq);
     }
 
-    void note_promise(Seq event) {
-        promise_ = event;
+    void note_successful_save(Seq event) {
+        last_save_event_ = event;
         removal_ = 0;
         changed_.clear();
     }
@@ -216,11 +219,12 @@ class FileHistory {
         if (removal_ == 0) return all;
         // The removed file comes first, unless a change was lost that the store had already
         // reported as saved.
-        all.insert(!all.empty() && all.front().events[1] < promise_ ? all.end() : all.begin(),
-                   {fmt::format("'{}' was removed, and the server went down before another file "
-                                "had taken that name for good.",
-                                printable(trace_.text_of(removal_))),
-                    {removal_, removal_}});
+        all.insert(
+            !all.empty() && all.front().events[1] < last_save_event_ ? all.end() : all.begin(),
+            {fmt::format("'{}' was removed, and the server went down before another file "
+                         "had taken that name for good.",
+                         printable(trace_.text_of(removal_))),
+             {removal_, removal_}});
         return all;
     }
 
@@ -234,17 +238,17 @@ class FileHistory {
     const sim::Trace& trace_;
     NodeId server_;
     bool has_files_ = false;
-    bool has_failed_ = false;             // an append has failed since the latest successful save
-    std::map<Seq, std::string> fates_;    // a word such as "torn" for each call that went wrong
-    std::set<std::string_view> changed_;  // the paths changed since the latest successful save
+    bool has_failed_ = false;  // an append has failed since the latest successful save
+    std::map<Seq, std::string> loss_words_;  // a word such as "torn" for each call that went wrong
+    std::set<std::string_view> changed_;     // the paths changed since the latest successful save
     std::set<std::string_view> term_paths_;  // the paths changed to save the latest term or vote
     std::vector<FileStory::Row> rows_;
     // The changes that the latest power loss hit.
     std::vector<Record> lost_;
     Writes writes_;
-    std::uint64_t last_promised_ = 0;  // the last log index that the store has reported as saved
+    std::uint64_t last_saved_index_ = 0;  // the last log index that the store has reported as saved
     Seq truncation_ = 0;
-    Seq promise_ = 0;
+    Seq last_save_event_ = 0;
     Seq crash_ = 0;
     Seq recovery_ = 0;
     Seq removal_ = 0;

@@ -58,7 +58,7 @@ const auto& row_or_last(const Table& table, std::uint64_t index) {
     return index < table.size() ? table[static_cast<std::size_t>(index)] : table.back();
 }
 
-std::string with_call(const char* form, const sim::Record& call, std::string_view text) {
+std::string fill_in_file_call(const char* form, const sim::Record& call, std::string_view text) {
     const auto paths = paths_in(call, text);
     return fmt::format(fmt::runtime(form), fmt::arg("path", printable(paths.first)),
                        fmt::arg("to", printable(paths.second)), fmt::arg("a", call.a),
@@ -67,7 +67,7 @@ std::string with_call(const char* form, const sim::Record& call, std::string_vie
 
 // Returns why no sync saved the call, such as "the sync of the file failed". A store may write `a`,
 // rename it to `b`, and sync `b`, so this follows the renames.
-std::string lacking_sync(const sim::Trace& trace, const sim::Record& call, sim::Seq loss) {
+std::string why_not_synced(const sim::Trace& trace, const sim::Record& call, sim::Seq loss) {
     const bool is_of_name = FileChange::Kind{call.label} <= FileChange::Kind::rename;
     std::string path(paths_in(call, trace.text_of(call.seq)).second);
     if (const std::size_t slash = path.rfind('/'); is_of_name)
@@ -106,7 +106,7 @@ const char* file_call_noun(const sim::Record& event) {
 std::string file_call_words(const sim::Record& call, std::string_view path) {
     if (call.kind == sim::Kind::file_error)
         return fmt::format("tried a {} '{}'", file_call_noun(call), printable(path));
-    return with_call(row_or_last(file_call_forms, call.label).active, call, path);
+    return fill_in_file_call(row_or_last(file_call_forms, call.label).active, call, path);
 }
 
 const char* file_fate_word(const sim::Record& loss) {
@@ -116,8 +116,8 @@ const char* file_fate_word(const sim::Record& loss) {
 std::string file_loss_sentence(const sim::Trace& trace, const sim::Record& loss) {
     const sim::Record& call = trace.records[loss.a - 1];
     const char* const form = row_or_last(file_call_forms, call.label).passive;
-    return fmt::format("{}, but {}. {}", with_call(form, call, trace.text_of(call.seq)),
-                       lacking_sync(trace, call, loss.seq),
+    return fmt::format("{}, but {}. {}", fill_in_file_call(form, call, trace.text_of(call.seq)),
+                       why_not_synced(trace, call, loss.seq),
                        row_or_last(file_fate_forms, loss.b).sentence);
 }
 

@@ -16,7 +16,7 @@ namespace whitewater::linearizability {
 namespace {
 
 // One part of a transaction: [:append key element] or [:r key list].
-struct ListPart {
+struct ListOperation {
     const Logged* txn = nullptr;
     std::size_t index = 0;
 
@@ -30,25 +30,25 @@ struct ListPart {
 // The appends and reads of one key.
 struct AppendedList {
     bool is_overwritten = false;  // some transaction writes the key, so it is skipped
-    std::map<std::string, std::vector<ListPart>> appends;  // by element
-    std::vector<ListPart> acknowledged;  // the appends so far, in the order of their answers
-    std::vector<ListPart> longest;       // reads so far that were longer than all before them
+    std::map<std::string, std::vector<ListOperation>> appends;  // by element
+    std::vector<ListOperation> acknowledged;  // the appends so far, in the order of their answers
+    std::vector<ListOperation> longest;       // reads so far that were longer than all before them
 };
 
 // A read, with the texts of its elements.
-struct ListRead : ListPart {
+struct ListRead : ListOperation {
     std::set<std::string> elements;
 
     bool lacks(const Datum& element) const { return !elements.contains(to_text(element)); }
 };
 
 // Finds the first read that can't be a state of its list, and explains why.
-class ListsCause {
+class ListAnomalyFinder {
   public:
-    explicit ListsCause(const Log& log) : log_(log) {
+    explicit ListAnomalyFinder(const Log& log) : log_(log) {
         for (const Logged& txn : log.operations) {
             if (is_answered(txn)) answered_.push_back(&txn);
-            for (ListPart each{&txn}; each.index < txn.argument.items.size(); ++each.index) {
+            for (ListOperation each{&txn}; each.index < txn.argument.items.size(); ++each.index) {
                 if (is_write(each.part())) lists_[each.key()].is_overwritten = true;
                 if (is_append(each.part()))
                     lists_[each.key()].appends[to_text(each.value())].push_back(each);
@@ -62,7 +62,7 @@ class ListsCause {
     Cause cause() {
         for (const Logged* txn : answered_) {
             std::map<std::string, ListRead> reads;  // the transaction's last read of each list
-            for (ListPart each{txn}; each.index < txn->result.items.size(); ++each.index) {
+            for (ListOperation each{txn}; each.index < txn->result.items.size(); ++each.index) {
                 const auto list = lists_.find(each.key());
                 if (list == lists_.end() || list->second.is_overwritten) continue;
                 if (is_append(each.part())) {
@@ -81,7 +81,8 @@ class ListsCause {
     Cause of_read(ListRead& read, AppendedList& list) const {
         for (const Datum& element : read.value().items)
             if (Cause found = of_element(read, list, element); !found.empty()) return found;
-        for (const auto attempt : {&ListsCause::lacks_append, &ListsCause::differs_from_read})
+        for (const auto attempt :
+             {&ListAnomalyFinder::lacks_append, &ListAnomalyFinder::differs_from_read})
             if (Cause found = (this->*attempt)(read, list); !found.empty()) return found;
         const std::size_t most =
             list.longest.empty() ? 0 : list.longest.back().value().items.size();
@@ -99,7 +100,7 @@ class ListsCause {
         if (appends == list.appends.end())
             return about(read, has("but nobody appended that"), read);
         if (appends->second.size() > 1) return {};
-        const ListPart& append = appends->second.front();
+        const ListOperation& append = appends->second.front();
         const Logged& txn = *append.txn;
         if (!may_have_happened(txn))
             return about(read,
@@ -124,7 +125,7 @@ class ListsCause {
     // transaction. It stops at the first, so it takes no more steps than the read has elements,
     // unless they repeat.
     Cause lacks_append(const ListRead& read, const AppendedList& list) const {
-        for (const ListPart& append : list.acknowledged) {
+        for (const ListOperation& append : list.acknowledged) {
             if (!is_over_before(*append.txn, *read.txn)) break;
             if (read.lacks(append.value()))
                 return about(read,
@@ -147,7 +148,7 @@ class ListsCause {
     Cause differs_from_read(const ListRead& read, const AppendedList& list) const {
         if (list.longest.empty()) return {};
         const Datum::Items& own = read.value().items;
-        const ListPart& longest = list.longest.back();
+        const ListOperation& longest = list.longest.back();
         const Datum::Items& other = longest.value().items;
         for (std::size_t i = 0; i < std::min(own.size(), other.size()); ++i) {
             if (to_text(own[i]) == to_text(other[i])) continue;
@@ -162,10 +163,10 @@ class ListsCause {
         }
         const auto later = std::partition_point(
             list.longest.begin(), list.longest.end(),
-            [&read](const ListPart& each) { return is_over_before(*each.txn, *read.txn); });
+            [&read](const ListOperation& each) { return is_over_before(*each.txn, *read.txn); });
         if (later == list.longest.begin() || (later - 1)->value().items.size() <= own.size())
             return {};
-        const ListPart& earlier = *(later - 1);
+        const ListOperation& earlier = *(later - 1);
         return about(read,
                      fmt::format("lacks {}: {}, before this one was called {}",
                                  short_text(earlier.value().items[own.size()]), reading(earlier),
@@ -178,17 +179,19 @@ class ListsCause {
         std::set<Position> examined;  // the writing transactions already compared, by their calls
         for (const auto& [key, read] : reads)
             for (const std::string& element : read.elements) {
-                const std::vector<ListPart>& appends = lists_.at(key).appends.at(element);
-                const ListPart& seen = appends.front();
+                const std::vector<ListOperation>& appends = lists_.at(key).appends.at(element);
+                const ListOperation& seen = appends.front();
                 if (appends.size() > 1 || seen.txn == read.txn) continue;
                 if (!examined.insert(seen.txn->called).second) continue;
-                if (Cause found = lacks_rest(seen, reads); !found.empty()) return found;
+                if (Cause found = lacks_rest_of_txn(seen, reads); !found.empty()) return found;
             }
         return {};
     }
 
-    Cause lacks_rest(const ListPart& seen, const std::map<std::string, ListRead>& reads) const {
-        for (ListPart each{seen.txn}; each.index < seen.txn->argument.items.size(); ++each.index) {
+    Cause lacks_rest_of_txn(const ListOperation& seen,
+                            const std::map<std::string, ListRead>& reads) const {
+        for (ListOperation each{seen.txn}; each.index < seen.txn->argument.items.size();
+             ++each.index) {
             const auto read = reads.find(each.key());
             if (!is_append(each.part()) || read == reads.end() || !read->second.lacks(each.value()))
                 continue;
@@ -203,7 +206,7 @@ class ListsCause {
         return {};
     }
 
-    static std::string reading(const ListPart& read) {
+    static std::string reading(const ListOperation& read) {
         return fmt::format("c{}'s txn read {} = {} {}", read.txn->process,
                            short_text(read.part().items[1]), short_text(read.value()),
                            when_ended(*read.txn));
@@ -211,7 +214,8 @@ class ListsCause {
 
     // Returns a cause that says "c1's txn read x = ..., which `fault`", and cites `other` as
     // evidence.
-    Cause about(const ListPart& read, const std::string& fault, const ListPart& other) const {
+    Cause about(const ListOperation& read, const std::string& fault,
+                const ListOperation& other) const {
         Cause cause =
             cause_about(log_, fmt::format("{}, which {}", reading(read), fault), {read.txn});
         if (other.txn != read.txn)
@@ -237,7 +241,7 @@ Cause lists_cause(const Log& log) {
     };
     const std::vector<Logged>& all = log.operations;
     if (!starts_empty || !std::all_of(all.begin(), all.end(), is_well_formed)) return {};
-    return std::any_of(all.begin(), all.end(), appends) ? ListsCause(log).cause() : Cause();
+    return std::any_of(all.begin(), all.end(), appends) ? ListAnomalyFinder(log).cause() : Cause();
 }
 
 }  // namespace whitewater::linearizability

@@ -78,15 +78,16 @@ class JepsenMaps {
             return incomplete();
         if (Problem problem = take_time(fields)) return problem;
         if (fields.f != nullptr)
-            event_.f =
-                builder_.log().store->keep(our_word(*fields.f, renamings_, is_known_operation));
+            event_.f = builder_.log().store->keep(
+                standard_name_of(*fields.f, renamings_, is_known_operation));
         if (fields.value != nullptr) event_.value = *fields.value;
         event_.has_value = fields.value != nullptr;
         if (fields.f == nullptr && is_transaction(event_.value)) event_.f = "txn";
         Datum only_process;
         only_process.kind = Datum::Kind::integer;
         const Datum& process = is_anonymous_ ? only_process : *fields.process;
-        if (Problem problem = take_origin(*fields.type, process, builder_, event_)) return problem;
+        if (Problem problem = take_type_and_process(*fields.type, process, builder_, event_))
+            return problem;
         if (event_.type == LoggedEvent::Type::disturbance) return add_disturbance();
         if (event_.f.empty() && event_.type == LoggedEvent::Type::invoke) {
             if (!event_.value.is_list_of(0)) return incomplete();

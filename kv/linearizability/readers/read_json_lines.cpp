@@ -17,7 +17,7 @@ using Problem = std::optional<Diagnostic>;
 // Reads lines such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"k0","v":"v41"}
 class JsonLines {
   public:
-    JsonLines(LogBuilder& builder, Dialect& dialect)
+    JsonLines(LogBuilder& builder, HistoryConventions& dialect)
         : builder_(builder),
           store_(*builder.log().store),
           records_(builder, dialect),
@@ -177,11 +177,12 @@ bool has_object_per_line(std::string_view text) {
 
 std::optional<Diagnostic> read_json_lines(std::string_view text, LogBuilder& builder) {
     const Renamings none;
-    Dialect dialect{none};
+    HistoryConventions dialect{none};
     return read_json(text, builder, dialect);
 }
 
-std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder, Dialect& dialect) {
+std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
+                                    HistoryConventions& dialect) {
     JsonLines lines(builder, dialect);
     if (has_object_per_line(text))
         return for_each_line(text, [&](std::string_view line, int number) {

@@ -14,7 +14,7 @@ namespace {
 using Problem = std::optional<Diagnostic>;
 using Texts = std::vector<NamedText>;
 
-Problem read_text(std::string_view text, LogBuilder& builder, Dialect& dialect) {
+Problem read_text(std::string_view text, LogBuilder& builder, HistoryConventions& dialect) {
     if (builder.log().format == Format::etcd) return read_etcd_log(text, builder);
     if (builder.log().format != Format::json_lines)
         return read_maps(text, builder, dialect.renamings);
@@ -22,7 +22,7 @@ Problem read_text(std::string_view text, LogBuilder& builder, Dialect& dialect) 
     return read_json(text, builder, dialect);
 }
 
-Problem read_into(LogBuilder& builder, const Texts& files, Dialect& dialect) {
+Problem read_into(LogBuilder& builder, const Texts& files, HistoryConventions& dialect) {
     // Memory that is never used costs nothing, but moving the operations does.
     constexpr std::size_t usual_size = 100;
     std::size_t size = 0;
@@ -46,12 +46,14 @@ bool shows_missing_key(const Logged& operation) {
 Result<Log> finished(LogBuilder& builder) {
     Log& log = builder.log();
     if (log.operations.empty()) return log.located(builder.why_empty());
-    if (log.format != Format::json_lines && log.format != Format::etcd_report) unify_forms(log);
+    if (log.format != Format::json_lines && log.format != Format::etcd_report)
+        normalize_operations(log);
     return std::move(log);
 }
 
 // Returns the log in the order of the lines if the times agree with it, and otherwise sorted.
-Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope, Dialect& dialect) {
+Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope,
+                          HistoryConventions& dialect) {
     const std::string name = name_of_files(files);
     Problem problem;
     {
@@ -149,7 +151,7 @@ Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format
     for (NamedText& file : files) file.text = without_byte_order_mark(file.text);
     if (chosen.value() == Format::etcd_report) return read_etcd_report(files);
     if (Problem problem = too_many_operations(files)) return *problem;
-    Dialect dialect{renamings};
+    HistoryConventions dialect{renamings};
     Result<Log> log = read_in_order(files, chosen.value(), ProcessScope::all_files, dialect);
     if (!log && files.size() > 1) {
         Result<Log> apart = read_in_order(files, chosen.value(), ProcessScope::one_file, dialect);

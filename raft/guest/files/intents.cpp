@@ -25,7 +25,7 @@ Call::Part OwnStore::show(ww_save change) {
         change.term = disk.hard_state().term.value;
         change.voted_for = disk.hard_state().vote.value;
     }
-    if (change.snapshot.index != 0 || change.compact_index != 0) applier_.find_entries();
+    if (change.snapshot.index != 0 || change.compact_index != 0) applier_.match_applied_entries();
     std::vector<Observation>& seen = context_.call.changes;
     const std::size_t first = seen.size();
     disk.apply(change, seen);
@@ -37,13 +37,13 @@ void OwnStore::intend(const ww_save& change) {
     CHECK(change.id > last_intent_, "it got the ID {} after {}", change.id, last_intent_);
     last_intent_ = change.id;
     const auto intent = open_[change.id] =
-        std::make_shared<Intent>(with_failed_entries(change).view());
+        std::make_shared<PendingSave>(with_failed_entries(change).view());
     const auto note = [this, intent] {
         intent->number = memory_.promises.intend(intent->change.save);
     };
     if (change.first_index == 0) return defer(Stage::other, {}, note);
 
-    last_of_log_ = change.id;
+    last_log_save_id_ = change.id;
     ww_save of_log = intent->change.save;
     const DiskContents& before = context_.disk.contents();
     ListedSave undo;
@@ -86,7 +86,7 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
 
 void OwnStore::settle(std::uint64_t id, const char* error) {
     CHECK(open_.contains(id), "there is no open intent {}", id);
-    const std::shared_ptr<Intent> intent = open_.extract(id).mapped();
+    const std::shared_ptr<PendingSave> intent = open_.extract(id).mapped();
     ww_save& change = intent->change.save;
     if (error != nullptr) {
         constexpr std::size_t most_failed = 64;
@@ -97,8 +97,8 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
         }
         context_.note(fmt::format("its store fails: {}", error));
         const auto note = [this, intent] { memory_.promises.give_up(intent->number); };
-        return id == last_of_log_ ? promise(intent->undo->save, note)
-                                  : defer(Stage::other, {}, note);
+        return id == last_log_save_id_ ? promise(intent->undo->save, note)
+                                       : defer(Stage::other, {}, note);
     }
     if (change.entry_count > 0) refusals_ = {};
     // n3 takes a snapshot up to 9 while it installs one up to 20. A store that leaves the log alone

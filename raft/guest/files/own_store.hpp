@@ -59,15 +59,15 @@ class OwnStore final : public Store {
         ww_save save{};
     };
     // A save that the library has begun, and whose result it hasn't got from its store yet.
-    struct Intent {
-        explicit Intent(const ww_save& of) : change(of) {}
+    struct PendingSave {
+        explicit PendingSave(const ww_save& of) : change(of) {}
         Copy change;
         std::optional<Copy> undo;  // puts the old entries back
         std::optional<Index> first_changed;
         std::uint64_t number = 0;  // the number that Promises::intend() gave this save
     };
     // Failed appends, with neither a success nor an error of the disk between them.
-    struct Refusals {
+    struct FailedAppends {
         int count = 0;
         std::int64_t since_us = 0;
     };
@@ -87,13 +87,14 @@ class OwnStore final : public Store {
     ww_entry first_entry_{};
     // The functions that defer() has queued in this call.
     std::vector<std::function<void()>> deferred_;
-    std::map<std::uint64_t, std::shared_ptr<Intent>> open_;
-    std::deque<std::shared_ptr<Intent>> failed_;  // the latest failed appends, the newest first
+    std::map<std::uint64_t, std::shared_ptr<PendingSave>> open_;
+    std::deque<std::shared_ptr<PendingSave>>
+        failed_;  // the latest failed appends, the newest first
     std::uint64_t last_intent_ = 0;
-    std::uint64_t last_of_log_ = 0;  // the ID of the last save begun that changes entries
-    std::uint64_t open_syncs_ = 0;   // the count of unfinished syncs that don't block the server
+    std::uint64_t last_log_save_id_ = 0;  // the ID of the last save begun that changes entries
+    std::uint64_t open_syncs_ = 0;  // the count of unfinished syncs that don't block the server
     Token last_promise_;
-    Refusals refusals_;
+    FailedAppends refusals_;
     bool has_recovered_ = false;
     bool had_disk_error_ = false;
     bool awaits_sync_ = false;

@@ -13,10 +13,10 @@
 
 namespace whitewater::raft::guest {
 
-bool Promises::Place::allows(Value found) const {
-    return found == value || std::any_of(doubts.begin(), doubts.end(), [found](const Doubt& each) {
-               return each.value == found;
-           });
+bool Promises::StoredItem::allows(Value found) const {
+    return found == value ||
+           std::any_of(possible_values.begin(), possible_values.end(),
+                       [found](const PossibleValue& each) { return each.value == found; });
 }
 
 Promises::Value Promises::value_of(const ww_entry* entry) {
@@ -31,7 +31,7 @@ Promises::Value Promises::value_of(ww_bytes key_value) {
 // Calls `visit` with each item that the save writes (such as an entry or a key) and its new value,
 // in order.
 template <class Visit>
-void Promises::visit_places(const ww_save& change, Visit visit) {
+void Promises::visit_items(const ww_save& change, Visit visit) {
     // A store doesn't know of the entries that a failed call has left, so it doesn't remove them.
     const auto remove = [&](auto from, auto end) {
         for (; from != end; ++from) {
@@ -58,17 +58,17 @@ void Promises::visit_places(const ww_save& change, Visit visit) {
 
 std::uint64_t Promises::intend(const ww_save& change) {
     open_.push_back(++intents_);
-    visit_places(change, [this](Place& place, Value value) {
-        place.doubts.push_back({intents_, value});
+    visit_items(change, [this](StoredItem& place, Value value) {
+        place.possible_values.push_back({intents_, value});
     });
     return intents_;
 }
 
 void Promises::keep(std::uint64_t intent, const ww_save& change) {
     std::erase(open_, intent);
-    visit_places(change, [this](Place& place, Value value) {
+    visit_items(change, [this](StoredItem& place, Value value) {
         place.value = value;
-        std::erase_if(place.doubts, [this](const Doubt& each) {
+        std::erase_if(place.possible_values, [this](const PossibleValue& each) {
             return std::find(open_.begin(), open_.end(), each.intent) == open_.end();
         });
     });
@@ -86,19 +86,20 @@ void Promises::recovered(const ww_save& found) {
     if (std::exchange(is_new_, false)) return keep(0, found);
     for (auto& [index, place] : entries_)
         if (const Value value = value_of(entry_in(found, index)); value != place.value)
-            place.doubts.push_back({0, std::exchange(place.value, value)});
+            place.possible_values.push_back({0, std::exchange(place.value, value)});
 }
 
-std::optional<Promises::Broken> Promises::check(const ww_save& found) const {
+std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
     if (is_new_) return std::nullopt;
     if (auto broken = check_vote(found)) return broken;
     const std::uint64_t covered = found.snapshot.index;
     if (covered < snapshot_.value.number && !snapshot_.allows({covered}))
-        return Broken{"lost_snapshot",
-                      fmt::format("has {}, but had promised one up to index {}",
-                                  covered == 0 ? "no snapshot"
-                                               : fmt::format("a snapshot up to index {}", covered),
-                                  snapshot_.value.number)};
+        return DataLoss{
+            "lost_snapshot",
+            fmt::format(
+                "has {}, but had promised one up to index {}",
+                covered == 0 ? "no snapshot" : fmt::format("a snapshot up to index {}", covered),
+                snapshot_.value.number)};
     for (std::size_t i = 0; i < found.entry_count; ++i)
         if (auto broken = check_entry(found.first_index + i, value_of(&found.entries[i])))
             return broken;
@@ -111,7 +112,7 @@ std::optional<Promises::Broken> Promises::check(const ww_save& found) const {
         keys[as_text(view_of(each.key))] = value_of(each.value);
     for (const auto& [key, place] : keys_)
         if (!place.allows(keys[key]))
-            return Broken{
+            return DataLoss{
                 "lost_key",
                 fmt::format("doesn't have the value of '{}' that it had promised", printable(key))};
     return std::nullopt;
@@ -119,32 +120,33 @@ std::optional<Promises::Broken> Promises::check(const ww_save& found) const {
 
 // A store may write the term and the vote separately. So only a vote that it has reported as saved
 // must be exact.
-std::optional<Promises::Broken> Promises::check_vote(const ww_save& found) const {
+std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) const {
     if (vote_.allows({found.term, found.voted_for})) return std::nullopt;
     const Value promised = vote_.value;
     if (found.term == promised.number) {
         if (promised.detail == 0) return std::nullopt;
-        return Broken{
+        return DataLoss{
             "lost_vote",
             fmt::format(
                 "has {} in term {}, but had promised the vote for n{}",
                 found.voted_for == 0 ? "no vote" : fmt::format("a vote for n{}", found.voted_for),
                 found.term, promised.detail)};
     }
-    for (const Doubt& each : vote_.doubts)
+    for (const PossibleValue& each : vote_.possible_values)
         if (each.value.number == found.term) return std::nullopt;
-    return Broken{"lost_term", fmt::format("has term {}, but had promised term {}", found.term,
-                                           promised.number)};
+    return DataLoss{"lost_term", fmt::format("has term {}, but had promised term {}", found.term,
+                                             promised.number)};
 }
 
-std::optional<Promises::Broken> Promises::check_read(std::uint64_t index, Value found) const {
+std::optional<Promises::DataLoss> Promises::check_read(std::uint64_t index, Value found) const {
     if (found.exists()) return check_entry(index, found);
     std::uint64_t covered = snapshot_.value.number;
-    for (const Doubt& each : snapshot_.doubts) covered = std::max(covered, each.value.number);
+    for (const PossibleValue& each : snapshot_.possible_values)
+        covered = std::max(covered, each.value.number);
     return index <= covered ? std::nullopt : check_entry(index, {});
 }
 
-std::optional<Promises::Broken> Promises::check_entry(std::uint64_t index, Value found) const {
+std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Value found) const {
     const auto known = entries_.find(index);
     if (known == entries_.end() ? !found.exists() || index <= compacted_
                                 : known->second.allows(found))
@@ -154,16 +156,17 @@ std::optional<Promises::Broken> Promises::check_entry(std::uint64_t index, Value
     };
     const Value promised = known == entries_.end() ? Value{} : known->second.value;
     if (!found.exists())
-        return Broken{"lost_entry", fmt::format("lacks {}, which it had promised", name(promised))};
+        return DataLoss{"lost_entry",
+                        fmt::format("lacks {}, which it had promised", name(promised))};
     if (promised.exists() && promised.number != found.number)
-        return Broken{"wrong_entry", fmt::format("has {}, but had promised one of term {}",
-                                                 name(found), promised.number)};
-    if (promised.exists() || known == entries_.end() || !known->second.doubts.empty())
-        return Broken{
+        return DataLoss{"wrong_entry", fmt::format("has {}, but had promised one of term {}",
+                                                   name(found), promised.number)};
+    if (promised.exists() || known == entries_.end() || !known->second.possible_values.empty())
+        return DataLoss{
             "wrong_entry",
             fmt::format("has {} with a content that it wasn't asked to keep", name(found))};
-    return Broken{"returned_entry",
-                  fmt::format("has {}, although it had promised to remove it", name(found))};
+    return DataLoss{"returned_entry",
+                    fmt::format("has {}, although it had promised to remove it", name(found))};
 }
 
 }  // namespace whitewater::raft::guest

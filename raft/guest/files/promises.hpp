@@ -28,7 +28,7 @@ inline const ww_entry* entry_in(const ww_save& save, std::uint64_t index) {
 class Promises {
   public:
     // Describes data that the store had reported as durable, but has lost or changed.
-    struct Broken {
+    struct DataLoss {
         const char* variant = "";  // the last part of the finding's ID
         std::string sentence;      // what went wrong, worded to follow "its store"
     };
@@ -51,40 +51,40 @@ class Promises {
 
     // Compares what the store holds at a start with what it had reported as durable. Returns the
     // first conflict, if any.
-    std::optional<Broken> check(const ww_save& found) const;
+    std::optional<DataLoss> check(const ww_save& found) const;
     void recovered(const ww_save& found);
     // Compares the entry that a read returned with what the store had reported as durable. Returns
     // the conflict, if any.
-    std::optional<Broken> check_read(std::uint64_t index, Value found) const;
+    std::optional<DataLoss> check_read(std::uint64_t index, Value found) const;
 
   private:
     // A value that the store may or may not hold, because the save that wrote it was never
     // confirmed.
-    struct Doubt {
+    struct PossibleValue {
         std::uint64_t intent = 0;
         Value value;
     };
     // One entry, one key, the snapshot, or the term with its vote. `value` is what the store has
     // reported as durable.
-    struct Place {
+    struct StoredItem {
         Value value;
-        std::vector<Doubt> doubts;
+        std::vector<PossibleValue> possible_values;
         bool allows(Value found) const;
     };
 
     static Value value_of(ww_bytes key_value);
     template <class Visit>
-    void visit_places(const ww_save& change, Visit visit);
-    std::optional<Broken> check_vote(const ww_save& found) const;
-    std::optional<Broken> check_entry(std::uint64_t index, Value found) const;
+    void visit_items(const ww_save& change, Visit visit);
+    std::optional<DataLoss> check_vote(const ww_save& found) const;
+    std::optional<DataLoss> check_entry(std::uint64_t index, Value found) const;
 
     bool is_new_ = true;
     std::uint64_t intents_ = 0;
     std::vector<std::uint64_t> open_;
-    Place vote_;
-    Place snapshot_;
-    std::map<std::string, Place> keys_;
-    std::map<std::uint64_t, Place> entries_;
+    StoredItem vote_;
+    StoredItem snapshot_;
+    std::map<std::string, StoredItem> keys_;
+    std::map<std::uint64_t, StoredItem> entries_;
     // Entries up to here were compacted. They may reappear, because many stores free only whole
     // segments.
     std::uint64_t compacted_ = 0;

@@ -5,7 +5,7 @@
 
 namespace whitewater::raft::guest {
 
-void start_hidden(Context& context) {
+void start_with_hidden_log(Context& context) {
     context.observer.recovered({}, context.disk.log());
     context.observer.missing(Evidence::votes);
     if (context.settings.incarnation > 1) return;  // the first start reported what else is missing
@@ -15,7 +15,7 @@ void start_hidden(Context& context) {
             context.observer.missing(each);
 }
 
-void show_hidden(const ww_status& status, Context& context, Applier& applier) {
+void report_hidden_log_status(const ww_status& status, Context& context, Applier& applier) {
     Observer& observer = context.observer;
     const bool leads = status.role == WW_LEADER;
     if (leads && status.term == 0) observer.missing(Evidence::roles);

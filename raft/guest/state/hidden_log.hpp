@@ -6,9 +6,9 @@
 namespace whitewater::raft::guest {
 
 // Tells the checkers that they will see only roles and members.
-void start_hidden(Context& context);
+void start_with_hidden_log(Context& context);
 // Reports the role and the members. No check reads the indexes, but they show in traces, and say
 // when the cluster has converged.
-void show_hidden(const ww_status& status, Context& context, Applier& applier);
+void report_hidden_log_status(const ww_status& status, Context& context, Applier& applier);
 
 }  // namespace whitewater::raft::guest

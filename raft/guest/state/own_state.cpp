@@ -13,7 +13,7 @@ namespace whitewater::raft::guest {
 
 namespace {
 
-void say(Call& call, std::variant<OwnAnswer, SequenceItem> said) {
+void record_output(Call& call, std::variant<OwnAnswer, SequenceItem> said) {
     call.actions.emplace_back(Call::Applying{0, {}, {}, call.said.size()});
     call.said.push_back(std::move(said));
 }
@@ -22,9 +22,9 @@ void say(Call& call, std::variant<OwnAnswer, SequenceItem> said) {
 
 // A guest with its own state machine shows us no commands, so only its status tells how far it has
 // applied.
-Index OwnState::skip_others(const Log& log, Index end) const {
+Index OwnState::skip_non_commands(const Log& log, Index end) const {
     if (applied() < log.base().index) return applied();
-    return std::max(applied(), std::min({end, log.last().index, said_applied_}));
+    return std::max(applied(), std::min({end, log.last().index, reported_applied_}));
 }
 
 EntryKind OwnState::pass(const Log& /*log*/) {
@@ -37,7 +37,7 @@ void OwnState::follow_status(Index said) {
     const Snapshot& snapshot = context_.disk.snapshot();
     if (applied() < context_.disk.log().base().index && snapshot.last().index <= said)
         restore(snapshot.last().index, snapshot.state());
-    said_applied_ = said;
+    reported_applied_ = said;
     Applier::follow_status(said);
 }
 
@@ -53,10 +53,10 @@ void record_answer(Context& context, const ww_answer& given) {
     CHECK(given.outcome >= WW_DONE && given.outcome <= WW_UNKNOWN, "there is no outcome {}",
           given.outcome);
     CHECK(given.id != 0 && given.id % 2 == 0, "no request has the ID {}", given.id);
-    say(context.call, OwnAnswer{{given.id / 2},
-                                static_cast<OwnAnswer::Outcome>(given.outcome - WW_DONE),
-                                std::string(as_text(view_of(given.value))),
-                                {{}, {given.index}}});
+    record_output(context.call, OwnAnswer{{given.id / 2},
+                                          static_cast<OwnAnswer::Outcome>(given.outcome - WW_DONE),
+                                          std::string(as_text(view_of(given.value))),
+                                          {{}, {given.index}}});
 }
 
 void record_observation(Context& context, const ww_observation& given) {
@@ -67,11 +67,11 @@ void record_observation(Context& context, const ww_observation& given) {
           "a number is too high");
     CHECK(given.is_progress == 0 || given.subscriber != 0, "progress needs a subscriber");
     const std::string_view data = as_text(view_of(given.data));
-    say(context.call,
-        SequenceItem{context.settings.self, given.sequence, given.position, hash_text(data),
-                     printable(utf8_prefix(data, longest_shown)) +
-                         (data.size() > longest_shown ? "..." : ""),
-                     given.subscriber, given.from, given.is_progress != 0});
+    record_output(context.call, SequenceItem{context.settings.self, given.sequence, given.position,
+                                             hash_text(data),
+                                             printable(utf8_prefix(data, longest_shown)) +
+                                                 (data.size() > longest_shown ? "..." : ""),
+                                             given.subscriber, given.from, given.is_progress != 0});
 }
 
 }  // namespace whitewater::raft::guest

@@ -15,7 +15,7 @@ class OwnState final : public Applier {
     explicit OwnState(Context& context)
         : Applier(context), snapshots_(*context.machine, context.disk) {}
 
-    Index skip_others(const Log& log, Index end) const override;
+    Index skip_non_commands(const Log& log, Index end) const override;
     void follow_status(Index said) override;
     ww_snapshot for_disk(const ww_snapshot& snapshot) override;
     ww_snapshot for_server(const ww_snapshot& saved) const override {

@@ -13,7 +13,7 @@ using enum Check;
 // Pairs of rules: a correct server can break the second because some server has broken the first.
 // If n2 acknowledges an entry before it is on disk, a correct leader commits it with too few
 // durable copies. For the safety properties that a rule can break, see harms_of().
-constexpr std::pair<Check, Check> rule_chains[] = {
+constexpr std::pair<Check, Check> cause_effect_rules[] = {
     {persisted_before_sent, quorum_recount},
     {persisted_before_sent, acknowledged_before_durable},
     {persisted_before_sent, vote_once_per_term},
@@ -75,7 +75,8 @@ AtRisk stake_of(const Violation& hazard) {
 
 bool can_lead_to(Check cause, Check effect) {
     if (is_property(effect)) return harms_of(cause).contains(effect);
-    return std::count(std::begin(rule_chains), std::end(rule_chains), std::pair(cause, effect)) > 0;
+    return std::count(std::begin(cause_effect_rules), std::end(cause_effect_rules),
+                      std::pair(cause, effect)) > 0;
 }
 
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {

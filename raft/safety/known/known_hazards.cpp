@@ -30,7 +30,7 @@ bool needed_copy_of(NodeId server, EntryId entry, const Violation& harm,
 }
 
 // Returns true if the first server that the violation names is in this term, or in an earlier one.
-bool is_up_to(Term term, const Violation& violation, const ObservedCluster& cluster) {
+bool is_in_term_or_earlier(Term term, const Violation& violation, const ObservedCluster& cluster) {
     return !violation.involved.empty() &&
            cluster.servers[violation.involved.front().value].term <= term;
 }
@@ -84,7 +84,7 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
             hazard.stake == AtRisk::promised_vote
                 ? is_count || hazard.is_forgotten
                 : hazard.stake == AtRisk::election || hazard.stake == AtRisk::lease;
-        return is_open && is_up_to(hazard.term, rule, cluster) &&
+        return is_open && is_in_term_or_earlier(hazard.term, rule, cluster) &&
                (is_count || rule.involved.front() == hazard.server);
     }
     const EntryId entry = rule.entries.front();
@@ -108,9 +108,9 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
     };
     switch (hazard.stake) {
         case AtRisk::election:
-            return is_up_to(hazard.term, harm, cluster);
+            return is_in_term_or_earlier(hazard.term, harm, cluster);
         case AtRisk::promised_vote:
-            return hazard.is_forgotten && is_up_to(hazard.term, harm, cluster);
+            return hazard.is_forgotten && is_in_term_or_earlier(hazard.term, harm, cluster);
         case AtRisk::promised_entries:
         case AtRisk::removed_entries:
             return is_about([&](EntryId entry) {

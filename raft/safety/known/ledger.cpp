@@ -10,8 +10,8 @@ namespace {
 // Returns the `--known` value for an early vote request, if that explains the violation; otherwise
 // an empty string. n1 asks for votes before term 3 is on its disk, which the user knows. It wins,
 // and sends entries while term 3 still isn't on disk. That is the same mistake.
-std::string early_request_behind(const Violation& violation, const Findings& findings,
-                                 const ObservedCluster& cluster) {
+std::string known_early_vote_request(const Violation& violation, const Findings& findings,
+                                     const ObservedCluster& cluster) {
     if (violation.id != "persisted_before_sent.replication") return {};
     const ObservedServer& sender = cluster.servers[violation.involved.front().value];
     if (sender.asked_in <= sender.disk.term()) return {};
@@ -60,7 +60,7 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     if (!findings.ignores_any()) return findings.add(check, std::move(violation));
 
     std::string word = findings.word_for(violation);
-    if (word.empty()) word = early_request_behind(violation, findings, cluster);
+    if (word.empty()) word = known_early_vote_request(violation, findings, cluster);
     const bool is_known_hazard = !word.empty() && violation.gravity == Gravity::hazard;
     if (is_known_hazard) known_hazards_.note(violation, word, cluster);
     const std::uint64_t start =
@@ -70,7 +70,7 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     const bool is_after_harm = harm != nullptr && harm->event < start;
     if (is_after_harm && word.empty()) return;
     findings.excuse_consequences(start, [&](const Violation& each) {
-        const std::string request = early_request_behind(each, findings, cluster);
+        const std::string request = known_early_vote_request(each, findings, cluster);
         return is_after_harm || !request.empty() ? request : known_hazards_.cause_of(each, cluster);
     });
 }

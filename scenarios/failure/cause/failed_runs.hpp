@@ -28,7 +28,7 @@ struct FailedRun {
 
 // Returns RunOptions or SavedOptions with these IDs as further known findings.
 template <class Options>
-Options knowing(Options options, const std::set<std::string>& ids) {
+Options with_known_ids(Options options, const std::set<std::string>& ids) {
     options.known.insert(ids.begin(), ids.end());
     return options;
 }
@@ -36,7 +36,7 @@ Options knowing(Options options, const std::set<std::string>& ids) {
 // Returns the IDs of all findings that belong to the failure.
 inline std::set<std::string> ids_of(const FailedRun& failed) {
     std::set<std::string> ids = failed.pattern.later;
-    ids.insert({failed.finding.id, id_in(failed.pattern.symptom)});
+    ids.insert({failed.finding.id, id_without_hash(failed.pattern.symptom)});
     return ids;
 }
 

@@ -61,7 +61,7 @@ FailurePattern within(const Scenario& scenario, const Finding& finding, FailureP
 
 // Looks for the exact form of the suffix, because a journal of format 1 has signatures instead of
 // IDs, and a signature may contain " in ", too.
-std::string id_in(const std::string& symptom) {
+std::string id_without_hash(const std::string& symptom) {
     const std::size_t start = symptom.rfind(" in ");
     const bool has_steps =
         start != std::string::npos &&

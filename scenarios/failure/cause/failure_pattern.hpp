@@ -41,6 +41,6 @@ bool is_about_steps(const Finding& finding);
 // failures in two scenarios are unrelated.
 FailurePattern within(const Scenario& scenario, const Finding& finding, FailurePattern pattern);
 // Returns the plain finding ID, without the hash of steps that within() may have appended.
-std::string id_in(const std::string& symptom);
+std::string id_without_hash(const std::string& symptom);
 
 }  // namespace whitewater::scenarios

@@ -105,7 +105,7 @@ std::string ingredient_words(std::string_view name) {
     return fmt::format("'{}'", name.substr(name.find(' ') + 1));
 }
 
-std::vector<std::string> telling_words(const Ingredients& ingredients) {
+std::vector<std::string> main_ingredient_phrases(const Ingredients& ingredients) {
     constexpr std::size_t enough = 3;  // no circumstance is added once there are this many phrases
     std::vector<std::string> words;
     for (const std::string& name : ingredients)

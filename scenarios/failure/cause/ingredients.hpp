@@ -38,6 +38,6 @@ std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind
 std::string ingredient_words(std::string_view name);
 // Returns phrases for the ingredients that tell a reader most: options, operations, and features,
 // and then circumstances until there are three phrases.
-std::vector<std::string> telling_words(const Ingredients& ingredients);
+std::vector<std::string> main_ingredient_phrases(const Ingredients& ingredients);
 
 }  // namespace whitewater::scenarios

@@ -32,7 +32,7 @@ class IngredientReader {
 
   private:
     struct Server {
-        std::uint64_t saving = 0;  // the token of its last write, until that is durable
+        std::uint64_t unsynced_write = 0;  // the token of its last write, until that is durable
         std::uint64_t starts = 0;
         Time answered = Time::never();  // when it last answered a client
         Time stalled_until{};
@@ -47,7 +47,7 @@ class IngredientReader {
         if (now.kind == deliver && !traits_.hides_log) read_message(now);
         if (now.kind == file_lost) note("lost_file_change");
         if (now.kind == boot && ++servers_[now.node].starts > 1) note("restart");
-        if (now.kind == crash && std::exchange(servers_[now.node].saving, 0) != 0)
+        if (now.kind == crash && std::exchange(servers_[now.node].unsynced_write, 0) != 0)
             note("crash_during_save");
         if (now.kind != fault_on) return;
         const std::string_view fault = sim::row_of(now).label;
@@ -84,8 +84,9 @@ class IngredientReader {
             note("second_leader");
         if (kind == configured || kind == members) read_members(now);
         if (kind == requested) read_request(now);
-        if (kind == persisting) servers_[now.node].saving = now.b;
-        if (kind == persisted && now.b >= servers_[now.node].saving) servers_[now.node].saving = 0;
+        if (kind == persisting) servers_[now.node].unsynced_write = now.b;
+        if (kind == persisted && now.b >= servers_[now.node].unsynced_write)
+            servers_[now.node].unsynced_write = 0;
         if (kind == snapshot_taken) note("snapshot");
         if (kind == truncated) note("conflict");
         if (kind == transferring) note("transfer");

@@ -9,7 +9,7 @@ namespace whitewater::scenarios {
 namespace {
 
 // Returns the logarithm of the number of ways to choose `some` of `all`.
-double log_choices(std::uint64_t all, std::uint64_t some) {
+double log_binomial(std::uint64_t all, std::uint64_t some) {
     const auto log_factorial = [](std::uint64_t n) {
         return std::lgamma(static_cast<double>(n) + 1);
     };
@@ -28,10 +28,10 @@ bool has_risen(Rate before, Rate now, RiseThreshold least) {
     if (before.of == 0 || now.of == 0) return false;
     if (share_of(now) <= least.factor * share_of(before)) return false;
     const std::uint64_t hits = before.runs + now.runs;
-    const double all = log_choices(before.of + now.of, hits);
+    const double all = log_binomial(before.of + now.of, hits);
     double chance = 0;
     for (std::uint64_t late = now.runs; late <= std::min(hits, now.of); ++late)
-        chance += std::exp(log_choices(now.of, late) + log_choices(before.of, hits - late) - all);
+        chance += std::exp(log_binomial(now.of, late) + log_binomial(before.of, hits - late) - all);
     return chance < least.chance;
 }
 

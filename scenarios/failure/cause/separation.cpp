@@ -16,17 +16,17 @@ bool has_id(const RunResult& result, const std::string& id) {
 }
 
 // Returns true if repeating the run could reveal more. `rest` is its result with one more finding
-// ignored as known. If no finding is left, only Reach::whole_run looks further. If the ignored
-// finding ended the run, a repetition would end there, too.
-bool is_worth_repeating(const RunResult& rest, Reach reach) {
-    return rest.findings.empty() ? reach == Reach::whole_run : !was_ended_by_known(rest);
+// ignored as known. If no finding is left, only SeparationScope::whole_run looks further. If the
+// ignored finding ended the run, a repetition would end there, too.
+bool is_worth_repeating(const RunResult& rest, SeparationScope reach) {
+    return rest.findings.empty() ? reach == SeparationScope::whole_run : !was_ended_by_known(rest);
 }
 
 // Returns the limit of events for a repetition. Once logs have diverged, servers may reject each
 // other's entries for millions of events, and the judge excuses nearly all of it. So a repetition
 // is unlimited only if the run has no harm that leads to diverged state.
-std::uint64_t events_to_repeat(const RunResult& result, Reach reach) {
-    if (reach == Reach::as_run) return result.figures.records + 1'000;
+std::uint64_t events_to_repeat(const RunResult& result, SeparationScope reach) {
+    if (reach == SeparationScope::as_run) return result.figures.records + 1'000;
     const auto diverges = [](const Finding& each) {
         const std::optional<raft::Check> check = raft::check_named(each.name);
         return check && each.gravity == raft::Gravity::harm &&
@@ -38,7 +38,7 @@ std::uint64_t events_to_repeat(const RunResult& result, Reach reach) {
 
 // Repeats the run. If it reaches the limit of `events`, this drops the resulting "undecided"
 // finding, which says nothing about the Raft.
-ObservedRun repeated(const Repetition& repeat, const std::set<std::string>& known,
+ObservedRun repeated(const RerunFunction& repeat, const std::set<std::string>& known,
                      std::uint64_t events) {
     ObservedRun run = repeat(known, events);
     if (run.result.figures.records < events) return run;
@@ -80,7 +80,8 @@ void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
 
 }  // namespace
 
-std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& repeat, Reach reach) {
+std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& repeat,
+                                   SeparationScope reach) {
     std::vector<FailedRun> failures;
     std::set<std::string> known;
     std::set<std::size_t> outranked;  // indexes of failures that a later, worse one hides
@@ -90,7 +91,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& rep
         // If the run tests nothing once its failures are ignored, that is no further failure.
         if (!known.empty() && now.result.verdict == Verdict::vacuous) break;
         const auto was_there = [&run](const Finding& each) { return has_id(run.result, each.id); };
-        if (reach == Reach::as_run &&
+        if (reach == SeparationScope::as_run &&
             std::none_of(now.result.findings.begin(), now.result.findings.end(), was_there))
             break;
         const std::set<std::string> earlier = known;

@@ -21,11 +21,11 @@ struct ObservedRun {
 };
 
 // Repeats the run with these IDs as further known findings, and with no more than this many events.
-using Repetition =
+using RerunFunction =
     std::function<ObservedRun(const std::set<std::string>& known, std::uint64_t events)>;
 
 // How far failures_in() looks.
-enum class Reach : std::uint8_t {
+enum class SeparationScope : std::uint8_t {
     as_run,     // stop once each finding of the original run belongs to a failure
     whole_run,  // also look for failures after the finding that ended the original run
 };
@@ -34,6 +34,7 @@ enum class Reach : std::uint8_t {
 // `pattern`, and `behind` filled in. The last call of `repeat` is the run that got furthest. If
 // `repeat` is empty, consequences can't be identified, so each finding ID becomes a failure of its
 // own.
-std::vector<FailedRun> failures_in(const ObservedRun& run, const Repetition& repeat, Reach reach);
+std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& repeat,
+                                   SeparationScope reach);
 
 }  // namespace whitewater::scenarios

@@ -12,12 +12,13 @@ using Answer = Script::Answer;
 
 // Adds steps that let the broken rule take effect: the unsafe message arrives, and a client gets
 // its answer. Meanwhile, they may keep the entry from other servers and from the culprit's disk.
-void let_it_spread(const RunPrefix& past, Script& script) {
+void let_violation_take_effect(const RunPrefix& past, Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = past.position.leader;
     if (draws["slow disk"].one_in(4))
         script.add("disk {} slow by {}", name_of(past.culprit), to_text(script.timeout() * 4));
-    if (draws["apart"].one_in(2)) script.confine(past.holders | NodeSet::of(leader, past.culprit));
+    if (draws["apart"].one_in(2))
+        script.connect_only(past.holders | NodeSet::of(leader, past.culprit));
     if (draws["write"].one_in(2))
         script.write(draws["culprit"].one_in(4) ? past.culprit : leader, Answer::awaited);
     else if (draws["wait"].one_in(2))
@@ -26,7 +27,7 @@ void let_it_spread(const RunPrefix& past, Script& script) {
 
 // Adds steps in which followers with slow disks must answer an append after a lost one, while a new
 // entry is only in their memory. Then they restart, and the leader is isolated.
-void outrun_the_disks(Script& script) {
+void restart_before_sync(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeSet followers = script.servers() - NodeSet::of(leader);
     script.repair();
@@ -50,13 +51,13 @@ void elect_without_holders(const RunPrefix& past, Script& script) {
     const NodeId candidate = draws["culprit"].one_in(5) ? past.culprit : script.one_of(lacking);
     const NodeSet voters = past.position[candidate].voters;
     const std::uint32_t size = past.position.majority_for(candidate);
-    NodeSet group = script.filled(NodeSet::of(candidate), lacking & voters, size);
-    group = script.filled(group, voters, size);
+    NodeSet group = script.random_superset(NodeSet::of(candidate), lacking & voters, size);
+    group = script.random_superset(group, voters, size);
     const NodeSet restarted = draws["restarts"].any_of(
         {NodeSet(), NodeSet::of(past.culprit), past.involved, script.servers()});
     script.reboot(restarted);
     script.repair();
-    script.confine(group);
+    script.connect_only(group);
     script.elect(candidate);
     script.read(candidate, Answer::ignored);
     script.write(candidate, Answer::awaited);
@@ -66,14 +67,15 @@ void elect_without_holders(const RunPrefix& past, Script& script) {
 // Adds steps for a split brain: first the culprit leads and writes with a majority of the voters
 // that it knows, and then a rival does so with the other servers.
 void let_both_sides_serve(const RunPrefix& past, Script& script) {
-    const Position& position = past.position;
-    const NodeSet side = script.filled(NodeSet::of(past.culprit), position[past.culprit].voters,
-                                       position.majority_for(past.culprit));
+    const ExpectedCluster& position = past.position;
+    const NodeSet side =
+        script.random_superset(NodeSet::of(past.culprit), position[past.culprit].voters,
+                               position.majority_for(past.culprit));
     script.repair();
     for (const NodeSet group : {side, script.servers() - side}) {
         if (group.is_empty()) continue;
         const NodeId leader = group == side ? past.culprit : script.one_of(group);
-        script.confine(group);
+        script.connect_only(group);
         script.elect(leader);
         script.write(leader, Answer::awaited);
         script.position.replicate(group);
@@ -82,7 +84,7 @@ void let_both_sides_serve(const RunPrefix& past, Script& script) {
 
 // Adds steps that isolate an earlier leader, write through the current one, and then read from the
 // earlier one.
-void read_behind_the_leader(const RunPrefix& past, Script& script) {
+void read_from_deposed_leader(const RunPrefix& past, Script& script) {
     const NodeSet leader = NodeSet::of(past.position.leader);
     const NodeId stale = script.one_of((past.leaders | past.involved) - leader);
     script.add("isolate {}", name_of(stale));
@@ -98,16 +100,16 @@ Scenario continuation_of(const RunPrefix& past, const Draws& draws,
     script.position = past.position;
     script.add("stop load");
     if (past.leaders.size() > 1 && draws["reads"].one_in(script.has_leases() ? 2 : 8)) {
-        read_behind_the_leader(past, script);
+        read_from_deposed_leader(past, script);
     } else if (draws["sides"].one_in(6)) {
         let_both_sides_serve(past, script);
     } else if (draws["disks"].one_in(10)) {
-        outrun_the_disks(script);
+        restart_before_sync(script);
     } else if (draws["unaimed"].one_in(4)) {
         if (draws["repairs"].one_in(2)) script.repair();
         play_terms(script, draws["terms"].between(1, 3));
     } else {
-        let_it_spread(past, script);
+        let_violation_take_effect(past, script);
         elect_without_holders(past, script);
         play_terms(script, draws["terms"].any_of({0U, 0U, 1U}));
     }

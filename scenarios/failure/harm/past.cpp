@@ -41,7 +41,7 @@ void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& pa
     kv::ObservationDecoder decoder(trace);
     kv::ServerViews views;
     kv::Membership members(kv::configuration_at(trace, 0));
-    Position& position = past.position;
+    ExpectedCluster& position = past.position;
     for (sim::Seq seq = 1; seq <= finding.event; ++seq) {
         const std::optional<raft::Observation> said = decoder.observation(trace.records[seq - 1]);
         if (!said) continue;
@@ -83,7 +83,7 @@ std::optional<RunPrefix> prefix_up_to(const Scenario& scenario, const sim::Trace
     setup.is_lenient = true;
     setup.liveness = LivenessScope::all;
     setup.limit = std::max(setup.limit, finding.at - Time{} + setup.raft.election.max * 200);
-    RunPrefix past{scenario_of(*draft), busy + 1, Position(setup)};
+    RunPrefix past{scenario_of(*draft), busy + 1, ExpectedCluster(setup)};
     read_servers(trace, finding, past);
     return past;
 }

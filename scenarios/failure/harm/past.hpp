@@ -15,7 +15,7 @@ struct RunPrefix {
     // point.
     Scenario scenario;
     std::uint32_t first_idle_client = 1;  // this client and all higher ones are unused so far
-    Position position;
+    ExpectedCluster position;
     NodeSet involved{};
     NodeId culprit{};  // the server that broke the rule
     // The servers that have the entry at risk on disk: the finding's entry, or else the culprit's

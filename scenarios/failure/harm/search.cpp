@@ -18,7 +18,7 @@ namespace whitewater::scenarios {
 namespace {
 
 constexpr std::uint64_t runs_per_round = 32;
-constexpr std::uint64_t continuations_per_lead = 16;
+constexpr std::uint64_t continuations_per_run = 16;
 // After damage that no client has seen, the search tries this many more runs for a clearer case.
 constexpr std::uint64_t runs_for_clearer_harm = 600;
 // The limit of events for each run of the search, because a diverged Raft may flood the network.
@@ -79,7 +79,7 @@ const Finding* harm_in(const RunResult& result, const std::string& word) {
 
 class HarmSearch {
   public:
-    HarmSearch(const HarmQuestion& question, Executor& executor)
+    HarmSearch(const HarmSearchInput& question, Executor& executor)
         : question_(question), executor_(executor), last_run_(question.most_runs) {
         for (Scenario& scenario : question_.failing) {
             // This self-check of our Raft would end each run too early.
@@ -96,14 +96,14 @@ class HarmSearch {
             if (!used.contains(feature)) question_.missing.insert(feature);
     }
 
-    HarmAnswer search() {
+    HarmSearchResult search() {
         try_all(question_.failing, {});
         for (std::uint64_t round = 0; !is_over() && round < question_.most_runs; ++round) {
             const Draws draws(Key(round).with("harm"));
-            if (leads_.empty() || round % 3 == 2)
-                look_for_other_leads(draws);
+            if (starting_runs_.empty() || round % 3 == 2)
+                find_starting_runs(draws);
             else
-                follow_lead(draws);
+                continue_starting_run(draws);
         }
         answer_.cutoff = executor_.cutoff();
         return std::move(answer_);
@@ -111,26 +111,26 @@ class HarmSearch {
 
   private:
     // A run with a broken rule, from which the search can try other continuations.
-    struct Lead {
+    struct StartingRun {
         Scenario scenario;
         Finding finding;
     };
 
     bool is_over() { return answer_.runs >= last_run_ || executor_.is_interrupted(); }
 
-    void follow_lead(const Draws& draws) {
-        const Lead lead = std::move(leads_.front());
-        leads_.pop_front();
+    void continue_starting_run(const Draws& draws) {
+        const StartingRun lead = std::move(starting_runs_.front());
+        starting_runs_.pop_front();
         const std::optional<RunPrefix> past =
             prefix_up_to(lead.scenario, executor_.record(lead.scenario), lead.finding);
         if (!past) return;
         std::vector<Scenario> futures;
-        for (std::uint64_t i = 0; i < continuations_per_lead; ++i)
+        for (std::uint64_t i = 0; i < continuations_per_run; ++i)
             futures.push_back(continuation_of(*past, draws[std::to_string(i)], question_.missing));
         try_all(std::move(futures), lead.finding.at);
     }
 
-    void look_for_other_leads(const Draws& draws) {
+    void find_starting_runs(const Draws& draws) {
         std::vector<Scenario> others;
         for (std::uint64_t i = 0; i < runs_per_round; ++i)
             others.push_back(other_run(draws[std::to_string(i)]));
@@ -173,7 +173,7 @@ class HarmSearch {
         executor_.run(scenarios, {most_events_per_run, {}}, [&](const RunResult& result) {
             ++answer_.runs;
             note_harm(scenarios[next], result);
-            note_leads(scenarios[next++], result, since);
+            note_starting_runs(scenarios[next++], result, since);
             return answer_.runs < last_run_;
         });
     }
@@ -196,30 +196,31 @@ class HarmSearch {
         const std::uint64_t more =
             rank >= HarmRank::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
         last_run_ = std::min(question_.most_runs, answer_.runs + more);
-        if (rank == HarmRank::broken_property) leads_.push_front({scenario, *harm});
+        if (rank == HarmRank::broken_property) starting_runs_.push_front({scenario, *harm});
     }
 
     // Queues the run's broken rules as points to continue from. A rule that broke as a consequence
     // of the searched one is closer to real damage, so it goes to the front.
-    void note_leads(const Scenario& scenario, const RunResult& result, Time since) {
+    void note_starting_runs(const Scenario& scenario, const RunResult& result, Time since) {
         constexpr std::size_t most_leads = 8;
         for (const ExcusedFinding& each : result.excused) {
             const Finding& finding = each.finding;
             if (each.word != question_.word || finding.at <= since || !may_lead_to_harm(finding.id))
                 continue;
             if (each.is_consequence)
-                leads_.push_front({scenario, finding});
-            else if (leads_.size() < (finding.gravity == raft::Gravity::advice ? 1 : most_leads))
-                leads_.push_back({scenario, finding});
-            if (leads_.size() > most_leads) leads_.pop_back();
+                starting_runs_.push_front({scenario, finding});
+            else if (starting_runs_.size() <
+                     (finding.gravity == raft::Gravity::advice ? 1 : most_leads))
+                starting_runs_.push_back({scenario, finding});
+            if (starting_runs_.size() > most_leads) starting_runs_.pop_back();
         }
     }
 
-    HarmQuestion question_;
+    HarmSearchInput question_;
     Executor& executor_;
     std::uint64_t last_run_;
-    std::deque<Lead> leads_;
-    HarmAnswer answer_;
+    std::deque<StartingRun> starting_runs_;
+    HarmSearchResult answer_;
     // The best damage so far: how convincing it is, and whether its run has neither initial logs
     // nor another broken rule before it.
     std::pair<HarmRank, bool> best_{};
@@ -267,7 +268,7 @@ class HarmExecutor final : public Executor {
 // few steps lose a write. Returns that scenario, or nullopt.
 std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor& executor) {
     std::vector<Scenario> variants;
-    for (const Draft& draft : with_witness(draft_of(shrunk)))
+    for (const Draft& draft : with_write_and_final_read(draft_of(shrunk)))
         if (const Result<Scenario> parsed = parse(print(scenario_of(draft)), "the harm"))
             variants.push_back(parsed.value());
     if (variants.empty() || executor.is_interrupted()) return std::nullopt;
@@ -289,11 +290,11 @@ bool may_lead_to_harm(std::string_view id) {
     return check && raft::check_row(*check).gravity == raft::Gravity::hazard;
 }
 
-std::string hazard_word(const Finding& finding) {
+std::string known_entry_for(const Finding& finding) {
     return finding.gravity == raft::Gravity::advice ? finding.name : finding.id;
 }
 
-HarmAnswer search_harm(const HarmQuestion& question, Executor& executor) {
+HarmSearchResult search_harm(const HarmSearchInput& question, Executor& executor) {
     return HarmSearch(question, executor).search();
 }
 

@@ -26,16 +26,16 @@ bool may_lead_to_harm(std::string_view id);
 
 // Returns the word with which `--known` excuses the finding: its ID or, for advice, the name of its
 // check. Advice is a harmless case of a rule, so the search must cover the whole rule.
-std::string hazard_word(const Finding& finding);
+std::string known_entry_for(const Finding& finding);
 
-struct HarmQuestion {
-    std::string word;               // the broken rule, as hazard_word() names it
+struct HarmSearchInput {
+    std::string word;               // the broken rule, as known_entry_for() names it
     std::vector<Scenario> failing;  // each has the finding with its seed; the longest is last
     std::set<Feature> missing{};    // the features that the Raft lacks
     std::uint64_t most_runs = 20'000;
 };
 
-struct HarmAnswer {
+struct HarmSearchResult {
     std::optional<Shrunk> harm;  // its finding need not be the first of its run
     std::uint64_t runs = 0;
     Cutoff cutoff = Cutoff::none;
@@ -44,7 +44,7 @@ struct HarmAnswer {
 // Searches for harm that follows from the rule. It prefers harm that a client sees, and returns
 // other harm if that doesn't turn up soon. REQUIRES, as does shrink_harm(): the executor's runs
 // have `word` among their known findings.
-HarmAnswer search_harm(const HarmQuestion& question, Executor& executor);
+HarmSearchResult search_harm(const HarmSearchInput& question, Executor& executor);
 // Returns the shortest run in which the same harm, or one that a client sees, follows from `word`.
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor);
 

@@ -64,7 +64,7 @@ std::set<std::string> folders_in(const std::string& parent) {
 // Returns the factor by which a known failure gets more seeds. If its retry doesn't reproduce it,
 // it excuses nothing, and the search reports its runs as new. After an unrelated fix, a stall of
 // hashicorp/raft returned with only one seed in 250. The factor falls as the known failures grow.
-std::uint64_t patience_with_known(const Project& project) {
+std::uint64_t seed_factor_for_known(const Project& project) {
     return std::clamp<std::uint64_t>(150 / project.known.size(), 1, 15);
 }
 
@@ -77,7 +77,7 @@ std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project)
         if (!example) return example.errors();
         for (Scenario& form : example.value().forms)
             for (const auto& [name, value] : project.options) form.setup.options[name] = value.text;
-        if (kept.entry) example.value().patience = patience_with_known(project);
+        if (kept.entry) example.value().patience = seed_factor_for_known(project);
         kept.examples.push_back(std::move(example.value()));
     }
     return {};

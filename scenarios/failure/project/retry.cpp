@@ -28,14 +28,14 @@ class Retrier {
         for (Scenario& form : others) keep_defaults(form, example_.defaults, runner_.guest);
         const Scenario shortest = others.front();
         others.erase(others.begin());
-        if (!finds_it_in({shortest})) {
+        if (!reproduces_in({shortest})) {
             const std::uint64_t seeds =
                 example_.patience *
                 std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
             for (std::uint64_t step = 1; step <= seeds; ++step)
                 others.emplace_back(shortest).setup.seed += step;
             runner_.announce_more(others.size());
-            if (!finds_it_in(others) && lookalike_) trial_.runs.push_back(*lookalike_);
+            if (!reproduces_in(others) && lookalike_) trial_.runs.push_back(*lookalike_);
         }
         if (trial_.runs.empty()) trial_.runs.push_back({shortest, first_pass_});
         for (JudgedRun& each : trial_.runs) each.result.seed = each.scenario.setup.seed;
@@ -43,7 +43,7 @@ class Retrier {
     }
 
   private:
-    bool finds_it_in(const std::vector<Scenario>& forms) {
+    bool reproduces_in(const std::vector<Scenario>& forms) {
         std::size_t position = 0;
         runner_.executor({})->run(forms, {}, [&](const RunResult& result) {
             take(forms[position++], result);
@@ -57,15 +57,16 @@ class Retrier {
         if (is_first && result.findings.empty()) first_pass_ = result;
         std::set<std::string> ids;
         for (const Finding& each : result.findings)
-            if (counts(each)) ids.insert(each.id);
-        if (ids.empty() && !hides_it(result)) trial_.has_passed = true;
+            if (is_relevant(each)) ids.insert(each.id);
+        if (ids.empty() && !hides_kept_failure(result)) trial_.has_passed = true;
         const bool may_be_it = std::any_of(result.findings.begin(), result.findings.end(),
                                            [this](const auto& each) { return resembles(each); });
-        const bool is_another_way = !ids.empty() && ways_.insert(ids).second;
+        const bool is_another_way = !ids.empty() && failed_id_sets_.insert(ids).second;
         if (!may_be_it && !is_another_way) return;
 
         JudgedRun run = runner_.judge(form, result);
-        std::erase_if(run.failures, [this](const auto& each) { return !counts(each.finding); });
+        std::erase_if(run.failures,
+                      [this](const auto& each) { return !is_relevant(each.finding); });
         for (const FailedRun& each : run.failures) recognize(each, result);
         // A lookalike begins with the same finding as the saved failure, but lacks a feature that
         // the saved one needs. It is reported only if no other run shows the saved failure itself.
@@ -79,15 +80,17 @@ class Retrier {
 
     // Returns false for a failed step, unless that is the kept failure. The steps of a shrunk
     // scenario fit only its original run, so they may fail with other seeds or other code.
-    bool counts(const Finding& finding) const { return !is_about_steps(finding) || is_it(finding); }
+    bool is_relevant(const Finding& finding) const {
+        return !is_about_steps(finding) || is_kept_failure(finding);
+    }
 
-    bool is_it(const Finding& finding) const {
+    bool is_kept_failure(const Finding& finding) const {
         const std::string& id = example_.finding.id;
         return finding.id == id || finding.signature == id || finding.was_called(id);
     }
 
     bool resembles(const Finding& finding) const {
-        return is_it(finding) || finding.id == example_.symptom ||
+        return is_kept_failure(finding) || finding.id == example_.symptom ||
                (example_.cause && example_.cause->symptoms.contains(finding.id));
     }
 
@@ -96,24 +99,24 @@ class Retrier {
     void recognize(const FailedRun& failure, const RunResult& result) {
         const FailurePattern& pattern = failure.pattern;
         const auto begins_it = [&](const Finding& each) {
-            if (each.id != id_in(pattern.symptom)) return false;
+            if (each.id != id_without_hash(pattern.symptom)) return false;
             if (!example_.symptom.empty()) return each.id == example_.symptom;
-            return resembles(each) || (!example_.cause && is_it(failure.finding));
+            return resembles(each) || (!example_.cause && is_kept_failure(failure.finding));
         };
         if (std::none_of(result.findings.begin(), result.findings.end(), begins_it)) return;
         Cause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
         cause.symptoms.insert(pattern.symptom);
         if (!has_cause(pattern, cause)) return;
-        if (!trial_.cause || is_it(failure.finding)) trial_.finding = failure.finding;
+        if (!trial_.cause || is_kept_failure(failure.finding)) trial_.finding = failure.finding;
         trial_.cause = cause;
     }
 
     // Returns true if --known has ended the run or suppressed the saved failure's finding, so that
     // the run can't show whether that failure is fixed.
-    bool hides_it(const RunResult& result) const {
+    bool hides_kept_failure(const RunResult& result) const {
         return was_ended_by_known(result) ||
                std::any_of(result.excused.begin(), result.excused.end(),
-                           [this](const auto& each) { return is_it(each.finding); });
+                           [this](const auto& each) { return is_kept_failure(each.finding); });
     }
 
     const KeptExample& example_;
@@ -121,8 +124,8 @@ class Retrier {
     RetryResult trial_;
     RunResult first_pass_;
     std::optional<JudgedRun> lookalike_;
-    std::set<std::set<std::string>> ways_;  // the IDs of each run that has failed
-    std::uint64_t events_ = 0;              // the number of events of the last run
+    std::set<std::set<std::string>> failed_id_sets_;  // the IDs of each run that has failed
+    std::uint64_t events_ = 0;                        // the number of events of the last run
 };
 
 }  // namespace
@@ -134,7 +137,7 @@ JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) 
         if (run.findings.empty()) return {run};
         return {run, ingredients_of(run, trace, scenario.setup, guest)};
     };
-    const Repetition repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
+    const RerunFunction repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
         RunResult again;
         executor(known)->run({scenario}, {events, std::nullopt}, [&again](const RunResult& run) {
             again = run;
@@ -142,7 +145,7 @@ JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) 
         });
         return observed(again);
     };
-    JudgedRun run{scenario, result, failures_in(observed(result), repeat, Reach::as_run)};
+    JudgedRun run{scenario, result, failures_in(observed(result), repeat, SeparationScope::as_run)};
     for (FailedRun& each : run.failures)
         each.pattern = within(scenario, each.finding, each.pattern);
     return run;
@@ -157,10 +160,10 @@ Exemption exemption_for(const Finding& finding, const KeptFailure& known) {
 }
 
 void end_by_known(RunResult& result, const KeptFailure& known) {
-    end_by("the known failure " + known.folder, result);
+    end_as_accepted("the known failure " + known.folder, result);
 }
 
-void end_by(const std::string& failure, RunResult& result) {
+void end_as_accepted(const std::string& failure, RunResult& result) {
     const Finding worst = result.findings.front();
     result.verdict = Verdict::vacuous;
     result.findings = {make_finding(result.verdict, ended_by_known,

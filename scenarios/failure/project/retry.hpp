@@ -50,6 +50,6 @@ Exemption exemption_for(const Finding& finding, const KeptFailure& known);
 void end_by_known(RunResult& result, const KeptFailure& known);
 // Marks a failed run as neither passed nor failed, because its failure is accepted. `failure` names
 // that failure in the message.
-void end_by(const std::string& failure, RunResult& result);
+void end_as_accepted(const std::string& failure, RunResult& result);
 
 }  // namespace whitewater::scenarios

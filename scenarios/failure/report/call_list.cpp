@@ -22,10 +22,12 @@ namespace {
 
 constexpr std::size_t largest_call_list = 64'000;  // in bytes
 constexpr std::size_t longest_call_line = 240;
-constexpr std::size_t largest_call = 1'500;   // in bytes
-constexpr std::size_t largest_cause = 6'000;  // in bytes, for the call that caused the failure
-constexpr std::size_t neighbors = 4;  // calls of the same server to keep before and after the cause
-constexpr std::size_t gap_size = 70;  // bytes of a line that says how many calls were left out
+constexpr std::size_t max_call_bytes = 1'500;   // in bytes
+constexpr std::size_t max_cause_bytes = 6'000;  // in bytes, for the call that caused the failure
+constexpr std::size_t calls_around_cause =
+    4;  // calls of the same server to keep before and after the cause
+constexpr std::size_t omission_line_bytes =
+    70;  // bytes of a line that says how many calls were left out
 
 // Returns true for an event that is listed between the Raft's calls, such as a fault or a crash.
 bool is_between_calls(const sim::Record& event) {
@@ -80,7 +82,7 @@ class CallList {
             if (!elect_faults.contains(event.seq)) add(event);
         }
         for (; next < run.calls.size(); ++next) add(next);
-        fold();
+        mark_repeats();
         rank();
     }
 
@@ -100,7 +102,7 @@ class CallList {
                 text += fmt::format("{:11}... {} idle or repeated\n", "", repeated);
             repeated = others = 0;
             if (i < items_.size())
-                text += text_of(i, i == cause_ ? "   <== " + mark : "", room_of(i));
+                text += text_of(i, i == cause_ ? "   <== " + mark : "", max_bytes_of(i));
         }
         return text;
     }
@@ -113,8 +115,8 @@ class CallList {
     }
 
   private:
-    std::size_t room_of(std::size_t index) const {
-        return index == cause_ ? largest_cause : largest_call;
+    std::size_t max_bytes_of(std::size_t index) const {
+        return index == cause_ ? max_cause_bytes : max_call_bytes;
     }
 
     static std::string line_of(std::string_view text) {
@@ -124,7 +126,7 @@ class CallList {
     void add(const sim::Record& event) {
         if (is_between_calls(event)) {
             items_.push_back({0, event.node, event.time,
-                              fmt::format("{:>10} -- {}", full_time(event.time),
+                              fmt::format("{:>10} -- {}", time_with_six_decimals(event.time),
                                           line_of(formatter_.describe(event)))});
             items_.back().rank = CallItem::Rank::in_story;
         } else if (actions_are_events_ && latest_.contains(event.node) && is_own_action(event)) {
@@ -146,8 +148,8 @@ class CallList {
                 text = formatter_.describe_at_node(*input);
             latest_[part.node] = items_.size();
             items_.push_back({index + 1, part.node, part.time,
-                              fmt::format("{:>10} {} {}", full_time(part.time), name_of(part.node),
-                                          line_of(text))});
+                              fmt::format("{:>10} {} {}", time_with_six_decimals(part.time),
+                                          name_of(part.node), line_of(text))});
         }
         if (!latest_.contains(part.node)) return;
         if (hides_log_ && is_routine(part)) return;
@@ -167,7 +169,7 @@ class CallList {
 
     // Marks the calls that are idle or repeat an earlier call. A call counts as a repeat only if
     // its server's state hasn't changed in between.
-    void fold() {
+    void mark_repeats() {
         std::map<NodeId, std::set<std::string>> seen;
         for (CallItem& item : items_) {
             if (item.call == 0) continue;
@@ -209,9 +211,9 @@ class CallList {
             item.rank = CallItem::Rank::near_cause;
             ++count;
         };
-        for (std::size_t i = cause_, count = 0; i-- > 0 && count < neighbors;)
+        for (std::size_t i = cause_, count = 0; i-- > 0 && count < calls_around_cause;)
             add_neighbor(items_[i], count);
-        for (std::size_t i = cause_, count = 0; ++i < items_.size() && count < neighbors;)
+        for (std::size_t i = cause_, count = 0; ++i < items_.size() && count < calls_around_cause;)
             add_neighbor(items_[i], count);
     }
 
@@ -223,11 +225,11 @@ class CallList {
                 order.emplace_back(items_[i].rank, i <= cause_ ? cause_ - i : 4 * (i - cause_), i);
         std::sort(order.begin(), order.end());
         std::vector<bool> listed(items_.size() + 1, false);
-        std::size_t used = gap_size;
+        std::size_t used = omission_line_bytes;
         for (const auto& [rank, distance, i] : order) {
             const bool has_gap_before = i > 0 && !listed[i - 1];
-            used += text_of(i, "", room_of(i)).size() +
-                    (has_gap_before && !listed[i + 1] ? gap_size : 0);
+            used += text_of(i, "", max_bytes_of(i)).size() +
+                    (has_gap_before && !listed[i + 1] ? omission_line_bytes : 0);
             if (used > room) break;
             listed[i] = true;
         }
@@ -256,7 +258,7 @@ class CallList {
 
     const RecordedRun& run_;
     EventFormatter formatter_;
-    const bool actions_are_events_ = !tells_actions(run_);
+    const bool actions_are_events_ = !calls_include_actions(run_);
     const bool hides_log_ = kv::traits_in(run_.trace).hides_log;
     std::vector<CallItem> items_;
     std::map<NodeId, std::size_t> latest_;  // the item of each server's latest call
@@ -266,7 +268,7 @@ class CallList {
 }  // namespace
 
 std::string call_list(const RecordedRun& run) {
-    const char* legend = tells_actions(run)
+    const char* legend = calls_include_actions(run)
                              ? "`log:` and the texts in quotes are the library's own words.\n"
                                "A crash during a save prevents the later actions of that call."
                              : "`<-` is a message that arrives, and `->` one that leaves.";

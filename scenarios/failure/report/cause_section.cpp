@@ -20,8 +20,8 @@ std::string evidence_table(const RecordedRun& run) {
     std::string table = "|Time|Event|What happens|\n|--:|--:|---|\n";
     for (const sim::Seq seq : explanation.evidence) {
         const sim::Record& event = run.trace.records[seq - 1];
-        table += fmt::format("|{0}|{1}|{3}{2}{3}|\n", full_time(event.time), seq,
-                             prose(cut_to(formatter.describe(event), longest_quote)),
+        table += fmt::format("|{0}|{1}|{3}{2}{3}|\n", time_with_six_decimals(event.time), seq,
+                             markdown_escaped(cut_to(formatter.describe(event), longest_quote)),
                              seq == explanation.cause ? "**" : "");
     }
     return table;
@@ -43,7 +43,8 @@ std::string quoted_lines(const RecordedRun& run) {
 std::string cause_section(const RecordedRun& run) {
     const kv::Explanation& explanation = run.explanation;
     if (has_stopped_unexplained(run)) return {};
-    const std::string gist = explanation.gist.empty() ? "" : prose(explanation.gist) + "\n\n";
+    const std::string gist =
+        explanation.gist.empty() ? "" : markdown_escaped(explanation.gist) + "\n\n";
     return gist + evidence_table(run) + quoted_lines(run);
 }
 

@@ -73,7 +73,7 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
         const std::string& line = lines[i]->text;
         text += fmt::format(
             "{}{} {}\n", text.empty() || chosen.contains(i - 1) ? "" : "...\n",
-            full_time(lines[i]->time),
+            time_with_six_decimals(lines[i]->time),
             cut_to(printable(line.substr(0, line.find_last_not_of('\n') + 1)), longest_line));
     }
     return text;

@@ -111,7 +111,7 @@ class LogTable {
         // index and term.
         if (index == focus && commands_.count(entry) == 1)
             if (const std::string_view command = commands_.find(entry)->second; !command.empty())
-                cell += ": " + prose(cut_to(command, longest_command));
+                cell += ": " + markdown_escaped(cut_to(command, longest_command));
         if (index <= view.committed) cell = fmt::format("**{}**", cell);
         const bool is_unsynced =
             index > view.durable && !unreported_.contains(raft::Evidence::disk);

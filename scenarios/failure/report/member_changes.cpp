@@ -20,7 +20,7 @@ struct MemberChange {
     const sim::Record* appended = nullptr;  // the event in which the first server appended it
     bool was_asked = false;                 // false for an entry with the initial members
     std::string members{};
-    std::string used{};       // the first server to use the members: "n1 at 0.200000s"
+    std::string first_use{};  // the first server to use the members: "n1 at 0.200000s"
     std::string committed{};  // the time at which they became the cluster's members
 };
 
@@ -39,14 +39,14 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
             if (has_kind(event, appended) &&
                 raft::EntryKind{event.label} == raft::EntryKind::configuration)
                 changes.push_back({&event, was_asked});
-        } else if (has_kind(event, configured) && change->used.empty()) {
+        } else if (has_kind(event, configured) && change->first_use.empty()) {
             // Only the first use counts. After a restart, a server with a bug may take other
             // members for the same entry.
             change->members = trace.text_of(event.seq);
-            change->used = name_of(event.node) + " at " + full_time(event.time);
+            change->first_use = name_of(event.node) + " at " + time_with_six_decimals(event.time);
         } else if (has_kind(event, members)) {
             change->members = trace.text_of(event.seq);
-            change->committed = full_time(event.time);
+            change->committed = time_with_six_decimals(event.time);
         }
     }
     std::erase_if(changes, [](const MemberChange& each) { return !each.was_asked; });
@@ -64,8 +64,9 @@ std::string member_table(const RecordedRun& run, sim::Seq last) {
          std::span(changes).last(std::min(changes.size(), most_changes))) {
         const sim::Record& entry = *each.appended;
         table += fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
-                             each.members.empty() ? "unknown" : prose(each.members),
-                             name_of(entry.node), full_time(entry.time), each.used, each.committed);
+                             each.members.empty() ? "unknown" : markdown_escaped(each.members),
+                             name_of(entry.node), time_with_six_decimals(entry.time),
+                             each.first_use, each.committed);
     }
     return table;
 }

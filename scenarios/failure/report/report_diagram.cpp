@@ -54,14 +54,14 @@ class SmallDiagram {
     // Adds the event that caused the failure, labeled with `mark`. Its highlight is translucent, so
     // the text can be read in a light and in a dark theme.
     void add_cause(sim::Seq seq, const std::string& mark) {
-        const sim::Record& event = at(drawn_for(seq));
+        const sim::Record& event = at(event_drawn_for(seq));
         add(event, fmt::format("{}: {}", mark, words_of(event)));
         marked_ = event.seq;
     }
 
     // Adds the event if it is a message, a crash, or a fault of the scenario.
-    void add_if_telling(sim::Seq seq) {
-        const sim::Record& event = at(drawn_for(seq));
+    void add_if_message_or_fault(sim::Seq seq) {
+        const sim::Record& event = at(event_drawn_for(seq));
         if (ends_message(event))
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
@@ -76,7 +76,7 @@ class SmallDiagram {
         for (; seq != 0 && depth > 0; seq = at(seq).cause) {
             if (at(seq).kind == sim::Kind::timer_fired || kv::step_kind(at(seq))) return;
             if (at(seq).kind != sim::Kind::deliver) continue;
-            add_if_telling(seq);
+            add_if_message_or_fault(seq);
             --depth;
         }
     }
@@ -90,7 +90,8 @@ class SmallDiagram {
             all = fmt::format("{},{}", name_of(participants_.lowest()), name_of(id));
         }
         for (const auto& [seq, label] : labels_) {
-            const std::string line = fmt::format("    {}: {}\n", shape_of(at(seq), all), label);
+            const std::string line =
+                fmt::format("    {}: {}\n", mermaid_prefix_of(at(seq), all), label);
             text += seq == marked_ ? fmt::format("    rect rgba(255,0,0,0.2)\n{}    end\n", line)
                                    : line;
         }
@@ -101,7 +102,7 @@ class SmallDiagram {
     const sim::Record& at(sim::Seq seq) const { return trace_.records[seq - 1]; }
 
     // Returns the event at which `seq` is drawn. For a send, that is the message's arrival or loss.
-    sim::Seq drawn_for(sim::Seq seq) const {
+    sim::Seq event_drawn_for(sim::Seq seq) const {
         const auto end = message_ends_.find(seq);
         return end == message_ends_.end() ? seq : end->second;
     }
@@ -118,7 +119,7 @@ class SmallDiagram {
         return std::string(trace_.text_of(has_step ? fault.cause : fault.seq));
     }
 
-    static std::string shape_of(const sim::Record& event, const std::string& all) {
+    static std::string mermaid_prefix_of(const sim::Record& event, const std::string& all) {
         const std::string node = name_of(event.node);
         if (event.kind == sim::Kind::deliver) return name_of(event.peer) + "->>" + node;
         if (event.kind == sim::Kind::drop) return node + "-x" + name_of(event.peer);
@@ -146,7 +147,7 @@ class SmallDiagram {
         if (left == 0 || words_ >= most_words_in_diagram || labels_.contains(event.seq)) return;
         --left;
         labels_[event.seq] = label_of(words);
-        words_ += word_count(words) + word_count(shape_of(event, "all"));
+        words_ += word_count(words) + word_count(mermaid_prefix_of(event, "all"));
         if (event.node != nobody) participants_.insert(event.node);
         if (is_arrow) participants_.insert(event.peer);
     }
@@ -192,12 +193,12 @@ std::string report_diagram(const RecordedRun& run) {
     std::stable_sort(order.begin(), order.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
     for (const auto& [distance, sentence] : order) {
-        diagram.add_if_telling(sentence->events.front());
+        diagram.add_if_message_or_fault(sentence->events.front());
         diagram.add_messages_before(sentence->events.front(), 1);
     }
     for (const auto& [distance, sentence] : order)
         for (const sim::Seq event : sentence->events) {
-            diagram.add_if_telling(event);
+            diagram.add_if_message_or_fault(event);
             diagram.add_messages_before(event, 1);
         }
     return diagram.text();

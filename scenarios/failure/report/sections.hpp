@@ -48,7 +48,7 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until);
 
 // Returns true if Raft's logs and messages can't explain the failure: the guest hides them, or the
 // failure lies in its own state machine.
-bool is_beyond_raft(const RecordedRun& run);
+bool is_outside_raft_log(const RecordedRun& run);
 
 // Returns the last call and its actions, as in the list of all calls.
 std::string last_call_text(const RecordedRun& run);

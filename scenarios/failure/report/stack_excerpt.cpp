@@ -38,7 +38,7 @@ std::vector<std::string> go_frames(const std::vector<std::string_view>& lines, s
 
 std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
     constexpr std::size_t most_frames = 5;
-    const std::string telling = telling_lines(finding, standard_error);
+    const std::string telling = relevant_stderr_lines(finding, standard_error);
     if (lines_of(telling).size() < 2) return {};  // only the heading, with no line to quote
     if (const std::optional<CrashReport> crash = crash_at_end_of(standard_error))
         if (const auto frames = go_frames(lines_of(standard_error), crash->line); !frames.empty())

@@ -130,7 +130,8 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
         if (is_about_files(sentence, run.trace)) continue;  // files have their own section
-        std::string words = prose(without_findings(without_idle_steps(sentence, run.trace), above));
+        std::string words =
+            markdown_escaped(without_findings(without_idle_steps(sentence, run.trace), above));
         if (&sentence == cause && run.explanation.is_decision)
             words = "**The wrong decision**, above.";
         else if (&sentence == cause && !words.empty())
@@ -139,8 +140,8 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
                  words.ends_with(" began to ask the leader for it."))
             continue;  // the scenario's steps already show this
         if (words.empty()) continue;
-        const StoryRank rank = is_beyond_raft(run) ? rank_beyond_raft(event, run)
-                                                   : story_rank(sentence, run.trace, above);
+        const StoryRank rank = is_outside_raft_log(run) ? rank_beyond_raft(event, run)
+                                                        : story_rank(sentence, run.trace, above);
         order.emplace_back(&sentence == cause ? StoryRank::cause : rank,
                            std::max(event, center) - std::min(event, center), lines.size());
         lines.push_back(
@@ -157,7 +158,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
             ++left_out;
         }
     }
-    if (is_beyond_raft(run) && !lines.empty())
+    if (is_outside_raft_log(run) && !lines.empty())
         lines.emplace_back(
             "\nThese are the nearest events. `whitewater show` has all faults and operations.\n");
     else if (left_out > 0)

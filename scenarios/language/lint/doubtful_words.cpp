@@ -18,7 +18,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-bool touches(const Token& left, const Token& right) {
+bool are_adjacent(const Token& left, const Token& right) {
     const auto is_text = [](const Token& token) {
         return token.kind == Token::Kind::word || token.kind == Token::Kind::quoted;
     };
@@ -71,7 +71,7 @@ class WordsCheck {
                                         "double quotes",
                                         other->name, other->advice));
         for (std::size_t i = 1; i < tokens.size(); ++i)
-            if (touches(tokens[i - 1], tokens[i]))
+            if (are_adjacent(tokens[i - 1], tokens[i]))
                 warn(tokens[i].at, "this counts as a word of its own; put a space before it");
         if (line.comment.empty()) return;
         const Spot end = tokens.back().at;

@@ -245,7 +245,7 @@ std::optional<CrashReport> crash_at_end_of(std::string_view text) {
     return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
 }
 
-std::string_view last_words_in(std::string_view text) {
+std::string_view last_own_line_in(std::string_view text) {
     const Text last = last_line_of(text);
     if (!starts_with_any(last, {"exit status ", "Aborted"})) return last;
     const Text own = last_line_of(text.substr(0, text.rfind(last)));
@@ -266,7 +266,7 @@ std::string function_in(std::string_view signature) {
     return std::string(name.substr(name.find_last_of(": *&") + 1));
 }
 
-std::string telling_lines(const Finding& finding, std::string_view standard_error) {
+std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error) {
     constexpr std::size_t widest = 200;
     const std::vector<Text> lines = lines_of(standard_error);
     if (lines.empty()) return {};

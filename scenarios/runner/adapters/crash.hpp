@@ -36,7 +36,7 @@ std::optional<CrashReport> crash_in(std::string_view text);
 // it has handled, and later exits with "FATAL bad checksum". Then the exception isn't the reason.
 std::optional<CrashReport> crash_at_end_of(std::string_view text);
 // Returns the last line, unless a shell or `go run` added it to say how the program ended.
-std::string_view last_words_in(std::string_view text);
+std::string_view last_own_line_in(std::string_view text);
 
 // Returns the last line that isn't blank, or "".
 std::string_view last_line_of(std::string_view text);
@@ -58,9 +58,9 @@ std::string crash_reason(std::string_view kind, std::string_view message);
 void identify(Finding& finding, const CrashReport& crash, const CrashReport& old);
 // Returns true if one of our adapter kits panicked, because of its own bug or of misuse by the
 // adapter. `frames` is the stack that the guest reported, if any.
-bool is_of_kit(const CrashReport& crash, const std::vector<std::string>& frames);
+bool is_adapter_kit_panic(const CrashReport& crash, const std::vector<std::string>& frames);
 
 // Returns the few lines of a run's standard error that tell most about the finding, indented.
-std::string telling_lines(const Finding& finding, std::string_view standard_error);
+std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error);
 
 }  // namespace whitewater::scenarios

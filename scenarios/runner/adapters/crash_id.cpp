@@ -39,7 +39,7 @@ bool is_one_of(std::string_view words, const std::string& word) {
 
 // Returns the length of the data that the text starts with, or 0: a value in braces, or in quotes
 // with an escape.
-std::size_t data_in_front(std::string_view text) {
+std::size_t leading_data_length(std::string_view text) {
     if (text[0] == '"' || text[0] == '\'') {
         std::size_t end = 1;
         while (end < text.size() && text[end] != text[0]) end += text[end] == '\\' ? 2U : 1U;
@@ -68,7 +68,7 @@ std::vector<std::string> words_of(std::string_view text) {
             if (*word != '\0') words.emplace_back(word);
             size = sign.size();
         }
-        if (size == 0) size = data_in_front(text);
+        if (size == 0) size = leading_data_length(text);
         text.remove_prefix(std::clamp<std::size_t>(size, 1, text.size()));
     }
     return words;
@@ -213,7 +213,7 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
 // because a library may also fail inside the kit's replacement of the runtime. is_helper() skips
 // that frame, so the old ID is unchanged. The Go kit can't report frames for a fatal error, or
 // while it encodes the first entry, so those are recognized by their message.
-bool is_of_kit(const CrashReport& crash, const std::vector<std::string>& frames) {
+bool is_adapter_kit_panic(const CrashReport& crash, const std::vector<std::string>& frames) {
     if (!frames.empty()) return frames.front() == "whitewater.panic";
     return starts_with_any(crash.reason,
                            {"panic: sim.Encode: ", "fatal error: Status must not block",

@@ -62,7 +62,7 @@ struct StateObstacle {
 
 }  // namespace
 
-std::string state_obstacle(const Scenario& scenario, const GuestRaft& guest) {
+std::string why_steps_cannot_run(const Scenario& scenario, const GuestRaft& guest) {
     const StateObstacle obstacle{guest};
     for (const Step& step : scenario.steps) {
         if (const auto feature = just_with(step.action);

@@ -10,7 +10,7 @@ namespace whitewater::scenarios {
 
 // Returns why the steps can't run: they use a request that the Raft lacks, or look into
 // a store or a log that it doesn't show. Empty if they can.
-std::string state_obstacle(const Scenario& scenario, const GuestRaft& guest);
+std::string why_steps_cannot_run(const Scenario& scenario, const GuestRaft& guest);
 
 // Replaces the kinds of requests that the guest lacks with `put` in each load. Returns true if a
 // load changed.

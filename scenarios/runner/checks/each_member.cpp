@@ -27,7 +27,7 @@ class EachMember final : public ServiceCheck {
         // Once all members were asked, wait for convergence, which the next check needs.
         if (waiting_.is_empty()) return is_late || cluster_.is_converged();
         if (is_late)
-            failure = found_now(silence(), cluster_.world());
+            failure = found_now(no_answer_finding(), cluster_.world());
         else
             ask();
         return is_late;
@@ -58,7 +58,7 @@ class EachMember final : public ServiceCheck {
         limit_.restart();
     }
 
-    Finding silence() const {
+    Finding no_answer_finding() const {
         const NodeId member = waiting_.lowest();
         Finding finding =
             make_finding(Verdict::liveness, "recovery.unanswered_request",

@@ -31,7 +31,7 @@ class EachVoter final : public ServiceCheck {
         if (voter_ == nobody) return true;
         const Time now = cluster_.world().now();
         const raft::Role role = cluster_.view(voter_).role;
-        has_stood_ |= role == raft::Role::pre_candidate || role == raft::Role::candidate;
+        was_candidate_ |= role == raft::Role::pre_candidate || role == raft::Role::candidate;
         if (campaign_) {
             if (campaign_->advance()) campaign_.reset();
         } else if (cluster_.leader(cluster_.servers()) == voter_) {
@@ -61,13 +61,13 @@ class EachVoter final : public ServiceCheck {
         campaign_.reset();
         voter_ = (waiting_ & cluster_.configuration().voters()).lowest();
         waiting_.erase(voter_);
-        has_stood_ = has_led_ = false;
+        was_candidate_ = has_led_ = false;
         limit_.emplace(setup_, cluster_, patience_);
     }
 
     bool needs_vote_of_leader() const {
         const NodeId leader = cluster_.leader(cluster_.servers()).value_or(voter_);
-        return campaign_ && has_stood_ && leader != voter_ && !setup_.raft.check_quorum &&
+        return campaign_ && was_candidate_ && leader != voter_ && !setup_.raft.check_quorum &&
                !cluster_.membership().is_met_by(cluster_.up() - NodeSet::of(leader));
     }
 
@@ -96,7 +96,7 @@ class EachVoter final : public ServiceCheck {
     ServiceProbe probe_;
     NodeSet waiting_;
     NodeId voter_;
-    bool has_stood_ = false;
+    bool was_candidate_ = false;
     bool has_led_ = false;
     std::optional<Campaign> campaign_;
 };

@@ -29,7 +29,7 @@ class LastingFault final : public ServiceCheck {
           began_(cluster.world().now()),
           asked_since_(began_) {
         choose_sides();
-        if (!others_.is_empty()) impose();
+        if (!others_.is_empty()) start_fault();
     }
 
     bool advance() override {
@@ -78,7 +78,7 @@ class LastingFault final : public ServiceCheck {
         others_ = cluster_.running_members() - healthy_;
     }
 
-    void impose() {
+    void start_fault() {
         if (setup_.liveness == LivenessScope::flapping) {
             faults_.push_back(fmt::format("the links of {} flapped", list_of(others_)));
             next_flap_ = began_;

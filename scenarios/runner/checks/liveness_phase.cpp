@@ -38,7 +38,7 @@ raft::EntryId end_of_log(const kv::ServerView& view) {
 }
 
 // Returns the running voters with the best log. Only they are sure to get every vote (§3.6.1).
-NodeSet best_voters(const kv::Cluster& cluster) {
+NodeSet voters_with_best_log(const kv::Cluster& cluster) {
     NodeSet best;
     raft::EntryId end;
     for (const NodeId id : cluster.up() & cluster.configuration().voters()) {
@@ -53,7 +53,7 @@ NodeSet best_voters(const kv::Cluster& cluster) {
 NodeSet needed_servers(const kv::Cluster& cluster) {
     NodeSet needed = cluster.membership().possible_members();
     if (applies_changes_late(cluster))
-        for (const NodeId id : best_voters(cluster))
+        for (const NodeId id : voters_with_best_log(cluster))
             needed = needed | cluster.membership().used_by(id).members();
     return needed;
 }
@@ -63,7 +63,7 @@ NodeSet needed_servers(const kv::Cluster& cluster) {
 NodeSet stranded_voters(const kv::Cluster& cluster) {
     if (!applies_changes_late(cluster)) return {};
     const NodeSet intact = cluster.servers() - cluster.world().lost_disks().all();
-    const NodeSet best = best_voters(cluster);
+    const NodeSet best = voters_with_best_log(cluster);
     for (const NodeId id : best)
         if (cluster.membership().used_by(id).is_met_by(intact)) return {};
     return best;
@@ -302,7 +302,7 @@ Finding LivenessPhase::failure() const {
         finding.facts =
             facts_of_stall(cluster_) | raft::Facts{{raft::Fact::members_unknown, needs_members},
                                                    {raft::Fact::round_outlasts_timeout, is_slow_},
-                                                   {raft::Fact::terms_come_and_go, has_many_terms}};
+                                                   {raft::Fact::many_elections, has_many_terms}};
     return found_now(std::move(finding), cluster_.world());
 }
 

@@ -91,7 +91,7 @@ class RealFolder final : public raft::guest::Folder {
   public:
     explicit RealFolder(const FileTree& files) : reported_(files), paths_(files.list()) {
         write_files(files, folder_.path());
-        for (const FileTree::Listed& each : paths_)
+        for (const FileTree::PathEntry& each : paths_)
             listed_.push_back({each.number, each.path.c_str()});
     }
 
@@ -109,9 +109,9 @@ class RealFolder final : public raft::guest::Folder {
         reported_.apply(change);
         // stored_bytes() visits every file, so we keep a cheap upper bound, and count exactly only
         // when that exceeds the limit.
-        at_most_ += change.data.size() + 2 * FileTree::block_size;
-        if (at_most_ > most_bytes) at_most_ = reported_.stored_bytes();
-        if (at_most_ > most_bytes)
+        stored_bytes_bound_ += change.data.size() + 2 * FileTree::block_size;
+        if (stored_bytes_bound_ > most_bytes) stored_bytes_bound_ = reported_.stored_bytes();
+        if (stored_bytes_bound_ > most_bytes)
             throw raft::ConsensusFailure{"too much",
                                          "the files of a server exceed the limit of 256 MiB; use "
                                          "smaller segments, or a shorter run",
@@ -123,14 +123,14 @@ class RealFolder final : public raft::guest::Folder {
             std::set<std::string> real;
             for (const auto& each : fs::recursive_directory_iterator(folder_.path()))
                 real.insert(each.path().native().substr(folder_.path().native().size() + 1));
-            for (const FileTree::Listed& each : reported_.list())
+            for (const FileTree::PathEntry& each : reported_.list())
                 if (real.erase(each.path) == 0 || !is_same(each)) return each.path;
             return real.empty() ? std::string() : *real.begin();
         });
     }
 
   private:
-    bool is_same(const FileTree::Listed& listed) const {
+    bool is_same(const FileTree::PathEntry& listed) const {
         const FileTree::File& file = *reported_.find(listed.number);
         const fs::path path = folder_.path() / listed.path;
         const fs::file_status status = fs::symlink_status(path);
@@ -140,8 +140,8 @@ class RealFolder final : public raft::guest::Folder {
 
     ScratchFolder folder_;
     FileTree reported_;
-    std::uint64_t at_most_ = reported_.stored_bytes();
-    std::vector<FileTree::Listed> paths_;
+    std::uint64_t stored_bytes_bound_ = reported_.stored_bytes();
+    std::vector<FileTree::PathEntry> paths_;
     std::vector<ww_file> listed_;
 };
 
@@ -149,7 +149,7 @@ class RealFolder final : public raft::guest::Folder {
 
 void write_files(const FileTree& files, const fs::path& folder) {
     std::map<FileNumber, fs::path> written;
-    for (const FileTree::Listed& each : files.list()) {
+    for (const FileTree::PathEntry& each : files.list()) {
         const FileTree::File& file = *files.find(each.number);
         const fs::path path = folder / each.path;
         if (file.is_folder)

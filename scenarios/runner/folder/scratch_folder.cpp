@@ -16,7 +16,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-[[noreturn]] void refuse_scratch(const std::filesystem::path& path, int error) {
+[[noreturn]] void throw_scratch_error(const std::filesystem::path& path, int error) {
     throw std::filesystem::filesystem_error("", path, {error, std::generic_category()});
 }
 
@@ -30,9 +30,9 @@ std::filesystem::path parent_of_scratch() {
 // SIGKILL, and none can be trusted after a segfault, so the shell waits until the kernel closes our
 // end of a pipe. It has its own session, which Ctrl-C doesn't reach. The guest may outlive us by a
 // moment and create one more file, so a failed removal is repeated.
-void remove_at_our_end(std::string prefix) {
+void remove_when_process_ends(std::string prefix) {
     std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) refuse_scratch(prefix, errno);
+    if (pipe2(ends.data(), O_CLOEXEC) != 0) throw_scratch_error(prefix, errno);
     posix_spawn_file_actions_t files;
     posix_spawn_file_actions_init(&files);
     posix_spawn_file_actions_adddup2(&files, ends[0], STDIN_FILENO);
@@ -54,7 +54,7 @@ void remove_at_our_end(std::string prefix) {
     close(ends[0]);
     if (error == 0) return;
     close(ends[1]);
-    refuse_scratch(shell, error);
+    throw_scratch_error(shell, error);
 }
 
 // Returns the path prefix of this process's folders. It has a random part, because containers may
@@ -65,7 +65,7 @@ const std::string& scratch_prefix() {
     if (owner != getpid()) {
         prefix = parent_of_scratch() /
                  fmt::format("whitewater-{}-{:08x}-", getpid(), std::random_device()());
-        remove_at_our_end(prefix);
+        remove_when_process_ends(prefix);
         owner = getpid();
     }
     return prefix;
@@ -77,7 +77,7 @@ ScratchFolder::ScratchFolder() {
     std::string name = scratch_prefix() + "XXXXXX";
     const int error = mkdtemp(name.data()) == nullptr ? errno : 0;
     path_ = name;
-    if (error != 0) refuse_scratch(path_.parent_path(), error);
+    if (error != 0) throw_scratch_error(path_.parent_path(), error);
 }
 
 ScratchFolder::~ScratchFolder() {

@@ -10,13 +10,13 @@ namespace {
 
 // Returns true if the first finding is a safety violation from a regular checker. Only that may
 // outrank a failed self-check of our Raft, because another verdict would change the exit code.
-bool is_led_by_real_check(const RunResult& result) {
+bool starts_with_real_check(const RunResult& result) {
     return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
 }
 
 }  // namespace
 
-bool is_led_by_audit(const RunResult& result) {
+bool starts_with_audit_finding(const RunResult& result) {
     return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
 }
 
@@ -31,11 +31,11 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
     unseen.watch = nullptr;
     const bool is_seen = options.trace != nullptr || options.recording != nullptr || options.watch;
     RunResult audited = run_to_first_stop(scenario, unseen);
-    if (is_led_by_audit(audited)) {
+    if (starts_with_audit_finding(audited)) {
         Scenario plain = scenario;
         plain.setup.raft.audit = false;
         RunResult real = run_to_first_stop(plain, unseen);
-        if (is_led_by_real_check(real)) {
+        if (starts_with_real_check(real)) {
             if (is_seen) real = run_to_first_stop(plain, options);
             real.findings.push_back(audited.findings.front());
             if (options.trace == nullptr) return real;

@@ -10,6 +10,6 @@ namespace whitewater::scenarios {
 // our Raft ends the run.
 RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options);
 // Returns true if the first finding comes from the audit, our Raft's check of its own steps.
-bool is_led_by_audit(const RunResult& result);
+bool starts_with_audit_finding(const RunResult& result);
 
 }  // namespace whitewater::scenarios

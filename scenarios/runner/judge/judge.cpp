@@ -26,7 +26,8 @@ bool ends_the_run(const Finding& finding) {
            std::count(judged_at_the_end.begin(), judged_at_the_end.end(), check) == 0;
 }
 
-std::set<std::string> words_for(const Finding& finding, const std::set<std::string>& known) {
+std::set<std::string> known_entries_for(const Finding& finding,
+                                        const std::set<std::string>& known) {
     std::set<std::string> words = raft::excuses_for(finding.id, finding.signature, known);
     for (const std::string& word : known)
         if (word == finding.name || finding.was_called(word)) words.insert(word);
@@ -46,7 +47,7 @@ std::string wrong_answer_before(const Finding& step, const RunResult& result) {
 
 // n2 restarts without entry 7, which its store had promised. If n2 had acknowledged that entry, a
 // checker objects at the same moment. That is one bug, and the store's finding names it.
-bool repeats(const Finding& violation, const Finding& of_store) {
+bool duplicates_store_finding(const Finding& violation, const Finding& of_store) {
     return of_store.name == "storage" && violation.at == of_store.at &&
            violation.servers == of_store.servers && raft::check_named(violation.name);
 }
@@ -54,7 +55,7 @@ bool repeats(const Finding& violation, const Finding& of_store) {
 // Returns the --known entry for the bug from which the finding follows, or "". It skips safety
 // violations, whose causes the checkers have already looked for.
 std::string known_cause_of(const Finding& finding, const RunResult& result,
-                           const raft::Findings& violations, const SymptomCause& cause_of) {
+                           const raft::Findings& violations, const KnownCauseLookup& cause_of) {
     const Verdict verdict = finding.verdict;
     if (verdict == Verdict::not_linearizable || finding.name == "unobserved_violation") {
         sim::Seq last = finding.event;
@@ -62,7 +63,7 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
         return cause_of_wrong_answer(last, finding.servers, violations.excused());
     }
     for (const ExcusedFinding& each : result.excused)
-        if (repeats(finding, each.finding)) return each.word;
+        if (duplicates_store_finding(finding, each.finding)) return each.word;
     if (raft::check_named(finding.name)) return {};
     // If the recovery failed in a known way, a timeout of an earlier step was the same stall. The
     // liveness phase runs after a failed step only if that step timed out.
@@ -81,7 +82,7 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
 void excuse_named(RunResult& result, const std::set<std::string>& known,
                   std::vector<Finding>& findings) {
     std::erase_if(findings, [&](const Finding& finding) {
-        std::set<std::string> words = words_for(finding, known);
+        std::set<std::string> words = known_entries_for(finding, known);
         if (words.empty() || finding.id == ended_by_known) return false;
         result.excused.push_back({finding, *words.begin()});
         result.known.merge(words);
@@ -118,7 +119,7 @@ void put_in_order(std::vector<Finding>& findings) {
         each->verdict = Verdict::not_linearizable;
     rank(findings);
     const auto cause = std::find_if(findings.begin(), findings.end(), [&](const Finding& each) {
-        return repeats(findings.front(), each);
+        return duplicates_store_finding(findings.front(), each);
     });
     if (cause != findings.end()) std::rotate(findings.begin(), cause, cause + 1);
 }
@@ -201,7 +202,7 @@ void Judge::conclude(RunResult& result) const {
 }
 
 void Judge::conclude(RunResult& result, const raft::Findings& violations,
-                     const SymptomCause& cause_of) const {
+                     const KnownCauseLookup& cause_of) const {
     rank(result.findings);
     excuse_named(result, known, result.findings);
     std::erase_if(result.findings, [&](const Finding& finding) {
@@ -213,7 +214,7 @@ void Judge::conclude(RunResult& result, const raft::Findings& violations,
 }
 
 bool Judge::knows(const Finding& finding) const {
-    return !words_for(finding, known).empty();
+    return !known_entries_for(finding, known).empty();
 }
 
 bool Judge::suspects_known_stall(const Finding& timeout, const raft::SafetyChecker& safety) const {

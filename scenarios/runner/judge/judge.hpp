@@ -13,7 +13,7 @@
 namespace whitewater::scenarios {
 
 // A function that returns the --known entry which explains an effect, such as a stall, or "".
-using SymptomCause = std::function<std::string(raft::Symptom)>;
+using KnownCauseLookup = std::function<std::string(raft::Symptom)>;
 
 // Decides which findings fail a run. It keeps no state besides these four settings.
 struct Judge {
@@ -29,11 +29,11 @@ struct Judge {
     void conclude(RunResult& result) const;
     // Sets the known findings and those that follow from them aside, and sets the verdict.
     void conclude(RunResult& result, const raft::Findings& violations,
-                  const SymptomCause& cause_of) const;
+                  const KnownCauseLookup& cause_of) const;
 
     // Copies these settings to a cluster's checkers. Our Raft's self-check (`audit`) gives only
     // advice, so this switches it off unless advice fails a run.
-    void instruct(kv::ClusterSettings& cluster) const {
+    void configure_checkers(kv::ClusterSettings& cluster) const {
         cluster.known = known;
         cluster.fail_on = fail_on;
         cluster.traits = traits;

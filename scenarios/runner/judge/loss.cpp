@@ -22,7 +22,7 @@ std::size_t start_of_states(std::string_view stall) {
     return stall.rfind(": n1 ");
 }
 
-std::string point_of(const Finding& finding) {
+std::string summary_opening(const Finding& finding) {
     constexpr std::size_t line = 71;  // columns, beside the labels of the terminal's summary
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
     if (finding.verdict == Verdict::liveness) text = text.substr(0, start_of_states(text));
@@ -35,11 +35,11 @@ std::string point_of(const Finding& finding) {
     return cut_at_word(text, 3 * line);
 }
 
-std::string loss_in(const Finding& finding, const kv::Explanation& explanation) {
+std::string summary_headline(const Finding& finding, const kv::Explanation& explanation) {
     const std::optional<raft::Check> check = raft::check_named(finding.name);
     const std::string deed = kv::first_sentence_of(finding.sentence);
     if (!check || !explanation.gist.starts_with(deed.substr(0, deed.size() - 1)))
-        return point_of(finding);
+        return summary_opening(finding);
     return fmt::format("{}.{}", raft::headline_of(*check, finding.sentence),
                        finding.sentence.substr(std::min(deed.size(), finding.sentence.size())));
 }

@@ -18,10 +18,10 @@ std::size_t start_of_states(std::string_view stall);
 
 // Returns the start of the finding's sentence: two lines of a summary if it has a break there, or
 // else three.
-std::string point_of(const Finding& finding);
+std::string summary_opening(const Finding& finding);
 
-// Returns point_of(finding), unless the explanation's gist begins with the same sentence. To avoid
-// the repeat, it then returns the check's headline and the rest of the finding's text.
-std::string loss_in(const Finding& finding, const kv::Explanation& explanation);
+// Returns summary_opening(finding), unless the explanation's gist begins with the same sentence. To
+// avoid the repeat, it then returns the check's headline and the rest of the finding's text.
+std::string summary_headline(const Finding& finding, const kv::Explanation& explanation);
 
 }  // namespace whitewater::scenarios

@@ -92,7 +92,8 @@ class FeatureWatch::Server final : public raft::Consensus {
     void note_request(const raft::Packet& packet, const raft::Effects& /*effects*/) {
         const auto found = watch_.handovers_.find(settings_.self);
         if (found == watch_.handovers_.end() || role_ != raft::Role::follower) return;
-        if (found->second.from == packet.from && found->second.term == term_) called_ = now_;
+        if (found->second.from == packet.from && found->second.term == term_)
+            handover_heard_at_ = now_;
     }
 
     void note(const raft::Effects& effects, const raft::Input* input = nullptr) {
@@ -120,7 +121,8 @@ class FeatureWatch::Server final : public raft::Consensus {
     // timeout later.
     void note_role(const raft::Observation& seen) {
         if (role_ == raft::Role::follower)
-            is_successor_ = called_ && now_ < *called_ + settings_.election_min / 2;
+            is_successor_ =
+                handover_heard_at_ && now_ < *handover_heard_at_ + settings_.election_min / 2;
         role_ = seen.role;
         term_ = seen.term;
         if (role_ == raft::Role::leader && is_successor_) watch_.worked_.set(transfers);
@@ -143,7 +145,7 @@ class FeatureWatch::Server final : public raft::Consensus {
     raft::Role role_ = raft::Role::follower;
     raft::Term term_;
     // When it last heard from a leader that should hand over to it.
-    std::optional<LocalTime> called_;
+    std::optional<LocalTime> handover_heard_at_;
     bool is_successor_ = false;  // its latest election began right after such a message
 };
 

@@ -12,7 +12,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-std::uint64_t fairness_of(const Scenario& scenario, const RunFigures& figures) {
+std::uint64_t evidence_weight_of(const Scenario& scenario, const RunFigures& figures) {
     if (figures.fault_counts.empty()) return 5;
     return has_step_of<Chaos>(scenario) ? 1 : 0;
 }
@@ -37,7 +37,7 @@ void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Con
         figures.faults.push_back(fmt::format("{} {}", kind.word, count));
     }
     figures.checked = cluster.safety().checked(figures.answered);
-    figures.fairness = fairness_of(scenario, figures);
+    figures.fairness = evidence_weight_of(scenario, figures);
 }
 
 }  // namespace whitewater::scenarios

@@ -15,7 +15,7 @@ namespace {
 constexpr const char* forgetful_id = "not_checked.forgotten_promises";
 
 // Describes the latest return of each server up to `end`.
-std::string returns_until(const sim::World& world, Time end) {
+std::string describe_restarts_until(const sim::World& world, Time end) {
     std::map<NodeId, sim::ForgetfulStart> latest;
     for (const sim::ForgetfulStart& start : world.forgetful_starts())
         if (start.at <= end) latest[start.node] = start;
@@ -36,7 +36,7 @@ void note_forgetful_starts(const sim::World& world, RunResult& result) {
                                  "the promises that a server made before it lost its disk",
                                  "the scenario lets it return with an empty or older one"});
     for (Finding& finding : result.findings) {
-        const std::string returns = returns_until(world, finding.at);
+        const std::string returns = describe_restarts_until(world, finding.at);
         if (returns.empty() || gravity_of(finding).empty()) continue;
         finding.sentence += fmt::format("{} Before that, {}. Raft doesn't promise to survive this.",
                                         finding.sentence.ends_with('.') ? "" : ".", returns);

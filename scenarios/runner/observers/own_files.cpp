@@ -13,7 +13,7 @@ namespace whitewater::scenarios {
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result) {
     for (const raft::Notice& each : cluster.notices()) {
         if (each.kind == raft::Notice::Kind::warning) {
-            result.warnings.push_back(adapter_says + each.text);
+            result.warnings.push_back(adapter_warning_prefix + each.text);
             continue;
         }
         const raft::JudgeRow& row = *row_for("halt", raft::Fact::after_disk_error);

@@ -11,7 +11,7 @@ namespace whitewater::scenarios {
 
 // The prefix of an adapter's warnings. A summary shows such a warning if any run has it, but a
 // warning about a scenario only if all runs have it.
-inline constexpr const char* adapter_says = "the adapter says: ";
+inline constexpr const char* adapter_warning_prefix = "the adapter says: ";
 
 // Returns the remedy of an adapter's warning, which follows its last semicolon, or "". A summary
 // has one warning for each remedy, because the rest may name another file in each run.

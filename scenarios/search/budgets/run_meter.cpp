@@ -13,13 +13,13 @@ namespace whitewater::scenarios {
 namespace {
 
 // A valid design of a Raft, and the budgets that don't apply to it because they assume another.
-struct Design {
+struct RaftDesign {
     bool (*is_used)(const duties::Model&);
     const char* id;
     const char* reason;
-    std::set<std::string_view> withheld;
+    std::set<std::string_view> exempt_budgets;
 };
-const Design designs[] = {
+const RaftDesign raft_designs[] = {
     // An append answers a fetch, so it comes only on demand, needs no reply, and may be dropped.
     {[](const duties::Model& run) { return run.has_seen_fetch(); },
      "not_checked.budgets_for_pushing",
@@ -42,15 +42,15 @@ class RunMeter::Duties {
     void add(const sim::Record& event) {
         finish({});
         is_over_ = is_over_ || event.seq > most_events || event.seq < last_.seq;
-        what_ = is_over_ ? duties::Trigger::nothing : duties::trigger_of(event);
-        if (what_ != duties::Trigger::nothing) last_ = event;
+        last_trigger_ = is_over_ ? duties::Trigger::nothing : duties::trigger_of(event);
+        if (last_trigger_ != duties::Trigger::nothing) last_ = event;
     }
 
     // Passes the last event to the checks, now that its details are known. A second call does
     // nothing.
     void finish(sim::Details details) {
-        if (what_ == duties::Trigger::nothing) return;
-        const duties::Trigger what = std::exchange(what_, duties::Trigger::nothing);
+        if (last_trigger_ == duties::Trigger::nothing) return;
+        const duties::Trigger what = std::exchange(last_trigger_, duties::Trigger::nothing);
         advance_to(last_.time);
         if (!is_node(last_.node)) return model.follow_others(last_, details);
         const duties::Event event = model.read(what, last_, details);
@@ -85,16 +85,16 @@ class RunMeter::Duties {
     }
 
     sim::Record last_;
-    duties::Trigger what_ = duties::Trigger::nothing;
+    duties::Trigger last_trigger_ = duties::Trigger::nothing;
     Time next_look_;
     bool is_over_ = false;
 };
 
 // A wrapper that shows requests for transfers and changes of members to the meter. The trace
 // doesn't say when a request is repeated, or to which server.
-class RunMeter::AskedServer final : public raft::Consensus {
+class RunMeter::MeteredServer final : public raft::Consensus {
   public:
-    AskedServer(Duties& all, NodeId id, std::unique_ptr<raft::Consensus> inner)
+    MeteredServer(Duties& all, NodeId id, std::unique_ptr<raft::Consensus> inner)
         : duties_(all), id_(id), inner_(std::move(inner)) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
@@ -126,7 +126,7 @@ RunMeter::~RunMeter() = default;
 
 kv::ConsensusFactory RunMeter::watching(kv::ConsensusFactory factory) {
     return [this, create = std::move(factory)](const raft::Settings& settings) {
-        return std::make_unique<AskedServer>(*duties_, settings.self, create(settings));
+        return std::make_unique<MeteredServer>(*duties_, settings.self, create(settings));
     };
 }
 
@@ -144,24 +144,24 @@ Counts RunMeter::counts() const {
     Counts all;
     for (const Cost& cost : costs_.costs()) all.push_back({cost});
     for (const Count& count : duties_->model.counts())
-        all.push_back(duties_->model.is_told(raft::Evidence::roles) ? count : Count{});
+        all.push_back(duties_->model.is_reported(raft::Evidence::roles) ? count : Count{});
     // Each budget counts entries or kinds of messages, and a whole server, such as etcd, shows
     // neither.
-    if (!duties_->model.is_told(raft::Evidence::log)) all.assign(all.size(), {});
+    if (!duties_->model.is_reported(raft::Evidence::log)) all.assign(all.size(), {});
     // The budgets assume that all servers have the same timeouts. Skip a run in which one differs.
     if (duties_->model.raft.has_own_election()) all.assign(all.size(), {});
-    for (const Design& design : designs)
+    for (const RaftDesign& design : raft_designs)
         for (std::size_t i = 0; i < all.size() && design.is_used(duties_->model); ++i)
-            if (design.withheld.contains(all_budgets()[i].name)) all[i] = {};
+            if (design.exempt_budgets.contains(all_budgets()[i].name)) all[i] = {};
     return all;
 }
 
 std::vector<Exemption> RunMeter::exemptions() const {
     std::vector<Exemption> all;
-    for (const Design& design : designs)
+    for (const RaftDesign& design : raft_designs)
         if (design.is_used(duties_->model))
             all.push_back({design.id,
-                           fmt::format("the budgets {}", fmt::join(design.withheld, ", ")),
+                           fmt::format("the budgets {}", fmt::join(design.exempt_budgets, ", ")),
                            design.reason});
     return all;
 }

@@ -37,7 +37,7 @@ class RunMeter final : public sim::Sink {
 
   private:
     class Duties;
-    class AskedServer;
+    class MeteredServer;
 
     CostMeter costs_;
     std::unique_ptr<Duties> duties_;

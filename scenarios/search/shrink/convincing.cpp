@@ -71,7 +71,7 @@ const Finding& gravest_of_failure(const RunResult& result) {
     return *gravest;
 }
 
-bool matters_less(const Finding& finding, const Finding& other) {
+bool is_less_severe(const Finding& finding, const Finding& other) {
     return std::pair(finding.gravity, raft::tells_of_logged_read(finding.sentence)) >
            std::pair(other.gravity, raft::tells_of_logged_read(other.sentence));
 }
@@ -102,7 +102,7 @@ void make_put(ClientOperation& operation, const Draft& draft) {
     operation.value = std::to_string(number);
 }
 
-std::vector<Draft> with_everyday_causes(const Draft& draft) {
+std::vector<Draft> without_preset_logs_or_wipes(const Draft& draft) {
     std::vector<Draft> drafts;
     if (!draft.setup.logs.empty()) drafts.emplace_back(draft).setup.logs.clear();
     Draft crashing = draft;
@@ -118,7 +118,7 @@ std::vector<Draft> with_everyday_causes(const Draft& draft) {
     return drafts;
 }
 
-std::vector<Draft> with_gentler_ends(const Draft& draft) {
+std::vector<Draft> with_gentler_crashes(const Draft& draft) {
     std::vector<Draft> drafts;
     Draft gentler = draft;
     for (Draft::TimedStep& step : gentler.steps) {
@@ -156,7 +156,7 @@ std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
 
 // This uses a new client that asks only one server. An ordinary client retries: in Figure 8 of the
 // Raft paper, c1 sends its write to both leaders, so it survives whichever entry is lost.
-std::vector<Draft> with_witness(const Draft& draft) {
+std::vector<Draft> with_write_and_final_read(const Draft& draft) {
     constexpr std::size_t count = 500;
     if (draft.setup.clients >= max_clients) return {};
     ClientOperation get;

@@ -15,7 +15,7 @@ const Finding& gravest_of_failure(const RunResult& result);
 
 // Returns true if `finding` is less severe than `other`, or is about a read where `other` is about
 // a write.
-bool matters_less(const Finding& finding, const Finding& other);
+bool is_less_severe(const Finding& finding, const Finding& other);
 
 // Returns the ID of the earliest broken Raft rule, which an explanation would blame, or "".
 std::string first_hazard_in(const RunResult& result);
@@ -27,14 +27,14 @@ const Finding* wrong_answer_in(const RunResult& result);
 void make_put(ClientOperation& operation, const Draft& draft);
 
 // Returns drafts that start from empty logs, or have crashes in place of all wiped disks.
-std::vector<Draft> with_everyday_causes(const Draft& draft);
+std::vector<Draft> without_preset_logs_or_wipes(const Draft& draft);
 
 // Returns drafts that each turn one power loss into `kill`, or one `kill` into `stop`. If a store
 // fails even then, the failure doesn't depend on our model of a disk.
-std::vector<Draft> with_gentler_ends(const Draft& draft);
+std::vector<Draft> with_gentler_crashes(const Draft& draft);
 // Returns drafts that end with a read of a written key, from any server or from `server`.
 std::vector<Draft> with_final_read(const Draft& draft, NodeId server);
 // Returns a few hundred drafts in which a new client writes a new key, and reads it at the end.
-std::vector<Draft> with_witness(const Draft& draft);
+std::vector<Draft> with_write_and_final_read(const Draft& draft);
 
 }  // namespace whitewater::scenarios

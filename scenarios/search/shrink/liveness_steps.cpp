@@ -16,7 +16,7 @@ namespace whitewater::scenarios {
 namespace {
 
 // The number of drafts that differ only in the values that they write.
-constexpr std::uint64_t sets_of_values = 6;
+constexpr std::uint64_t value_variants = 6;
 
 // Returns the event with which the liveness phase began, or null.
 const sim::Record* start_of_phase(const sim::Trace& trace) {
@@ -27,7 +27,7 @@ const sim::Record* start_of_phase(const sim::Trace& trace) {
 
 // The faults that the liveness phase ends at its start, collected to write them as steps.
 struct Repairs {
-    bool has_network = false;
+    bool heals_network = false;
     NodeSet disks;
     NodeSet state_machines;
     NodeSet clocks;
@@ -40,7 +40,7 @@ struct Repairs {
         if (event.kind != sim::Kind::fault_off || !fault) return;
         const auto* on = std::get_if<sim::OnMachines>(&*fault);
         if (on == nullptr)
-            has_network = true;
+            heals_network = true;
         else if (sim::row_of(*fault).verb == "disk")
             disks = disks | on->nodes;
         else if (sim::row_of(*fault).verb == "apply")
@@ -48,7 +48,7 @@ struct Repairs {
     }
 
     std::string text() const {
-        std::string lines = has_network ? "heal\n" : "";
+        std::string lines = heals_network ? "heal\n" : "";
         if (!disks.is_empty()) lines += fmt::format("disk {} mends\n", names_of(disks));
         if (!state_machines.is_empty())
             lines += fmt::format("apply {} mends\n", names_of(state_machines));
@@ -163,7 +163,7 @@ std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& 
     const bool has_load = has_step_of<Load>(head);
     const std::string repairs = (has_load ? "stop load\n" : "") + repairs_at(*start, trace);
     std::vector<Draft> drafts;
-    for (std::uint64_t set = 0; set < sets_of_values; ++set) {
+    for (std::uint64_t set = 0; set < value_variants; ++set) {
         std::optional<Draft> draft =
             followed_by(head, repairs + rest_of_phase(plain, trace, failure, set * 10));
         if (!draft) break;

@@ -60,7 +60,7 @@ bool is_lost_write(const Finding& finding) {
 
 // Returns true if the liveness phase must stay while shrinking: the finding is a stall, or concerns
 // the whole run. Without the phase's time to recover, such a finding would prove little.
-bool needs_phase(const Finding& finding) {
+bool needs_liveness_phase(const Finding& finding) {
     return finding.verdict == Verdict::liveness || finding.verdict == Verdict::vacuous ||
            finding.event == 0;
 }
@@ -126,7 +126,7 @@ void Shrinker::shrink_best() {
     }
     // Replace initial logs and wiped disks early, while the run has many faults that can reach the
     // same state.
-    while (adopt_first(with_everyday_causes(draft()), few_seeds)) {
+    while (adopt_first(without_preset_logs_or_wipes(draft()), few_seeds)) {
     }
     simplify(few_seeds);
     write_plainly(Loads::written_out);
@@ -153,7 +153,7 @@ bool Shrinker::is_same_failure(const RunResult& result) const {
     if (needs_wrong_answer_ && wrong_answer_in(result) == nullptr) return false;
     return !result.findings.empty() && result.verdict == best_.finding.verdict &&
            result.findings.front().id == best_.finding.id &&
-           !matters_less(gravest_of_failure(result), best_.finding) &&
+           !is_less_severe(gravest_of_failure(result), best_.finding) &&
            (!mark_of_ || mark_of_(result) == mark_);
 }
 
@@ -217,8 +217,8 @@ void Shrinker::write_plainly(Loads loads) {
 
 // Replaces the liveness phase by steps. Returns whether that has worked.
 bool Shrinker::write_phase(std::uint64_t other_seeds) {
-    if (best_.scenario.setup.liveness == LivenessScope::off || needs_phase(best_.finding) ||
-        executor_.is_interrupted())
+    if (best_.scenario.setup.liveness == LivenessScope::off ||
+        needs_liveness_phase(best_.finding) || executor_.is_interrupted())
         return false;
     const sim::Trace trace = executor_.record(best_.scenario);
     const Finding failure = at_its_last_event(best_.finding, trace);
@@ -237,7 +237,7 @@ bool Shrinker::write_phase(std::uint64_t other_seeds) {
 // because the shrinker would remove steps that the phase makes redundant.
 void Shrinker::write_repairs() {
     if (best_.scenario.setup.liveness == LivenessScope::off || executor_.is_interrupted()) return;
-    if (best_.finding.name != "recovery" && needs_phase(best_.finding)) return;
+    if (best_.finding.name != "recovery" && needs_liveness_phase(best_.finding)) return;
     const Draft before = draft();
     const auto repaired = with_repairs(best_.scenario, executor_.record(best_.scenario));
     if (!repaired) return;
@@ -284,7 +284,7 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
     const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);
     remove_steps(other_seeds);
     exhaust(other_seeds, with_fewer_machines);
-    if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_ends);
+    if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_crashes);
     exhaust(std::min(other_seeds, few_seeds), with_default_settings);
     for (std::size_t i = 0; i < draft().steps.size(); ++i)
         exhaust(for_details, with_simpler_step, i);
@@ -340,7 +340,7 @@ void Shrinker::remove_steps(std::uint64_t other_seeds) {
 // This comes late, because it makes each run longer.
 void Shrinker::make_readable() {
     adopt_first(with_leader_first(draft()), many_seeds);
-    if (!needs_phase(best_.finding)) return;
+    if (!needs_liveness_phase(best_.finding)) return;
     Draft usual = draft();
     usual.setup.liveness = Setup().liveness;
     adopt_first({usual}, 0);
@@ -357,7 +357,7 @@ void Shrinker::end_with_wrong_answer() {
     needs_wrong_answer_ = true;
     if (adopt_first({best_.scenario})) return;
     if (adopt_first(reading, 0) || adopt_first(reading, few_seeds)) return simplify(0);
-    if (adopt_first(with_witness(draft()), 0)) return simplify(few_seeds);
+    if (adopt_first(with_write_and_final_read(draft()), 0)) return simplify(few_seeds);
     needs_wrong_answer_ = false;
 }
 

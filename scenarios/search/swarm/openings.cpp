@@ -26,7 +26,7 @@ const Opening& choose_opening(const Draws& draws) {
 
 // Returns true if a correct Raft passes any variation of the opening. That excludes expected
 // failures, planted bugs, chaos, permanent faults, restored disks, and clock faults with leases.
-bool is_fair(const Scenario& opening) {
+bool is_safe_to_vary(const Scenario& opening) {
     const Setup& setup = opening.setup;
     if (setup.must || setup.mutation || setup.raft.reads == ReadMode::local) return false;
     return std::none_of(opening.steps.begin(), opening.steps.end(), [&](const Step& step) {
@@ -52,7 +52,7 @@ bool suits_own_files(const Scenario& opening) {
 
 // Returns a swarm that keeps the opening's machines and times, for which its steps were written.
 // Returns nullopt if they conflict with the user's settings or the Raft's features.
-std::optional<Swarm> swarm_around(const Scenario& opening, Swarm swarm) {
+std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     using enum Setting;
     const RaftSettings& raft = opening.setup.raft;
     if (raft.election.min < swarm.min_election || raft.heartbeat < swarm.min_heartbeat)
@@ -116,8 +116,8 @@ std::string steps_after_opening(const Draws& draws, const Setup& setup, const Sw
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     const Opening& chosen = choose_opening(draws["opening"]);
     const Result<Scenario> opening = parse(chosen.text, std::string(chosen.name));
-    if (!opening || !is_fair(opening.value())) return std::nullopt;
-    const std::optional<Swarm> around = swarm_around(opening.value(), swarm);
+    if (!opening || !is_safe_to_vary(opening.value())) return std::nullopt;
+    const std::optional<Swarm> around = swarm_for_opening(opening.value(), swarm);
     if (!around) return std::nullopt;
 
     Scenario head;

@@ -32,21 +32,21 @@ bool supports(const Swarm& swarm, Feature feature) {
 
 // Marks the setting as fixed, so that random_setup() leaves it alone. Returns true if it wasn't
 // fixed before, in which case the caller may choose its value.
-bool claim(Swarm& swarm, Setting setting) {
+bool fix_if_free(Swarm& swarm, Setting setting) {
     return swarm.fixed.insert(setting).second;
 }
 
 // Returns a setup for a scripted attack: three to five voters, and clients that soon give up on a
 // lost leader.
 Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
-    if (claim(swarm, Setting::nodes))
+    if (fix_if_free(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
-    if (claim(swarm, Setting::clients)) swarm.base.setup.clients = clients_of_opponent;
+    if (fix_if_free(swarm, Setting::clients)) swarm.base.setup.clients = clients_of_opponent;
     // A learner matters most if a voter never returns.
     if (uses(Feature::learners, draws, swarm) && draws["needs learner"].one_in(3) &&
         swarm.base.setup.machines() < max_nodes) {
-        if (claim(swarm, Setting::learners)) swarm.base.setup.learners = 1;
-        if (claim(swarm, Setting::liveness)) swarm.base.setup.liveness = LivenessScope::core;
+        if (fix_if_free(swarm, Setting::learners)) swarm.base.setup.learners = 1;
+        if (fix_if_free(swarm, Setting::liveness)) swarm.base.setup.liveness = LivenessScope::core;
     }
     Setup setup = random_setup(draws, swarm);
     if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
@@ -69,7 +69,7 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
     if (script.may_use(Feature::membership) && script.setup().nodes >= 3 &&
         draws["old members"].one_in(3)) {
         script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
-        return stand_with_old_members(script);
+        return campaign_with_old_members(script);
     }
     const NodeSet slow = script.filled({}, script.servers(), draws.between(1, 3));
     const Duration by = draws.any_of({script.trip(), script.timeout(), script.timeout() * 3});
@@ -82,12 +82,12 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
 Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     if (base.machines() + 7 <= max_nodes) {
-        if (supports(swarm, Feature::learners) && claim(swarm, Setting::learners))
+        if (supports(swarm, Feature::learners) && fix_if_free(swarm, Setting::learners))
             base.learners = draws["learners"].between(0, 1);
-        if (supports(swarm, Feature::membership) && claim(swarm, Setting::spares))
+        if (supports(swarm, Feature::membership) && fix_if_free(swarm, Setting::spares))
             base.spares = draws["spares"].between(0, 1);
     }
-    if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
+    if (supports(swarm, Feature::snapshots) && fix_if_free(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -100,7 +100,7 @@ Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t s
 // for one voter, and two voters need each other for everything.
 Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     if (draws["few voters"].one_in(4) && supports(swarm, Feature::two_voters) &&
-        claim(swarm, Setting::nodes))
+        fix_if_free(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
     Script script = script_with_all_features(draws, swarm, seed);
     play_short_game(script);
@@ -111,12 +111,13 @@ Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
 // under a lasting fault would take longer than the script.
 Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (claim(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
+    if (fix_if_free(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
     // A leader with two learners has three of five members, which a Raft may take for a quorum.
     if (draws["two learners"].one_in(6) && supports(swarm, Feature::learners) && base.nodes == 3 &&
-        claim(swarm, Setting::learners))
+        fix_if_free(swarm, Setting::learners))
         base.learners = 2;
-    if (supports(swarm, Feature::follower_reads) && claim(swarm, Setting::raft_follower_reads))
+    if (supports(swarm, Feature::follower_reads) &&
+        fix_if_free(swarm, Setting::raft_follower_reads))
         base.raft.follower_reads = draws["follower reads"].one_in(2);
     swarm.fixed.insert(Setting::liveness);
     Script script = script_with_all_features(draws, swarm, seed);
@@ -128,12 +129,12 @@ Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t see
 // because more servers, or large values in tiny chunks, would only cost time.
 Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (claim(swarm, Setting::nodes)) base.nodes = 3;
+    if (fix_if_free(swarm, Setting::nodes)) base.nodes = 3;
     swarm.fixed.insert(
         {Setting::learners, Setting::spares, Setting::raft_chunk, Setting::liveness});
     if (swarm.fixed.contains(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
-    if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
+    if (supports(swarm, Feature::snapshots) && fix_if_free(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -146,18 +147,18 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
 // other code paths, and has no peer to repair what it loses.
 Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (claim(swarm, Setting::nodes))
+    if (fix_if_free(swarm, Setting::nodes))
         base.nodes = supports(swarm, Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
-    if (claim(swarm, Setting::clients)) base.clients = 3;
-    if (claim(swarm, Setting::spares) && supports(swarm, Feature::membership) &&
+    if (fix_if_free(swarm, Setting::clients)) base.clients = 3;
+    if (fix_if_free(swarm, Setting::spares) && supports(swarm, Feature::membership) &&
         draws["spare"].one_in(5) && base.machines() < max_nodes)
         base.spares = 1;
     swarm.fixed.insert({Setting::learners, Setting::raft_chunk, Setting::liveness});
-    if (!claim(swarm, Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+    if (!fix_if_free(swarm, Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
     if (supports(swarm, Feature::snapshots)) {
         base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
-        if (claim(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
+        if (fix_if_free(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
     }
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -169,7 +170,7 @@ Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t s
 // Returns the game as a scenario, sometimes with a last write whose messages are lost. For our own
 // Raft, it adds that write only with `liveness each-voter`, since nothing else checks that it
 // commits.
-Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
+Scenario with_optional_last_write(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
         is_for_guest(swarm) || script.setup().liveness == LivenessScope::each_voter;
     if (is_checked && draws["last write"].one_in(5)) lose_last_write(script);
@@ -204,7 +205,7 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
                                           std::uint64_t seed) {
     const bool is_chaos = draws["only chaos"].one_in(2);
     if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))
-        return with_ending(short_game(draws, swarm, seed), draws, swarm);
+        return with_optional_last_write(short_game(draws, swarm, seed), draws, swarm);
     if (is_chaos) return std::nullopt;
     if (!has_own_state(swarm) && draws["has opening"].one_in(4))
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
@@ -215,7 +216,7 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
         play_with_slow_applying(script, draws["slow apply"]);
     else
         play_game(script);
-    return with_ending(std::move(script), draws, swarm);
+    return with_optional_last_write(std::move(script), draws, swarm);
 }
 
 Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
@@ -233,7 +234,7 @@ Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t see
 
 // Fixes the cluster's size and timeouts if the user gives one server its own election timeout,
 // since that was chosen to fit them. It also rules out leases, which such a timeout breaks.
-Swarm around_own_election(Swarm swarm) {
+Swarm fitted_to_server_timeout(Swarm swarm) {
     using enum Setting;
     if (!swarm.base.setup.raft.has_own_election()) return swarm;
     swarm.fixed.insert({nodes, learners, spares, raft_election, raft_own_election});
@@ -284,7 +285,7 @@ Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Featur
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
-    Swarm fitted = around_own_election(swarm);
+    Swarm fitted = fitted_to_server_timeout(swarm);
     Result<Scenario> scenario = draw(seed, fitted);
     if (!scenario) {  // the user's scenario names a machine that the random cluster lacks
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});

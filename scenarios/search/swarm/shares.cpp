@@ -9,14 +9,14 @@ namespace {
 
 // The number of events up to which a scenario is always kept. Games get more than chaos, because
 // they find more bugs per second, and long ones reach states that nothing else does.
-constexpr std::int64_t allowance_of_games = 5'000;
-constexpr std::int64_t allowance_of_chaos = 2'000;
+constexpr std::int64_t event_budget_of_games = 5'000;
+constexpr std::int64_t event_budget_of_chaos = 2'000;
 // Chaos gets more for our own Raft, because some planted bugs, such as those of expiring sessions,
 // need a busy cluster.
-constexpr std::int64_t allowance_of_own_chaos = 3'500;
+constexpr std::int64_t event_budget_of_our_chaos = 3'500;
 // Even the longest scenario is kept for one in this many seeds, because some bugs need a long log
 // or an idle minute.
-constexpr std::int64_t most_allowances = 10;
+constexpr std::int64_t max_budget_multiple = 10;
 
 // The estimated events per server for each part of a run. They were fitted to our own Raft, etcd's,
 // hashicorp's, and raft-rs, and the estimate is within a factor of two for most runs.
@@ -73,10 +73,10 @@ bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm) {
     const std::int64_t servers = (swarm.fixed.contains(Setting::nodes) ? 3 : setup.nodes) +
                                  setup.learners + setup.spares / 2;
     const std::int64_t for_chaos =
-        is_for_guest(swarm) ? allowance_of_chaos : allowance_of_own_chaos;
-    const std::int64_t allowance = setup.is_lenient ? allowance_of_games : for_chaos;
+        is_for_guest(swarm) ? event_budget_of_chaos : event_budget_of_our_chaos;
+    const std::int64_t allowance = setup.is_lenient ? event_budget_of_games : for_chaos;
     const std::int64_t events =
-        std::min(servers * events_of_one_server(scenario, swarm), allowance * most_allowances);
+        std::min(servers * events_of_one_server(scenario, swarm), allowance * max_budget_multiple);
     return draws["kept"].between(1, static_cast<std::uint32_t>(events)) <= allowance;
 }
 

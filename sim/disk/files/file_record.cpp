@@ -19,8 +19,8 @@ void FileRecord::change(const FileChange& change, Seq event, Time now, const std
 void FileRecord::limit_pending(Seq now) {
     constexpr std::uint64_t most_pending = 16'384;
     constexpr std::uint64_t count_every = 1'024;
-    if (uncounted_ < count_every) return;
-    uncounted_ = 0;
+    if (changes_since_count_ < count_every) return;
+    changes_since_count_ = 0;
     std::uint64_t count = journal_.size();
     for (const auto& [number, inode] : inodes_)
         for (const auto& [position, page] : inode.pages)
@@ -39,12 +39,12 @@ void FileRecord::add_name(Pending added) {
         change.file = cached_.find(change.name);
         if (change.file == added.replaced) return;
         const bool stays = change.kind == rename && change.name.folder == change.new_name.folder;
-        added.needs_all_names =
+        added.depends_on_earlier_names =
             cached_.find(change.file)->is_folder && (!stays || added.replaced != 0);
     }
     cached_.apply(change);
     journal_.push_back(std::move(added));
-    ++uncounted_;
+    ++changes_since_count_;
 }
 
 void FileRecord::add_resize(Pending added) {
@@ -58,7 +58,7 @@ void FileRecord::add_resize(Pending added) {
         inodes_[added.change.file].pages[added.position()].has_failed = false;
     }
     journal_.push_back(std::move(added));
-    ++uncounted_;
+    ++changes_since_count_;
 }
 
 void FileRecord::add_write(const FileChange& write, Seq event, Time now, const std::string& words) {
@@ -70,7 +70,7 @@ void FileRecord::add_write(const FileChange& write, Seq event, Time now, const s
     if (std::exchange(inode.timestamp, timestamp) != timestamp) inode.timestamp_event = event;
 
     const std::uint64_t end = write.offset + write.data.size();
-    for (std::uint64_t at = write.offset; at < end; ++uncounted_) {
+    for (std::uint64_t at = write.offset; at < end; ++changes_since_count_) {
         const std::uint64_t position = at / FileTree::block_size;
         Page& page = inode.pages[position];
         page.has_failed = false;
@@ -123,7 +123,7 @@ std::set<Seq> FileRecord::names_left_by_posix(FileNumber synced, Seq forced) con
         if (each->event > forced || !each->change.is_of_name()) continue;
         if (!each->is_in(synced) && !saved.includes(*each))
             left.insert(left.begin(), each->event);
-        else if (each->needs_all_names)
+        else if (each->depends_on_earlier_names)
             break;
         else
             saved.add(*each);

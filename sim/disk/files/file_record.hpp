@@ -93,7 +93,7 @@ class FileRecord {
         bool grows = false;
         bool shrinks = false;
         // True if it removes, replaces, or moves a folder, and so depends on all earlier names.
-        bool needs_all_names = false;
+        bool depends_on_earlier_names = false;
         bool is_in_journal = false;  // the saved journal has it, so only Model::posix loses it
 
         bool is_write() const { return change.kind == FileChange::Kind::write; }
@@ -143,7 +143,7 @@ class FileRecord {
     FileTree durable_;
     std::vector<Pending> journal_;  // unsynced changes of names and sizes, oldest first
     std::map<FileNumber, Inode> inodes_;
-    std::uint64_t uncounted_ = 0;  // changes since limit_pending() has last counted
+    std::uint64_t changes_since_count_ = 0;  // changes since limit_pending() has last counted
 };
 
 // The disk of a machine whose Raft uses its own storage code.

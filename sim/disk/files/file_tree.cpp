@@ -29,14 +29,14 @@ std::string FileTree::path_of(const FileName& name) const {
     return name.folder == root_folder ? name.text : path_of(name.folder) + "/" + name.text;
 }
 
-std::vector<FileTree::Listed> FileTree::list() const {
-    std::vector<Listed> all;
+std::vector<FileTree::PathEntry> FileTree::list() const {
+    std::vector<PathEntry> all;
     for (const auto& [name, number] : files_.at(root_folder).names) all.push_back({number, name});
     for (std::size_t i = 0; i < all.size(); ++i)
         for (const auto& [name, number] : files_.at(all[i].number).names)
             all.push_back({number, all[i].path + "/" + name});
     std::sort(all.begin(), all.end(),
-              [](const Listed& a, const Listed& b) { return a.path < b.path; });
+              [](const PathEntry& a, const PathEntry& b) { return a.path < b.path; });
     return all;
 }
 
@@ -172,7 +172,7 @@ FileTree::Block FileTree::cut(const Block& block, std::uint64_t size) {
 
 void FileTree::remove_unreachable() {
     std::set<FileNumber> named{root_folder};
-    for (const Listed& each : list()) named.insert(each.number);
+    for (const PathEntry& each : list()) named.insert(each.number);
     std::erase_if(files_, [&named](const auto& file) { return !named.contains(file.first); });
     for (auto& [number, file] : files_)
         std::erase_if(file.links,

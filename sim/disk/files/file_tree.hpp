@@ -27,7 +27,7 @@ class FileTree {
         std::map<std::uint64_t, Block> blocks{};  // by position; all other bytes are zero
     };
     // A file or folder with its whole path.
-    struct Listed {
+    struct PathEntry {
         FileNumber number = 0;
         std::string path;
     };
@@ -44,7 +44,7 @@ class FileTree {
     std::string path_of(FileNumber file) const;
     std::string path_of(const FileName& name) const;
     // Returns all paths below the root, in alphabetical order, each folder before its contents.
-    std::vector<Listed> list() const;
+    std::vector<PathEntry> list() const;
     std::uint64_t stored_bytes() const;
 
     // Adds a file or folder without a name. This and the next functions each do one part of

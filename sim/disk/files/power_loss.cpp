@@ -21,17 +21,17 @@ class FileRecord::PowerLoss {
         if (draw.style == CrashStyle::losing) return;
         if (draw.style == CrashStyle::keeping || draw.style == CrashStyle::prefix) {
             journal_end_ = data_end_ = draw.style == CrashStyle::keeping ? all : some;
-            share_ = Ratio::percent(100);
+            written_back_share_ = Ratio::percent(100);
             return;
         }
         data_end_ = all;
         if (draw.style != CrashStyle::any) {
             journal_end_ = all;
-            share_ = Ratio::percent(std::array{0, 50}[pick(2)]);
+            written_back_share_ = Ratio::percent(std::array{0, 50}[pick(2)]);
             return;
         }
         journal_end_ = std::array<std::uint64_t, 4>{0, some, some, all}[pick(4)];
-        share_ = Ratio::percent(std::array{0, 50, 50, 90, 100}[pick(5)]);
+        written_back_share_ = Ratio::percent(std::array{0, 50, 50, 90, 100}[pick(5)]);
     }
 
     PowerLossEffect decide(const Pending& pending) {
@@ -47,20 +47,22 @@ class FileRecord::PowerLoss {
     std::size_t pick(std::uint64_t count) {
         return static_cast<std::size_t>(uniform(draw_.key.with(++draws_), 0, count - 1));
     }
-    bool is_written_back() { return chance(draw_.key.with(++draws_), share_); }
+    bool is_written_back() { return chance(draw_.key.with(++draws_), written_back_share_); }
 
     PowerLossEffect lose(const Pending& pending) {
         if (!pending.shrinks) return PowerLossEffect::lost;
         const std::uint64_t size = pending.change.offset;
-        std::uint64_t& shortest = lost_cuts_.try_emplace(pending.change.file, size).first->second;
+        std::uint64_t& shortest =
+            lost_truncations_.try_emplace(pending.change.file, size).first->second;
         shortest = std::min(shortest, size);
         return pending.block && overwrite(pending) != PowerLossEffect::lost ? PowerLossEffect::torn
                                                                             : PowerLossEffect::lost;
     }
 
     PowerLossEffect from_journal(const Pending& pending) {
-        const bool needs_lost_name =
-            pending.needs_all_names ? !lost_names_.is_empty() : lost_names_.includes(pending);
+        const bool needs_lost_name = pending.depends_on_earlier_names
+                                         ? !lost_names_.is_empty()
+                                         : lost_names_.includes(pending);
         if (record_.model_ == Model::posix && pending.change.is_of_name() &&
             (needs_lost_name || !is_written_back())) {
             lost_names_.add(pending);
@@ -77,8 +79,8 @@ class FileRecord::PowerLoss {
         const FileNumber number = write.change.file;
         const std::uint64_t begin = write.position() * FileTree::block_size;
         const std::uint64_t end = begin + FileTree::block_size;
-        const bool is_stale =
-            stale_.lower_bound({number, begin}) != stale_.lower_bound({number, end});
+        const bool is_stale = stale_sectors_.lower_bound({number, begin}) !=
+                              stale_sectors_.lower_bound({number, end});
         if (!is_stale && is_written_back()) {
             record_.save(write);
             return PowerLossEffect::kept;
@@ -89,15 +91,16 @@ class FileRecord::PowerLoss {
         const PowerLossEffect in_place = overwrite(write);
         if (!record_.is_overwrite(write))
             for (std::uint64_t at = begin; at < end; at += draw_.sector_size)
-                stale_.emplace(number, at);
+                stale_sectors_.emplace(number, at);
         return grows && in_place == PowerLossEffect::lost ? PowerLossEffect::zeroed : in_place;
     }
 
     // Returns true if the write followed a lost truncation that had freed its block. It then went
     // to another place on the disk, so it can't have changed the old contents.
     bool has_moved(const Pending& write) const {
-        const auto cut = lost_cuts_.find(write.change.file);
-        return cut != lost_cuts_.end() && cut->second <= write.position() * FileTree::block_size;
+        const auto cut = lost_truncations_.find(write.change.file);
+        return cut != lost_truncations_.end() &&
+               cut->second <= write.position() * FileTree::block_size;
     }
 
     // Decides about a write to bytes that the durable file already has. They change in place,
@@ -115,8 +118,8 @@ class FileRecord::PowerLoss {
         bool has_new = false;
         bool has_old = end < write.end;
         for (std::uint64_t at = write.change.offset / sector * sector; at < end; at += sector) {
-            if (stale_.contains({number, at}) || !is_written_back()) {
-                stale_.emplace(number, at);
+            if (stale_sectors_.contains({number, at}) || !is_written_back()) {
+                stale_sectors_.emplace(number, at);
                 has_old = true;
                 continue;
             }
@@ -135,11 +138,11 @@ class FileRecord::PowerLoss {
     std::uint64_t decided_ = 0;
     std::uint64_t journal_end_ = 0;  // the count of pending changes that the journal has reached
     std::uint64_t data_end_ = 0;     // the count of pending changes whose data may survive
-    Ratio share_;                    // the share of the unsynced data that reached the disk
+    Ratio written_back_share_;       // the share of the unsynced data that reached the disk
     // The sectors, by file and offset, that have missed a write, and so miss all later ones.
-    std::set<std::pair<FileNumber, std::uint64_t>> stale_;
+    std::set<std::pair<FileNumber, std::uint64_t>> stale_sectors_;
     // By file: the smallest size that a lost truncation set.
-    std::map<FileNumber, std::uint64_t> lost_cuts_;
+    std::map<FileNumber, std::uint64_t> lost_truncations_;
     RelatedNames lost_names_;
 };
 

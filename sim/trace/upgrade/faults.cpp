@@ -41,9 +41,9 @@ std::optional<std::uint64_t> message_kind(std::string_view word, const Schema& s
 }
 
 // Sorts the words of a fault into its form and its details.
-class FaultWords {
+class FaultTextParser {
   public:
-    FaultWords(std::string_view verb, const Schema& schema) : schema_(schema), form_(verb) {
+    FaultTextParser(std::string_view verb, const Schema& schema) : schema_(schema), form_(verb) {
         if (verb == "cut" || verb == "slow") set_ = DetailKey::from;
     }
 
@@ -146,7 +146,7 @@ void upgrade_fault(Record& event, std::string_view text, const Schema& schema,
     if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return;
     const std::vector<std::string_view> words = split_at_spaces(text);
     if (words.empty()) return;
-    FaultWords fault(words.front(), schema);
+    FaultTextParser fault(words.front(), schema);
     for (std::size_t i = 1; i < words.size(); ++i) fault.add(words[i]);
     event.label = fault.finish(details);
 }

@@ -94,7 +94,7 @@ TraceFinding finding_in(std::string verdict, std::string_view text) {
     return finding;
 }
 
-void place_at(const Record& event, TraceFinding& finding) {
+void locate_finding_at(const Record& event, TraceFinding& finding) {
     finding.at = event.time;
     finding.event = event.seq;
 }
@@ -113,7 +113,7 @@ void read_violations(Trace& trace) {
         if (!check) continue;
         event.label = static_cast<std::uint8_t>(*check);
         event.a = ++counts[event.label];
-        place_at(found_at == nullptr ? event : *found_at, finding);
+        locate_finding_at(found_at == nullptr ? event : *found_at, finding);
         finding.events = {finding.event};
         trace.findings.push_back(std::move(finding));
     }
@@ -129,7 +129,7 @@ void find_wrong_answer(const Trace& trace, TraceFinding& finding) {
         if (time == std::string::npos) continue;
         if (finding.event != 0 && time > finding.sentence.find(" at " + to_text(finding.at)))
             continue;
-        place_at(event, finding);
+        locate_finding_at(event, finding);
         finding.events = {event.seq};
         finding.operations = {event.op};
     }
@@ -164,7 +164,7 @@ void read_verdict(Trace& trace) {
     }
     if (finding.verdict == "not linearizable") find_wrong_answer(trace, finding);
     if (finding.event == 0 && finding.verdict != "vacuous" && !trace.records.empty())
-        place_at(trace.records.back(), finding);
+        locate_finding_at(trace.records.back(), finding);
     finding.line = line_of(trace, finding);
     all.insert(all.begin(), std::move(finding));
 }

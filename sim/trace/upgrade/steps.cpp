@@ -13,7 +13,7 @@ using WordViews = std::vector<std::string_view>;
 
 // The numbers and words that these events have in a trace, copied from kv/trace_schema.hpp.
 constexpr Kind requested_event{97};
-constexpr DetailKey lasting_key{35};
+constexpr DetailKey duration_key{35};
 constexpr DetailKey for_load_key{36};
 
 Schema::LabelList step_labels() {
@@ -41,10 +41,10 @@ std::string_view kind_of_step(std::string_view verb) {
 }
 
 // Adds the duration if the words end with it, and `marker` precedes it.
-void add_lasting(WordViews words, std::string_view marker, DetailList& details) {
+void add_duration(WordViews words, std::string_view marker, DetailList& details) {
     if (words.size() > 3 && words[words.size() - 3] == "just") words.resize(words.size() - 3);
     if (words.size() < 2 || words[words.size() - 2] != marker) return;
-    if (const auto lasting = amount_in(words.back())) details.add(lasting_key, *lasting);
+    if (const auto lasting = amount_in(words.back())) details.add(duration_key, *lasting);
 }
 
 // Reads "load c1 c3..c5 put ...".
@@ -71,14 +71,14 @@ void upgrade_step_or_request(Record& event, std::string_view text, DetailList& d
         const bool is_learner = text.find(" as learner") != std::string_view::npos;
         event.label = label_in(request_labels(), is_learner ? "add_learner" : words[0]);
         details.add(DetailKey::nodes, addresses_in(text));
-        return add_lasting(words, "for", details);
+        return add_duration(words, "for", details);
     }
     const std::string_view kind = kind_of_step(words[0]);
     event.label = label_in(step_labels(), kind);
     if (kind == "load") details.add(DetailKey::nodes, clients_of_load(words));
     if (text.starts_with("await load done ")) details.add(for_load_key, true);
     if (kind == "operation" || kind == "expect") return;  // they may end with any key and value
-    add_lasting(words, kind == "wait" ? "wait" : kind == "await" ? "within" : "for", details);
+    add_duration(words, kind == "wait" ? "wait" : kind == "await" ? "within" : "for", details);
 }
 
 void upgrade_script_schema(Schema& schema) {
@@ -91,7 +91,7 @@ void upgrade_script_schema(Schema& schema) {
         if (row.kind == step_event) row.label = "step";
         if (row.kind == requested_event) row.label = "request";
     }
-    schema.details.push_back({lasting_key, "lasting_us", DetailType::number});
+    schema.details.push_back({duration_key, "lasting_us", DetailType::number});
     schema.details.push_back({for_load_key, "for_load", DetailType::flag});
 }
 

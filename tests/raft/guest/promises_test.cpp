@@ -37,7 +37,7 @@ class StorePromises : public ::testing::Test {
     std::uint64_t intend(const ListedSave& save) { return promises.intend(save.view()); }
     void promise(const ListedSave& save) { promises.keep(intend(save), save.view()); }
     std::string broken_by(const ListedSave& found) const {
-        return promises.check(found.view()).value_or(Promises::Broken{}).variant;
+        return promises.check(found.view()).value_or(Promises::DataLoss{}).variant;
     }
 
     Promises promises;

@@ -29,7 +29,7 @@ Tally tally_of(const std::string& text, const Alteration& alteration, std::uint6
 // Returns the IDs, each followed by a space.
 std::string lacks_of(const Tally& tally, const std::set<std::string>& known = {}) {
     std::string ids;
-    for (const Finding& each : judge_substance(tally, known).findings) ids += each.id + " ";
+    for (const Finding& each : judge_vacuity(tally, known).findings) ids += each.id + " ";
     return ids;
 }
 

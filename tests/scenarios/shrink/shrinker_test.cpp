@@ -96,7 +96,7 @@ TEST(Shrinker, NeverMakesFigure8Harmless) {
 
 TEST(Shrinker, ProposesEmptyLogsAndCrashes) {
     const std::vector<Draft> drafts =
-        with_everyday_causes(draft_of(scenario_in("log n1 terms 1\nwipe n2\nwait 1s\n")));
+        without_preset_logs_or_wipes(draft_of(scenario_in("log n1 terms 1\nwipe n2\nwait 1s\n")));
     ASSERT_EQ(drafts.size(), 2U);
     EXPECT_TRUE(drafts[0].setup.logs.empty());
     EXPECT_EQ(print(drafts[1].steps.at(0).action), "crash n2");

@@ -31,9 +31,9 @@ TEST(StoreSteps, NeverBecomeAPowerLoss) {
 }
 
 TEST(StoreSteps, BecomeGentlerOneAtATime) {
-    EXPECT_EQ(steps_of(with_gentler_ends(draft_with("crash n1 losing\nkill n2\nstop n3"))),
+    EXPECT_EQ(steps_of(with_gentler_crashes(draft_with("crash n1 losing\nkill n2\nstop n3"))),
               (Texts{"kill n1;kill n2;stop n3;", "crash n1 losing;stop n2;stop n3;"}));
-    EXPECT_EQ(steps_of(with_gentler_ends(draft_with("kill n1 for 1s\nkill n2 after sync #1"))),
+    EXPECT_EQ(steps_of(with_gentler_crashes(draft_with("kill n1 for 1s\nkill n2 after sync #1"))),
               Texts{});
 }
 

@@ -45,7 +45,7 @@ TEST(HarmSearch, GetsFromAnEarlyAcknowledgementToALostWrite) {
     const Finding hazard = run_here(calm, {}).findings.at(0);
     ASSERT_EQ(hazard.gravity, raft::Gravity::hazard);
     LocalExecutor executor = executor_that_knows(hazard.id);
-    const HarmAnswer answer = search_harm({hazard.id, {calm}}, executor);
+    const HarmSearchResult answer = search_harm({hazard.id, {calm}}, executor);
     ASSERT_TRUE(answer.harm);
     EXPECT_LT(answer.runs, 500U);
     Shrunk shrunk = shrink_harm(*answer.harm, hazard.id, executor);
@@ -58,7 +58,7 @@ TEST(HarmSearch, GetsFromAnEarlyAcknowledgementToALostWrite) {
 
 TEST(HarmSearch, DoesNotBlameARuleForTheHarmOfAnotherBug) {
     LocalExecutor executor = executor_that_knows("exclusive_lease");
-    const HarmAnswer answer =
+    const HarmSearchResult answer =
         search_harm({"exclusive_lease", {calm_run_with("vote_len_only")}, {}, 200}, executor);
     EXPECT_FALSE(answer.harm);
     EXPECT_EQ(answer.runs, 200U);

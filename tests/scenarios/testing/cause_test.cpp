@@ -73,7 +73,8 @@ TEST(Ingredients, AreWhatRaftWentThrough) {
 
 TEST(Ingredients, AreToldWithoutWhatOthersImply) {
     const std::vector<std::string> words{"'votes atomic'", "a joint configuration"};
-    EXPECT_EQ(telling_words({"members", "joint", "by_leader", "option votes atomic"}), words);
+    EXPECT_EQ(main_ingredient_phrases({"members", "joint", "by_leader", "option votes atomic"}),
+              words);
 }
 
 TEST(Symptom, IsTheEarliestFindingAndWithinAnInstantTheReasonOfTheOthers) {
@@ -89,8 +90,8 @@ TEST(Symptom, IsTheEarliestFindingAndWithinAnInstantTheReasonOfTheOthers) {
 }
 
 TEST(Symptom, LosesOnlyTheStepsOfItsScenarioAsAnId) {
-    EXPECT_EQ(id_in("expect.leaders in 00c0ffee00c0ffee"), "expect.leaders");
-    EXPECT_EQ(id_in("failure: panic in step"), "failure: panic in step");
+    EXPECT_EQ(id_without_hash("expect.leaders in 00c0ffee00c0ffee"), "expect.leaders");
+    EXPECT_EQ(id_without_hash("failure: panic in step"), "failure: panic in step");
 }
 
 TEST(Separation, JoinsTwoFindingsOnlyIfTheJudgeExcusesTheSecond) {

@@ -64,7 +64,7 @@ std::string content_of(const FileTree::File& file) {
 
 std::string describe_files(const FileTree& files) {
     std::string text;
-    for (const FileTree::Listed& each : files.list()) {
+    for (const FileTree::PathEntry& each : files.list()) {
         const FileTree::File& file = *files.find(each.number);
         text += " " + each.path + (file.is_folder ? "/" : "=");
         const std::string content = content_of(file);

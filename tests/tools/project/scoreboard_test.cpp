@@ -29,7 +29,7 @@ class ThreeStalls : public ::testing::Test {
     }
 
     void add_pairs(Suspect& suspect, int count, const RunResult& change) {
-        for (int i = 0; i < count; ++i) board.add(suspect, Seeding::fresh, change, run_until(5));
+        for (int i = 0; i < count; ++i) board.add(suspect, SeedChoice::fresh, change, run_until(5));
     }
 
     Suspect old{.id = stall};
@@ -40,7 +40,7 @@ class ThreeStalls : public ::testing::Test {
 
 TEST_F(ThreeStalls, TheScoresOfTwoScenariosAddUp) {
     add_pairs(first, 7, run_until(60, stall));
-    EXPECT_TRUE(board.is_leading(second));
+    EXPECT_TRUE(board.looks_new(second));
     add_pairs(second, 5, run_until(60, stall));
     EXPECT_EQ(second.attribution, Attribution::unattributed);
     add_pairs(second, 1, run_until(60, stall));
@@ -58,9 +58,9 @@ TEST_F(ThreeStalls, ARunThatOutlastsTheBaseCountsButABusyOneDoesnt) {
 
 TEST_F(ThreeStalls, ARareFailureKeepsFreshSeedsWhileOnlyTheChangeHasIt) {
     add_pairs(first, 40, run_until(5));
-    EXPECT_EQ(board.seeding_for(first, 1), Seeding::close);
+    EXPECT_EQ(board.seed_choice_for(first, 1), SeedChoice::close);
     add_pairs(first, 2, run_until(60, stall));
-    EXPECT_EQ(board.seeding_for(first, 1), Seeding::fresh);
+    EXPECT_EQ(board.seed_choice_for(first, 1), SeedChoice::fresh);
 }
 
 }  // namespace

@@ -135,7 +135,7 @@ TEST(CommonName, CallsNoReadStaleThatComesAfterTheRecovery) {
     auto finding = make_finding(Verdict::not_linearizable, "linearizability.no_order",
                                 "a put was acknowledged 2 s before the get was called");
     EXPECT_EQ(common_name(finding), "stale read");
-    finding.sentence += scenarios::after_recovery;
+    finding.sentence += scenarios::after_recovery_suffix;
     EXPECT_EQ(common_name(finding), "lost data");
 }
 

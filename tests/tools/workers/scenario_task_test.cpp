@@ -139,11 +139,11 @@ TEST(Confirm, FindsStateThatARunKeepsForTheNext) {
     RunResult excused = result;
     ScenarioTask knowing = task;
     knowing.options.known = {"determinism: keeps state from one run to the next"};
-    confirm(scenarios, knowing, {0, outcome->seed, nullptr}, excused);
+    confirm_in_new_process(scenarios, knowing, {0, outcome->seed, nullptr}, excused);
     EXPECT_EQ(excused.known, knowing.options.known);
     EXPECT_EQ(excused.findings.at(0).id, "exit.in_input");
 
-    confirm(scenarios, task, {0, outcome->seed, nullptr}, result);
+    confirm_in_new_process(scenarios, task, {0, outcome->seed, nullptr}, result);
     EXPECT_EQ(result.verdict, Verdict::nondeterministic);
     EXPECT_NE(scenarios::complaint(result).find("keeps state from one run to the next"),
               std::string::npos);
@@ -153,7 +153,7 @@ TEST(Confirm, AcceptsAFailureThatAlwaysHappens) {
     const std::vector<scenarios::Scenario> scenarios = {scenarios::scenario_of(peaceful)};
     const ScenarioTask task{with(crash_in_seed_2)};
     RunResult result = results(scenarios, task.options, 1).at(1);
-    confirm(scenarios, task, {0, 2, nullptr}, result);
+    confirm_in_new_process(scenarios, task, {0, 2, nullptr}, result);
     EXPECT_EQ(result.verdict, Verdict::safety);
 }
 

@@ -51,7 +51,7 @@ TEST(WorkLimits, OfTimeAreNamedInTheReport) {
     shrunk.cutoff = late.cutoff();
     // Only a run without harm gets a note about the search for it.
     shrunk.scenario = scenarios::parse("mutation vote_before_persist\nwait 1s\n", "").value();
-    shrunk.finding = result_alone(shrunk.scenario, options).findings.at(0);
+    shrunk.finding = result_in_new_process(shrunk.scenario, options).findings.at(0);
 
     const FailureFolder folder(temporary_file("folder"));
     std::filesystem::create_directories(folder.path());

@@ -39,7 +39,7 @@ void print_about_run(const Campaign& campaign, const RunId& run, const std::stri
     print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
 }
 
-void name_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
+void report_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
     if (slow.running < campaign.slow_run_after) return;
     print_about_run(
         campaign, campaign.run_of({slow.seed, slow.scenario}),
@@ -57,15 +57,16 @@ void pass_on_output(const Outcome& outcome, const Guest* guest) {
 // Returns the answer for a run that killed its worker. The findings before the crash were lost with
 // the worker, so this repeats the run up to that point in another one.
 ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Outcome& outcome,
-                                  const SimulationOptions& options, scenarios::Reach reach) {
+                                  const SimulationOptions& options,
+                                  scenarios::SeparationScope reach) {
     const auto attempt = [&](const scenarios::RunOptions& again) {
         ScenarioAnswer answer = answer_of(outcome);
-        answer.ingredients = judge_death(
+        answer.ingredients = recover_lost_findings(
             scenario, again, {0, scenario.setup.seed, options.is_interrupted}, answer.result);
         judge_for(again).conclude(answer.result);
         return answer;
     };
-    return with_failures(attempt, run_options(options), reach);
+    return run_and_separate_failures(attempt, run_options(options), reach);
 }
 
 // Removes the failures that are only advice, unless the run's worst finding belongs to them. They
@@ -93,7 +94,7 @@ Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
         .jobs = options.jobs,
         .is_interrupted = options.is_interrupted,
         .report = campaign.show_progress,
-        .report_slow = [&campaign](const SlowSeed& slow) { name_slow_seed(campaign, slow); }};
+        .report_slow = [&campaign](const SlowSeed& slow) { report_slow_seed(campaign, slow); }};
     if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, how};
     options.persistent_workers->set_task(persistent_task(run_options(options), campaign.task));
     how.jobs_at_first = workers_worth_starting(campaign.work);
@@ -106,7 +107,7 @@ void run_campaign(const Campaign& campaign, const SimulationOptions& options, Su
     Pool pool = pool_of(campaign, options);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;
-    for (Next next = Next::run; next != Next::nothing;) {
+    for (AfterRun next = AfterRun::run; next != AfterRun::nothing;) {
         const Stopwatch waited;
         std::optional<Outcome> outcome = pool.next();
         if (!outcome) return;
@@ -126,17 +127,18 @@ void run_campaign(const Campaign& campaign, const SimulationOptions& options, Su
         result.raft = options.raft();
         if (!result.findings.empty() && !is_inconclusive(result)) {
             if (!outcome->is_alone && !confirmed.contains({run.scenario, result.findings[0].id}))
-                confirm({campaign.scenario_of(run)}, {run_options(options), options.twice},
-                        {0, run.seed, options.is_interrupted}, result);
+                confirm_in_new_process({campaign.scenario_of(run)},
+                                       {run_options(options), options.twice},
+                                       {0, run.seed, options.is_interrupted}, result);
             confirmed.emplace(run.scenario, result.findings[0].id);
         }
         if (answer.failures.empty() || depends_on_earlier_runs(result))
             answer.failures = failures_in({result, answer.ingredients}, nullptr, campaign.reach);
-        if (campaign.reach == scenarios::Reach::as_run) drop_lesser_advice(answer);
+        if (campaign.reach == scenarios::SeparationScope::as_run) drop_lesser_advice(answer);
         if (options.is_interrupted()) blame_exit_on_interrupt(result);
         summary.add_time(run.scenario, waited.elapsed());
         next = campaign.take(run, std::move(answer));
-        if (next == Next::scenario) pool.skip(outcome->scenario);
+        if (next == AfterRun::scenario) pool.skip(outcome->scenario);
     }
 }
 

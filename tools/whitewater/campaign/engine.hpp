@@ -11,21 +11,22 @@
 namespace whitewater::tools {
 
 // How a campaign goes on after a run: with the next seed, with the next scenario, or not at all.
-enum class Next : std::uint8_t { run, scenario, nothing };
+enum class AfterRun : std::uint8_t { run, scenario, nothing };
 
 // The runs to execute, and the callbacks through which a command gets their results.
 struct Campaign {
     std::vector<SeedRange> work;
     Task task;  // runs a seed, and returns a ScenarioAnswer as bytes
     std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
-    std::function<Next(const RunId&, ScenarioAnswer)> take;  // gets each result, even after Ctrl-C
+    std::function<AfterRun(const RunId&, ScenarioAnswer)>
+        take;  // gets each result, even after Ctrl-C
     std::function<void(const Activity&)> show_progress;
     // Translates a seed and a scenario of `work` into the real ones. A search needs this, because
     // its `work` numbers the runs instead of naming their seeds.
     std::function<RunId(RunId)> run_of = [](RunId run) { return run; };
     std::chrono::seconds slow_run_after{};  // the least time before a run is reported as slow
     // How far `task` looks for further failures in a run.
-    scenarios::Reach reach = scenarios::Reach::as_run;
+    scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
 };
 
 // Executes the runs in workers, and passes each result to `campaign.take`, in the order of the

@@ -67,8 +67,8 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
     summary.list_causes(listed_causes(pipeline.find_causes(has_time), summary));
     if (!search.is_complete())
-        summary.add_gap(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
-                        "go on with --resume");
+        summary.note_early_end(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
+                               "go on with --resume");
 
     Digest digest = summary.digest();
     if (!search.is_complete()) digest.next = next_step("go on", resume);

@@ -32,7 +32,7 @@ PipelineOptions pipeline_options_for(const Plan& plan, const std::string& folder
                 [&folder](const scenarios::Finding& finding) {
                     return scenarios::failure_in(folder, finding.id).path();
                 },
-            .has_fixed_names = true};
+            .has_fixed_folder_names = true};
 }
 
 void Pipeline::count(RunRecord record) {
@@ -40,20 +40,20 @@ void Pipeline::count(RunRecord record) {
     for (FailedRun& each : record.failures) {
         each.run = record.run;
         each.is_drawn = summary_.plan().is_all_drawn(record.run.scenario);
-        each.command = how_.command_for(each);
+        each.command = options_.command_for(each);
     }
-    how_.apply_known(record);
-    if (!how_.holds_back(record)) admit(std::move(record));
+    options_.apply_known(record);
+    if (!options_.should_defer(record)) admit(std::move(record));
 }
 
 void Pipeline::admit(RunRecord record) {
     for (FailedRun& each : record.failures) {
         if (each.is_kept) continue;
         const auto [first, is_first] = first_folders_.try_emplace(
-            {each.finding.id, how_.has_causes ? each.pattern.symptom : ""});
-        if (how_.has_fixed_names) each.folder = fixed_folder(each);
+            {each.finding.id, options_.has_causes ? each.pattern.symptom : ""});
+        if (options_.has_fixed_folder_names) each.folder = fixed_folder(each);
         if (!is_first) continue;
-        if (!how_.has_fixed_names) first->second = each.folder = free_folder(each);
+        if (!options_.has_fixed_folder_names) first->second = each.folder = unused_folder(each);
         unsaved_.push_back(each);
     }
     summary_.add(record);
@@ -62,20 +62,20 @@ void Pipeline::admit(RunRecord record) {
 // Returns the folder for a failure of a search. The first run with an ID gets failures/ID, and
 // later ones get their seed as a suffix.
 std::string Pipeline::fixed_folder(const FailedRun& failed) {
-    std::string path = how_.folder_for(failed.finding);
+    std::string path = options_.folder_for(failed.finding);
     if (taken_folders_.insert(path).second) return path;
     return fmt::format("{}-seed-{}{}", path, failed.run.seed,
                        failed.run.scenario == 0 ? "" : fmt::format("-{}", failed.run.scenario));
 }
 
-std::string Pipeline::free_folder(const FailedRun& failed) {
-    return free_folder(failed, how_.folder_for(failed.finding));
+std::string Pipeline::unused_folder(const FailedRun& failed) {
+    return unused_folder(failed, options_.folder_for(failed.finding));
 }
 
-std::string Pipeline::free_folder(const FailedRun& failed, const std::string& stem) {
+std::string Pipeline::unused_folder(const FailedRun& failed, const std::string& stem) {
     const auto is_its_own = [&](const FailureFolder& folder) {
         const Result<SavedVerdict> saved = read_verdict(folder);
-        return how_.is_resumed && saved && saved.value().id == failed.finding.id;
+        return options_.is_resumed && saved && saved.value().id == failed.finding.id;
     };
     for (int number = 1; !stem.empty(); ++number) {
         const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
@@ -92,35 +92,35 @@ std::string Pipeline::folder_of_example(const FailedRun& failed) {
     const FailureFolder first(
         std::exchange(first_folders_.at({failed.finding.id, failed.pattern.symptom}), ""));
     if (has_scenario_of(first, failed)) return first.path();
-    if (first.path().empty() || first.has(failure_files::shrunk)) return free_folder(failed);
+    if (first.path().empty() || first.has(failure_files::shrunk)) return unused_folder(failed);
     examples_.erase(first.path());
     return first.path();
 }
 
 bool Pipeline::has_scenario_of(const FailureFolder& folder, const FailedRun& failed) const {
-    return folder.is_complete() &&
-           folder.text_of(failure_files::scenario).ends_with(print(how_.scenario_of(failed.run)));
+    return folder.is_complete() && folder.text_of(failure_files::scenario)
+                                       .ends_with(print(options_.scenario_of(failed.run)));
 }
 
 Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
     if (const auto known = examples_.find(failed.folder); known != examples_.end())
         return known->second;
-    Example example{how_.scenario_of(failed.run),
-                    knowing(how_.options_of(failed.run), failed.behind)};
+    Example example{options_.scenario_of(failed.run),
+                    with_known_ids(options_.options_of(failed.run), failed.behind)};
     return examples_.emplace(failed.folder, std::move(example)).first->second;
 }
 
 bool Pipeline::searches_harm(const FailedRun& failed) const {
-    return how_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
+    return options_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
 }
 
 // Returns true if, before --resume, an earlier process has written the last file of this failure's
 // folder. It may have been killed while it saved or shrank the failure.
 bool Pipeline::is_finished(const FailedRun& failed) const {
     const char* last = failure_files::report;
-    if (how_.shrinks && can_shrink(failed.finding.verdict))
+    if (options_.shrinks && can_shrink(failed.finding.verdict))
         last = searches_harm(failed) ? failure_files::harm_note : failure_files::shrunk;
-    return how_.is_resumed && FailureFolder(failed.folder).has(last);
+    return options_.is_resumed && FailureFolder(failed.folder).has(last);
 }
 
 std::vector<FailedRun> Pipeline::save_new(const RunResult* found) {
@@ -128,7 +128,8 @@ std::vector<FailedRun> Pipeline::save_new(const RunResult* found) {
     std::erase_if(saved, [this](const FailedRun& each) {
         const bool is_first = queued_ids_.insert(each.finding.id).second;
         if (is_finished(each)) return true;
-        if (is_first && how_.shrinks && can_shrink(each.finding.verdict) && !each.folder.empty())
+        if (is_first && options_.shrinks && can_shrink(each.finding.verdict) &&
+            !each.folder.empty())
             unshrunk_.emplace(urgency_of(each.finding), each);
         return false;
     });
@@ -144,8 +145,8 @@ void Pipeline::save_and_announce(const RunResult* found) {
     }
 }
 
-std::string Pipeline::save_apart(FailedRun failed, const std::string& stem) {
-    failed.folder = free_folder(failed, stem);
+std::string Pipeline::save_without_counting(FailedRun failed, const std::string& stem) {
+    failed.folder = unused_folder(failed, stem);
     save(failed, nullptr);
     return failed.folder;
 }
@@ -167,19 +168,20 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     // Saving would remove a shrunk scenario, which somebody may have edited.
     const FailureFolder folder(failed.folder);
     if (folder.has(failure_files::shrunk) ||
-        (how_.is_resumed && folder.has(failure_files::report) && has_scenario_of(folder, failed)))
+        (options_.is_resumed && folder.has(failure_files::report) &&
+         has_scenario_of(folder, failed)))
         return;
     const SimulationOptions options = ignoring_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
-    RunResult result = is_as_found ? *found : result_alone(scenario, options);
+    RunResult result = is_as_found ? *found : result_in_new_process(scenario, options);
     result.raft = options.raft();
     if (result.findings.empty()) {  // it passed this time, so keep the original finding
         result.verdict = failed.finding.verdict;
         result.findings = {failed.finding};
     }
     line_.clear();
-    const std::string symptom = scenarios::id_in(failed.pattern.symptom);
-    if (WorkerFolderWriter(options, line_).save_briefly(folder, scenario, result, symptom))
+    const std::string symptom = scenarios::id_without_hash(failed.pattern.symptom);
+    if (WorkerFolderWriter(options, line_).save_without_report(folder, scenario, result, symptom))
         example.unreported = std::move(result);
 }
 
@@ -191,19 +193,19 @@ void Pipeline::add_report(const std::string& folder) {
     const SimulationOptions options = ignoring_interrupts(example.options);
     line_.clear();
     WorkerFolderWriter(options, line_).add_report(FailureFolder(folder), example.scenario, result);
-    if (how_.page) how_.page->forget(folder);
+    if (options_.page) options_.page->forget(folder);
 }
 
 void Pipeline::add_reports() {
     for (const auto& each : examples_) add_report(each.first);
 }
 
-void Pipeline::shrink_gravest() {
+void Pipeline::shrink_most_severe() {
     const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
     const std::string& id = failed.finding.id;
     line_.clear();
     if (std::exchange(last_announced_id_, id) != id && example_of(failed).options.verbose &&
-        how_.has_causes)
+        options_.has_causes)
         print_err("shrinking {}\n", id);
     shrink(failed);
 }
@@ -212,7 +214,7 @@ void Pipeline::shrink(const FailedRun& failed) {
     const FailureFolder folder(failed.folder);
     if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
     add_report(failed.folder);
-    if (how_.page) how_.page->forget(failed.folder);
+    if (options_.page) options_.page->forget(failed.folder);
     const scenarios::Scenario& scenario = example_of(failed).scenario;
     const SimulationOptions& options = example_of(failed).options;
     WorkerFolderWriter writer(options, line_);
@@ -220,23 +222,23 @@ void Pipeline::shrink(const FailedRun& failed) {
     line_.clear();
     if (!shrunk) return;
     // Leave out the scenario's first comment, because the summary states the finding anyway.
-    if (options.verbose && how_.has_causes)
+    if (options.verbose && options_.has_causes)
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
     if (shrunk->cutoff != scenarios::Cutoff::none)
         print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
-    if (searches_harm(failed)) writer.add_with_harm(folder, scenario, *shrunk);
+    if (searches_harm(failed)) writer.search_harm_and_add(folder, scenario, *shrunk);
     line_.clear();
 }
 
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
     const auto folder_of = [&](FailedRun failed) {
-        if (!how_.scenario_of) return FailureFolder(failed.folder);
-        if (!how_.has_fixed_names && !has_time())
+        if (!options_.scenario_of) return FailureFolder(failed.folder);
+        if (!options_.has_fixed_folder_names && !has_time())
             return FailureFolder(first_folders_.at({failed.finding.id, failed.pattern.symptom}));
-        if (!how_.has_fixed_names) failed.folder = folder_of_example(failed);
+        if (!options_.has_fixed_folder_names) failed.folder = folder_of_example(failed);
         save(failed, nullptr);
         const bool is_due =
-            how_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
+            options_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
         if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
             print_err("shrinking {}\n", failed.folder);
             shrink(failed);
@@ -245,8 +247,9 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
     };
     std::vector<FoundCause> causes =
         causes_in(summary_, folder_of,
-                  how_.has_fixed_names || !has_time() ? Prefer::saved : Prefer::short_runs);
-    if (!how_.scenario_of) return causes;
+                  options_.has_fixed_folder_names || !has_time() ? ExamplePreference::saved
+                                                                 : ExamplePreference::short_runs);
+    if (!options_.scenario_of) return causes;
     for (const FoundCause& each : causes) {
         add_report(each.folder.path());
         save_cause(each);
@@ -256,12 +259,12 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
 
 void Pipeline::write_page(Summary::Stage stage) {
     line_.clear();
-    if (how_.page) how_.page->write(summary_.page(stage));
+    if (options_.page) options_.page->write(summary_.page(stage));
 }
 
 int Pipeline::finish(const Digest& digest, const DigestOptions& options) {
     write_page(Summary::Stage::ended);
-    how_.page->announce();
+    options_.page->announce();
     const int code = summary_.finish(options.junit_file);
     publish(digest, options);
     return code;

@@ -36,11 +36,11 @@ struct PipelineOptions {
     std::function<void(RunRecord&)> apply_known = [](RunRecord&) {};
     // Returns true if the run must not be counted until a comparison with the version before the
     // change has shown which failures are new. The caller passes it to Pipeline::admit() later.
-    std::function<bool(const RunRecord&)> holds_back = [](const RunRecord&) { return false; };
+    std::function<bool(const RunRecord&)> should_defer = [](const RunRecord&) { return false; };
 
     // True if a folder's name follows from its failure alone, so that `merge` can find it.
     // Otherwise, a name that is taken gets a number, so that an earlier command's folder stays.
-    bool has_fixed_names = false;
+    bool has_fixed_folder_names = false;
     bool is_resumed = false;  // folders may be there from an earlier process
     bool has_causes = true;   // false: group by ID only, and don't look for consequences
     bool shrinks = true;
@@ -55,13 +55,13 @@ class Pipeline {
   public:
     // `plan` must outlive the pipeline.
     Pipeline(const Plan& plan, PipelineOptions pipeline_options)
-        : summary_(plan), how_(std::move(pipeline_options)) {}
+        : summary_(plan), options_(std::move(pipeline_options)) {}
 
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
 
     // Adds the commands that repeat the run's failures, and takes out the known ones. Then calls
-    // admit(), unless PipelineOptions::holds_back postpones that.
+    // admit(), unless PipelineOptions::should_defer postpones that.
     void count(RunRecord record);
     // Adds the run to the summary. Queues a failure for save_new() if its ID is new, or the ID of
     // the finding with which it began.
@@ -76,12 +76,12 @@ class Pipeline {
     void add_reports();
     // Saves a failure that doesn't count for the verdict, such as one that may be older than the
     // change under test. Returns its folder, whose path begins with `stem`.
-    std::string save_apart(scenarios::FailedRun failed, const std::string& stem);
+    std::string save_without_counting(scenarios::FailedRun failed, const std::string& stem);
     void announce(const scenarios::FailedRun& failed);
 
     // Returns how many saved failures wait to be shrunk. At most one for each ID does.
     std::size_t unshrunk() const { return unshrunk_.size(); }
-    void shrink_gravest();
+    void shrink_most_severe();
 
     // Groups the failures, and shrinks an example of each cause while `has_time` returns true.
     std::vector<FoundCause> find_causes(const std::function<bool()>& has_time);
@@ -100,8 +100,8 @@ class Pipeline {
     };
 
     std::string fixed_folder(const scenarios::FailedRun& failed);
-    std::string free_folder(const scenarios::FailedRun& failed);
-    std::string free_folder(const scenarios::FailedRun& failed, const std::string& stem);
+    std::string unused_folder(const scenarios::FailedRun& failed);
+    std::string unused_folder(const scenarios::FailedRun& failed, const std::string& stem);
     std::string folder_of_example(const scenarios::FailedRun& failed);
     bool has_scenario_of(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     Example& example_of(const scenarios::FailedRun& failed);
@@ -112,7 +112,7 @@ class Pipeline {
     void shrink(const scenarios::FailedRun& failed);
 
     Summary summary_;
-    PipelineOptions how_;
+    PipelineOptions options_;
     ProgressLine line_;
     // By a failure's ID and the ID with which it began: the folder of the first such failure. It
     // becomes empty once find_causes() has reused it for an example.

@@ -12,15 +12,15 @@ namespace {
 
 // Returns the option that names the Raft, and a shell comment with its title. Because of that
 // comment, it must be the last part of a command.
-std::string words_of_raft(const Plan& plan) {
+std::string raft_option_text(const Plan& plan) {
     return plan.raft.empty() ? ""
                              : fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
 }
 
 // Returns --project for a project's Raft. Unlike the path of the adapter, that option rebuilds it
 // first.
-std::string words_of_raft(const SimulationOptions& options) {
-    return options.is_raft_of_project ? " --project" : words_of_raft(plan_of(options, {}));
+std::string raft_option_text(const SimulationOptions& options) {
+    return options.is_raft_of_project ? " --project" : raft_option_text(plan_of(options, {}));
 }
 
 }  // namespace
@@ -30,14 +30,15 @@ std::string command_to_run(const SimulationOptions& options, const std::string& 
     const std::string range = seeds.first == seeds.last
                                   ? fmt::format("--seed {}", seeds.first)
                                   : fmt::format("--seeds {}..{}", seeds.first, seeds.last);
-    return fmt::format(
-        "whitewater {} {}{}{}{}", file == name_of_drawn ? "replay" : "run " + shell_word(file),
-        range, option_words(options), options.twice ? " --twice" : "", words_of_raft(options));
+    return fmt::format("whitewater {} {}{}{}{}",
+                       file == random_scenario_name ? "replay" : "run " + shell_word(file), range,
+                       option_words(options), options.twice ? " --twice" : "",
+                       raft_option_text(options));
 }
 
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace) {
     return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options),
-                       words_of_raft(options));
+                       raft_option_text(options));
 }
 
 std::string command_to_repeat(const Plan& plan, const RunId& run,
@@ -49,7 +50,7 @@ std::string command_to_repeat(const Plan& plan, const RunId& run,
                        is_drawn || is_planned ? "explore" : "run",
                        file.text.empty() ? "" : " " + shell_word(file.name), run.seed,
                        is_drawn ? " --swarm" : "", is_planned ? " --planned-failure" : "",
-                       option_words(knowing(plan.options, known)), words_of_raft(plan));
+                       option_words(with_known_ids(plan.options, known)), raft_option_text(plan));
 }
 
 std::string without_comment(const Plan& plan, std::string command) {

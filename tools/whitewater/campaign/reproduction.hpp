@@ -8,10 +8,11 @@
 namespace whitewater::tools {
 
 // The file name that messages use for a scenario that was generated from its seed.
-inline constexpr const char* name_of_drawn = "a random scenario";
+inline constexpr const char* random_scenario_name = "a random scenario";
 
-// Returns "whitewater run FILE --seed N", or "whitewater replay --seed N" for `name_of_drawn`. It
-// has all options that can change a run or its verdict, quoted for a shell.
+// Returns "whitewater run FILE --seed N", or "whitewater replay --seed N" for
+// `random_scenario_name`. It has all options that can change a run or its verdict, quoted for a
+// shell.
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds);
 // Returns the command for one run of a search. It needs nothing from the campaign's folder.

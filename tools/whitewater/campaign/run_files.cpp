@@ -88,7 +88,7 @@ void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const 
     print_err("wrote {} ({})\n", file, remark);
 }
 
-std::string RunFiles::unwritten() const {
+std::string RunFiles::unwritten_files() const {
     if (written_.has_value() || !are_wanted()) return {};
     const bool has_both = !options_.trace_file.empty() && !options_.html_file.empty();
     return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
@@ -109,7 +109,7 @@ kv::Explanation explanation_of(const sim::Trace& trace) {
     return std::move(judged.value().explanation);
 }
 
-RunResult without_bookkeeping(RunResult result) {
+RunResult without_verbose_details(RunResult result) {
     result.exemptions.clear();
     if (!result.stacks.empty()) result.stacks = "--verbose lists them";
     for (scenarios::Finding& each : result.findings) each.signature = each.id;

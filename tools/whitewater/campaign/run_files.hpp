@@ -40,7 +40,7 @@ class RunFiles {
     void write(std::size_t scenario, const scenarios::RunResult& result,
                const std::string& reproduction, Rank rank);
     // Returns the names of requested files that were not written: "run.trace and run.html".
-    std::string unwritten() const;
+    std::string unwritten_files() const;
 
     scenarios::Wording wording() const {
         return options_.verbose ? scenarios::Wording::complete : scenarios::Wording::plain;
@@ -71,6 +71,6 @@ kv::Explanation explanation_of(const sim::Trace& trace);
 
 // Returns the result without what only --verbose prints: the findings' older names (signatures),
 // the stacks of threads, and the notes on relaxed or skipped checks (exemptions).
-scenarios::RunResult without_bookkeeping(scenarios::RunResult result);
+scenarios::RunResult without_verbose_details(scenarios::RunResult result);
 
 }  // namespace whitewater::tools

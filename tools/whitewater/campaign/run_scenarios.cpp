@@ -42,8 +42,9 @@ class Runner {
         announce();
         if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_);
         flush_output();
-        while (pipeline_.unshrunk() > 0 && !options_.is_interrupted()) pipeline_.shrink_gravest();
-        if (const std::string names = files_.unwritten(); !names.empty())
+        while (pipeline_.unshrunk() > 0 && !options_.is_interrupted())
+            pipeline_.shrink_most_severe();
+        if (const std::string names = files_.unwritten_files(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
         write_markdown(completed(summary_.digest()), options_);
@@ -71,7 +72,7 @@ class Runner {
 
     // Returns the summary with a suggested command for its first failure, and a note on --twice.
     Digest completed(Digest digest) const {
-        if (prints_runs()) digest.next = next_;
+        if (prints_runs()) digest.next = next_command_;
         if (options_.twice && digest.verdict == Verdict::passed)
             digest.totals += "; each repeated exactly";
         if (prints_only_summary() && !options_.json && digest.failed > 0 &&
@@ -92,8 +93,8 @@ class Runner {
         return !options_.quiet && (options_.verbose || options_.scenarios.size() == 1);
     }
     RunResult to_print(const RunResult& result) const {
-        if (!options_.verbose) return without_bookkeeping(result);
-        return is_many() ? without_skipped(result) : result;
+        if (!options_.verbose) return without_verbose_details(result);
+        return has_many_runs() ? without_skipped(result) : result;
     }
 
     Campaign campaign() {
@@ -101,8 +102,8 @@ class Runner {
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};
-        task.is_recorded = !is_many() && (files_.are_wanted() || options_.explain);
-        task.reach = scenarios::Reach::as_run;
+        task.is_recorded = !has_many_runs() && (files_.are_wanted() || options_.explain);
+        task.reach = scenarios::SeparationScope::as_run;
         Campaign all{
             work, task_of(options_.scenarios, task),
             [this](const RunId& run) { return scenario_of(run); },
@@ -124,7 +125,7 @@ class Runner {
     Seeds seeds_of(std::size_t index) const {
         return options_.seeds.value_or(own_seeds(options_.scenarios[index]));
     }
-    bool is_many() const {
+    bool has_many_runs() const {
         return seeds_of(0).first != seeds_of(0).last || options_.scenarios.size() > 1;
     }
 
@@ -149,17 +150,17 @@ class Runner {
 
     // Prints which scenario and seeds run next. A terminal shows that in the progress line instead.
     void announce() const {
-        if (current_ < options_.scenarios.size() && is_many() && !options_.quiet &&
+        if (current_ < options_.scenarios.size() && has_many_runs() && !options_.quiet &&
             !prints_only_summary() && !ProgressLine::is_visible())
             print_err("{}: {}\n", name(), to_text(seeds()));
     }
 
-    Next take(ScenarioAnswer answer) {
+    AfterRun take(ScenarioAnswer answer) {
         const RunResult& result = answer.result;
         const bool is_interrupted = result.verdict == Verdict::interrupted;
         const bool is_recorded = !answer.trace.empty();
         if (is_recorded) files_.keep({result.seed, current_}, std::move(answer.trace));
-        if (!is_many() && (is_recorded || !is_interrupted))
+        if (!has_many_runs() && (is_recorded || !is_interrupted))
             write_files(result, RunFiles::Rank::the_only_one);
         if (is_interrupted && options_.json) print_json(result);
         if (is_interrupted) return interrupt(result);
@@ -167,24 +168,24 @@ class Runner {
         // Without --seeds, one run that finds the bug is enough for a 'must violate' scenario.
         if (result.seed != seeds().last && (!first_expected_ || options_.seeds)) {
             show_progress(name());
-            return Next::run;
+            return AfterRun::run;
         }
         conclude(result);
         first_expected_.reset();
         ++current_;
         announce();
-        return Next::scenario;
+        return AfterRun::scenario;
     }
 
     // After Ctrl-C, keeps the results so far and prints how to run the remaining seeds.
-    Next interrupt(const RunResult& result) {
+    AfterRun interrupt(const RunResult& result) {
         progress_.clear();
         const std::string rest =
             fmt::format("continue with --seeds {}..{}", result.seed, seeds().last);
         print_err("interrupted; {}\n", rest);
-        summary_.add_gap(Verdict::interrupted, rest + " of " + name(), current_);
+        summary_.note_early_end(Verdict::interrupted, rest + " of " + name(), current_);
         conclude(result);
-        return Next::nothing;
+        return AfterRun::nothing;
     }
 
     void count(const ScenarioAnswer& answer) {
@@ -209,7 +210,7 @@ class Runner {
         }
         if (!is_new) return;
         write_files(result, RunFiles::Rank::failed);
-        if (next_.empty()) next_ = next_after(result);
+        if (next_command_.empty()) next_command_ = next_after(result);
         progress_.clear();
         if (!prints_runs()) return;
         files_.print_failure(current_, to_print(result), reproduction(result));
@@ -217,7 +218,7 @@ class Runner {
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
-        if (is_many() == (rank == RunFiles::Rank::the_only_one) || !files_.should_write(rank))
+        if (has_many_runs() == (rank == RunFiles::Rank::the_only_one) || !files_.should_write(rank))
             return;
         progress_.clear();
         files_.write(current_, result, reproduction(result), rank);
@@ -235,7 +236,7 @@ class Runner {
     // Each line must be a run, so the scenarios that were left out are a field of the first line.
     void print_json(const RunResult& result) {
         const bool should_explain = options_.explain && result.verdict != Verdict::interrupted &&
-                                    (result.verdict != Verdict::passed || !is_many());
+                                    (result.verdict != Verdict::passed || !has_many_runs());
         kv::Explanation explanation;
         if (should_explain)
             if (const auto trace = files_.trace_to_explain({result.seed, current_}))
@@ -266,9 +267,10 @@ class Runner {
             print_out("{}{}  {}  {}{}{}: {} passed, {} failed{}\n",
                       tally().failed > 0 ? "FAILED" : verdict, unchecked_recovery(scenario()),
                       name(), to_text(seeds()), plan_.raft_title.empty() ? "" : "  ",
-                      plan_.raft_title, tally().passed, tally().failed, ended_runs(tally()));
+                      plan_.raft_title, tally().passed, tally().failed,
+                      ended_by_known_text(tally()));
             for (const std::string& warning : tally().warnings)
-                if (warning.starts_with(scenarios::adapter_says))
+                if (warning.starts_with(scenarios::adapter_warning_prefix))
                     print_out("  warning: {}\n", printable(warning));
                 else
                     print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
@@ -285,14 +287,14 @@ class Runner {
             files_.explain({last.seed, current_});
         } else {
             for (const std::string& each : last.warnings)
-                if (each.starts_with(scenarios::adapter_says))
+                if (each.starts_with(scenarios::adapter_warning_prefix))
                     print_out("warning: {}\n", printable(each));
         }
     }
 
     void conclude_unmet() {
-        summary_.add_unmet_must(current_, *scenario().setup.must,
-                                command_to_run(options_, name(), seeds()));
+        summary_.add_unmet_must_violate(current_, *scenario().setup.must,
+                                        command_to_run(options_, name(), seeds()));
         if (prints_runs()) print_out("FAILED  {}  {}: no violation\n", name(), to_text(seeds()));
     }
 
@@ -313,7 +315,7 @@ class Runner {
     }
     std::string reproduction(std::uint64_t seed, const scenarios::Finding& finding,
                              const std::set<std::string>& known) const {
-        return command_to_run(scenarios::knowing<SimulationOptions>(options_, known), name(),
+        return command_to_run(scenarios::with_known_ids<SimulationOptions>(options_, known), name(),
                               depends_on_earlier_runs(finding) ? seeds() : Seeds{seed, seed});
     }
 
@@ -327,7 +329,7 @@ class Runner {
     std::size_t current_ = 0;
     // The current scenario's first run with the violation that it expects.
     std::optional<RunResult> first_expected_;
-    std::string next_;  // the command to suggest after the first failure
+    std::string next_command_;  // the command to suggest after the first failure
     Stopwatch watch_;
 };
 

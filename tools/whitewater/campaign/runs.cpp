@@ -82,10 +82,11 @@ bool has_excused_harm(const RunResult& result) {
 
 }  // namespace
 
-void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused) {
+void RunRecord::keep_only_failures(std::vector<scenarios::FailedRun> rest,
+                                   const std::string& excused) {
     if (rest.size() == failures.size()) return;
     failures = std::move(rest);
-    if (failures.empty() && !passes_otherwise) return scenarios::end_by(excused, result);
+    if (failures.empty() && !passes_if_ignored) return scenarios::end_as_accepted(excused, result);
     result.findings.clear();
     for (const scenarios::FailedRun& each : failures) result.findings.push_back(each.finding);
     rank(result.findings);
@@ -97,10 +98,10 @@ void RunRecord::fail_only_for(std::vector<scenarios::FailedRun> rest, const std:
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     RunRecord record;
     record.run = run;
-    record.result = answer.has_continued ? answer.continued_run : answer.result;
-    record.passes_otherwise = answer.has_continued &&
-                              answer.continued_run.verdict == Verdict::passed &&
-                              !has_excused_harm(answer.continued_run);
+    record.result = answer.reran_ignoring_failures ? answer.continued_run : answer.result;
+    record.passes_if_ignored = answer.reran_ignoring_failures &&
+                               answer.continued_run.verdict == Verdict::passed &&
+                               !has_excused_harm(answer.continued_run);
     record.result.seed = run.seed;
     record.result.verdict = answer.result.verdict;
     record.result.findings = answer.result.findings;
@@ -140,14 +141,14 @@ Scenario Runs::scenario(const RunId& run) const {
 
 ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptions& options,
                              const Assignment& assignment) const {
-    ScenarioTask task{.options = options, .has_ingredients = true};
+    ScenarioTask task{.options = options, .wants_ingredients = true};
     if (!is_measured(assignment.seed)) return simulate(scenario, task, assignment);
     Scenario fitted = scenario;
     if (options_.guest) options_.guest->raft().fit(fitted);
     if (swarms_.front().has_files) fitted.setup = scenarios::with_slow_saves(fitted.setup);
     scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
                               judge_for(task.options).traits);
-    FeatureMeter features(meter);
+    FeatureUseSink features(meter);
     task.options.recording = &features;
     task.options.consensus = meter.watching(task.options.consensus);
     ScenarioAnswer answer = simulate(scenario, task, assignment);
@@ -163,7 +164,7 @@ Task Runs::task() const {
         const auto attempt_with = [&](const scenarios::RunOptions& options) {
             return attempt(drawn, options, {0, run.seed, assignment.should_stop});
         };
-        return to_bytes(with_failures(attempt_with, run_options(options_), reach));
+        return to_bytes(run_and_separate_failures(attempt_with, run_options(options_), reach));
     };
 }
 
@@ -195,7 +196,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
     // hide needless work.
     const bool has_only_hazards =
         options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
-    if ((result.verdict == Verdict::passed || record.passes_otherwise) &&
+    if ((result.verdict == Verdict::passed || record.passes_if_ignored) &&
         (result.known.empty() || has_only_hazards))
         record.counts = read_value<scenarios::Counts>(reader);
     return record;

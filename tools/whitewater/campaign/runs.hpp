@@ -21,17 +21,18 @@ struct RunRecord {
     scenarios::RunResult result;
     Words faults;  // the kinds of faults that took effect
     scenarios::Counts counts;
-    bool is_conclusive = false;  // --fail-fast ended the search here, for far too much wasted work
+    bool ended_search_early =
+        false;  // --fail-fast ended the search here, for far too much wasted work
     bool has_feature_sample = false;  // this run of our own Raft noted which features worked
     std::optional<Duration> elapsed;  // real time so far; only set with --for
     std::vector<scenarios::FailedRun> failures;
-    bool passes_otherwise = false;  // the run passes once its failures are ignored
+    bool passes_if_ignored = false;  // the run passes once its failures are ignored
     bool is_of_search = false;
 
     // Keeps only the failures in `rest`, because the others are known or old. If none is left, the
-    // run passes if `passes_otherwise`. If not, it neither passes nor fails, and `excused` names
+    // run passes if `passes_if_ignored`. If not, it neither passes nor fails, and `excused` names
     // what ended it.
-    void fail_only_for(std::vector<scenarios::FailedRun> rest, const std::string& excused);
+    void keep_only_failures(std::vector<scenarios::FailedRun> rest, const std::string& excused);
 
     // Returns true if the run counts as failed. In a search, a vacuous run doesn't: it is enough
     // that other seeds of its scenario test something.
@@ -61,7 +62,7 @@ class Runs {
     Task task() const;
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
-    scenarios::Reach reach = scenarios::Reach::as_run;
+    scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
 
   private:
     ScenarioAnswer attempt(const scenarios::Scenario& scenario,

@@ -14,13 +14,14 @@ constexpr Duration page_interval = seconds(5);
 
 // After this time, each new failure gets its report at once, because people look at a long search
 // while it runs. A short one writes only the reports that its summary names.
-constexpr Duration wait_for_reports = seconds(60);
+constexpr Duration delay_before_reports = seconds(60);
 
 // A failure of a program takes many seconds to shrink. hashicorp/raft fails in several lesser ways
 // before it first loses a write, and shrinking those would use up the default minute. So a campaign
 // with a limit of time first searches for this long, and then shrinks the gravest failure first.
 constexpr Duration head_start_of_search = seconds(60);
-constexpr Duration overtime = seconds(20);  // how long after --for a shrink may still begin
+constexpr Duration shrink_grace_period =
+    seconds(20);  // how long after --for a shrink may still begin
 
 }  // namespace
 
@@ -42,7 +43,7 @@ std::optional<int> Search::run(const Task& task) {
                  task,
                  [this](const RunId& run) { return runs_.scenario(run); },
                  [this](const RunId& run, const ScenarioAnswer& answer) {
-                     return take(run, answer) ? Next::run : Next::nothing;
+                     return take(run, answer) ? AfterRun::run : AfterRun::nothing;
                  },
                  [this](const Activity&) { show_progress(); },
                  [this](RunId position) { return plan_.at(position.seed); }};
@@ -60,7 +61,8 @@ bool Search::searches_first() const {
 
 bool Search::has_time_to_shrink() const {
     if (options_.is_interrupted()) return false;
-    return !searches_first() || at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + overtime;
+    return !searches_first() ||
+           at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + shrink_grace_period;
 }
 
 // Counts, logs, and saves the result of a run. Returns false if the search ends here.
@@ -69,11 +71,11 @@ bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
     RunRecord record = runs_.record_of(run, answer);
     if (plan_.lasting) record.elapsed = at_start_.elapsed + watch_.elapsed();
     pipeline_.count(record);
-    record.is_conclusive = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();
+    record.ended_search_early = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();
     if (!folder_.append(record)) return false;
     progress_.add(record, plan_);
     pipeline_.save_and_announce(&answer.result);
-    if (watch_.elapsed() >= wait_for_reports) pipeline_.add_reports();
+    if (watch_.elapsed() >= delay_before_reports) pipeline_.add_reports();
     if (!searches_first() || watch_.elapsed() >= head_start_of_search)
         shrink_while([this] { return has_time_to_shrink(); });
     show_progress();
@@ -82,7 +84,7 @@ bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
 
 void Search::shrink_while(const std::function<bool()>& has_time) {
     while (shrinking_ == Shrinking::meanwhile && pipeline_.unshrunk() > 0 && has_time()) {
-        pipeline_.shrink_gravest();
+        pipeline_.shrink_most_severe();
         pipeline_.write_page();
     }
 }

@@ -60,7 +60,7 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
 
 // Returns the class that a command for Java starts, or else the whole command. `mvn test` starts
 // the project's adapter with another class path.
-std::string started_by(const std::string& command) {
+std::string main_class_or_command(const std::string& command) {
     const std::string last = command.substr(command.rfind(' ') + 1);
     const bool is_class = command.find("java") != std::string::npos &&
                           last.find('.') != std::string::npos && !last.starts_with('-');
@@ -166,7 +166,7 @@ void add_simulation_options(po::options_description& options) {
     add_fail_on_option(options);
 }
 
-std::set<std::string> known_given(const Parsed& parsed) {
+std::set<std::string> known_option_values(const Parsed& parsed) {
     const Words known = parsed.has("known") ? parsed.options["known"].as<Words>() : Words();
     return {known.begin(), known.end()};
 }
@@ -180,13 +180,13 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
         read_raft_options(parsed.options["raft-option"].as<Words>(), options, errors);
     read_counts(parsed, options, errors);
     static_cast<DigestOptions&>(options) = digest_options_in(parsed);
-    options.known = known_given(parsed);
+    options.known = known_option_values(parsed);
     if (parsed.has("raft") && parsed.has("raft-command"))
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     for (const std::string name : {"raft-version", "raft-source"})
         if (parsed.has(name.c_str()) && text_of(parsed, name.c_str()).empty())
             errors.push_back(about("--" + name, "its value is empty"));
-    options.terms = {.is_beyond_needs = parsed.has("beyond-needs"),
+    options.terms = {.ignores_declared_needs = parsed.has("beyond-needs"),
                      .saves_first = parsed.has("saves-first")};
     options.strict = parsed.has("strict");
     options.fail_on = fail_on_given(parsed, errors);
@@ -269,11 +269,11 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
         fmt::format("cd {} && {}", shell_word("./" + project.path_of(".")), named.command);
     return (is_same(named.file, used.file) || is_copy()) &&
            (used.command == from_here ||
-            is_same(started_by(named.command), started_by(used.command))) &&
+            is_same(main_class_or_command(named.command), main_class_or_command(used.command))) &&
            is_same(named.checkout, used.checkout) && has_version;
 }
 
-Diagnostic unnamed_raft(const std::string& file, const std::string& raft) {
+Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft) {
     return about(
         file, fmt::format("this tested {}: name it with --raft or --raft-command, or add --project",
                           raft));

@@ -52,7 +52,7 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
 void add_simulation_options(boost::program_options::options_description& options);
 
 // Returns the values of --known.
-std::set<std::string> known_given(const Parsed& parsed);
+std::set<std::string> known_option_values(const Parsed& parsed);
 // Reads the command line into `options`, except for the Raft to test. Returns the mistakes.
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options);
 
@@ -87,7 +87,7 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
 
 // Returns the error for a file that was recorded with the Raft `raft`, but doesn't say where that
 // is. It asks the user to name it.
-Diagnostic unnamed_raft(const std::string& file, const std::string& raft);
+Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft);
 
 // Returns the options that the simulator needs for each run.
 scenarios::RunOptions run_options(const SimulationOptions& options);

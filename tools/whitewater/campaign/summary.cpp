@@ -51,7 +51,7 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
 }
 
 void Summary::add_costs(const RunRecord& record) {
-    if (record.is_conclusive) has_ended_early_ = true;
+    if (record.ended_search_early) has_ended_early_ = true;
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
         const scenarios::Count& count = record.counts[i];
         BudgetTotals& budget = budgets_[i];
@@ -63,15 +63,15 @@ void Summary::add_costs(const RunRecord& record) {
     }
 }
 
-void Summary::add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
-                             const std::string& command) {
+void Summary::add_unmet_must_violate(std::size_t scenario, const scenarios::MustViolate& must,
+                                     const std::string& command) {
     const std::string sentence =
         fmt::format("expected a run to violate {}, but none did", must.property);
     other_problems_.push_back(
         {make_finding(Verdict::expectation, "must.not_violated", sentence), scenario, {command}});
 }
 
-void Summary::add_gap(Verdict verdict, const std::string& sentence, std::size_t scenario) {
+void Summary::note_early_end(Verdict verdict, const std::string& sentence, std::size_t scenario) {
     const std::string before =
         missing_runs_ ? missing_runs_->finding.sentence + "; " : "runs are missing; ";
     missing_runs_ = {make_finding(verdict, "campaign.unfinished", before + sentence)};
@@ -123,7 +123,7 @@ RunResult Summary::judge_whole_campaign() const {
         all.findings.push_back(make_finding(Verdict::undecided, "campaign.unfinished",
                                             "a shard stopped at a budget that all shards together "
                                             "keep; search again without --fail-fast"));
-    const RunResult lacks = judge_substance(total_, plan_.options.known);
+    const RunResult lacks = judge_vacuity(total_, plan_.options.known);
     all.findings.insert(all.findings.end(), lacks.findings.begin(), lacks.findings.end());
     all.exemptions.insert(all.exemptions.end(), lacks.exemptions.begin(), lacks.exemptions.end());
     all.known.insert(lacks.known.begin(), lacks.known.end());

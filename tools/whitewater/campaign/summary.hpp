@@ -37,8 +37,8 @@ class Summary {
         return folder.add_times_to(times_);
     }
     // Notes that no run of the scenario has broken what its `must` line names.
-    void add_unmet_must(std::size_t scenario, const scenarios::MustViolate& must,
-                        const std::string& command);
+    void add_unmet_must_violate(std::size_t scenario, const scenarios::MustViolate& must,
+                                const std::string& command);
     // Notes a reason why the campaign as a whole doesn't pass.
     void add_problem(scenarios::Finding finding) {
         other_problems_.push_back({std::move(finding)});
@@ -48,7 +48,8 @@ class Summary {
     }
     // Notes that the campaign ended early, in this scenario, so it can't pass. `sentence` says how
     // to go on.
-    void add_gap(scenarios::Verdict verdict, const std::string& sentence, std::size_t scenario = 0);
+    void note_early_end(scenarios::Verdict verdict, const std::string& sentence,
+                        std::size_t scenario = 0);
 
     // Lists the failed runs as these causes from now on. By default, they are grouped by their IDs.
     void list_causes(std::vector<ListedFailure> causes) { causes_ = std::move(causes); }
@@ -138,7 +139,7 @@ class Summary {
 };
 
 // Returns ", 3 ended by a known finding", or an empty string if no run did.
-std::string ended_runs(const scenarios::Tally& tally);
+std::string ended_by_known_text(const scenarios::Tally& tally);
 // Returns "hashicorp/raft 1.7.3, 6a3c580e: random scenarios, seeds 1..40".
 std::string title_of_plan(const Plan& plan);
 

@@ -69,7 +69,7 @@ void add_adapter_remedies(const scenarios::Tally& tally, Words& notes) {
         }
     }
     for (const auto& [remedy, names] : checks)
-        notes.push_back(fmt::format("to check {}, {}", first_few(names, room), remedy));
+        notes.push_back(fmt::format("to check {}, {}", abbreviated_list(names, room), remedy));
 }
 
 }  // namespace
@@ -86,7 +86,7 @@ std::string title_of_plan(const Plan& plan) {
 
 ListedFailure Summary::listed(const Problem& problem) const {
     ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
-    add_others(problem.ids, {}, plan_, failure);
+    add_other_ids_and_scenarios(problem.ids, {}, plan_, failure);
     if (problem.runs > 0)
         failure.first_run = run_name({problem.seed, *problem.scenario});
     else if (problem.scenario)
@@ -111,7 +111,7 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<Problem>& problems
         }
         ListedFailure& group = groups[position->second];
         group.runs += problem.runs;
-        add_others(problem.ids, {*problem.scenario}, plan_, group);
+        add_other_ids_and_scenarios(problem.ids, {*problem.scenario}, plan_, group);
     }
     return groups;
 }
@@ -132,7 +132,8 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
     // explained.
     for (ListedFailure& each : list)
         if (!plan_.raft_name.empty() && each.status < ListedFailure::Status::known)
-            each.resembles = resemblances(plan_.raft_name, each.finding.id, each.other_ids);
+            each.resembles =
+                similar_upstream_bugs(plan_.raft_name, each.finding.id, each.other_ids);
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;
         list.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));

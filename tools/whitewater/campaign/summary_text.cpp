@@ -88,7 +88,7 @@ Words Summary::warnings() const {
     std::set<std::string> remedies;
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
         for (const std::string& warning : tallies_[i].warnings)
-            if (!warning.starts_with(scenarios::adapter_says))
+            if (!warning.starts_with(scenarios::adapter_warning_prefix))
                 all.push_back(
                     fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
             else if (remedies.insert(scenarios::remedy_in(warning)).second)
@@ -130,7 +130,8 @@ std::string Summary::figures() const {
     const std::size_t ways = ids.size();
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
-                       ways > 1 ? fmt::format(" in {} ways", ways) : "", ended_runs(total_));
+                       ways > 1 ? fmt::format(" in {} ways", ways) : "",
+                       ended_by_known_text(total_));
 }
 
 std::string Summary::notes_on(std::size_t scenario) const {
@@ -202,7 +203,7 @@ std::string Summary::junit() const {
     return junit_text(plan_.raft_name.empty() ? "whitewater" : plan_.raft_name, cases);
 }
 
-std::string ended_runs(const scenarios::Tally& tally) {
+std::string ended_by_known_text(const scenarios::Tally& tally) {
     return (tally.ended == 0 ? "" : fmt::format(", {} ended by a known failure", tally.ended)) +
            (tally.inapplicable == 0 ? "" : fmt::format(", {} not applicable", tally.inapplicable));
 }

@@ -89,7 +89,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     linearizability::Renamings renamings;
     if (!parsed.has("field")) return renamings;
     for (const std::string& list : parsed.options["field"].as<Words>()) {
-        for (const std::string& pair : pieces_of(list, ',')) {
+        for (const std::string& pair : split_at_each(list, ',')) {
             const std::string ours = linearizability::in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
                                   linearizability::is_known_operation(ours) ||
@@ -120,7 +120,8 @@ bool has_history(const TraceOrHistory& file) {
 }
 
 // Returns an error if an option for histories is given for something else.
-std::optional<Diagnostic> kind_error(const Inputs& all, const CheckHistoryOptions& options) {
+std::optional<Diagnostic> history_option_error(const Inputs& all,
+                                               const CheckHistoryOptions& options) {
     if (options.html_file.empty() && options.order_file.empty() && !options.initial)
         return std::nullopt;
     const bool is_log = all.each.empty();
@@ -159,11 +160,11 @@ int check_command(const Words& words) {
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
     if (!renamings) return report_errors(renamings.errors());
     Inputs all = read_inputs(parsed.files, options.format,
-                             is_together ? Histories::together : Histories::apart,
+                             is_together ? HistoryGrouping::together : HistoryGrouping::apart,
                              {options.ignore, renamings.value()});
     if (!all.errors.empty()) return report_errors(all.errors);
     if (const auto problem = output_error(parsed, all)) return report_errors({*problem});
-    if (const auto problem = kind_error(all, options)) return report_errors({*problem});
+    if (const auto problem = history_option_error(all, options)) return report_errors({*problem});
     if (!all.skipped.empty())
         print_err(
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",

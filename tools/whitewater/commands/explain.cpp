@@ -20,7 +20,7 @@ namespace whitewater::tools {
 namespace {
 
 // Returns a command in which a planted bug violates the check; empty if @bugs has no such scenario.
-std::string example_of(const std::string& check) {
+std::string planted_bug_command(const std::string& check) {
     if (check.empty()) return {};
     const Result<std::vector<ScenarioFile>> files = find_scenarios({"@bugs"});
     if (!files) return {};
@@ -56,9 +56,9 @@ std::map<std::string, std::string> demos_by_id() {
 // Returns a command that shows the entry's failure with a planted bug. It prefers a bug with the
 // entry's own ID to one that breaks the same check in another way.
 std::string closest_example(const GlossaryEntry& entry) {
-    if (!entry.word.starts_with(entry.check + ".")) return example_of(entry.check);
+    if (!entry.word.starts_with(entry.check + ".")) return planted_bug_command(entry.check);
     static const std::map<std::string, std::string> demos = demos_by_id();
-    return demos.contains(entry.word) ? demos.at(entry.word) : example_of(entry.check);
+    return demos.contains(entry.word) ? demos.at(entry.word) : planted_bug_command(entry.check);
 }
 
 std::string paragraphs_of(const GlossaryEntry& entry) {

@@ -18,7 +18,7 @@ namespace {
 
 // Returns an error if anything has this path, even a link to nowhere, or if a file has the name of
 // one of its folders.
-std::optional<Diagnostic> obstacle_to(const fs::path& file) {
+std::optional<Diagnostic> path_conflict(const fs::path& file) {
     std::error_code none;
     for (fs::path path = file; !path.empty(); path = path.parent_path())
         if (fs::exists(fs::symlink_status(path, none)) &&
@@ -73,12 +73,12 @@ int init_command(const Words& words) {
         return report_errors(
             {about(parsed.files.front(), "init takes no names; run it in your project's folder")});
 
-    if (const auto obstacle = obstacle_to("whitewater.toml")) return report_errors({*obstacle});
+    if (const auto obstacle = path_conflict("whitewater.toml")) return report_errors({*obstacle});
     const Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"));
     if (!project) return report_errors(project.errors());
     for (const init::TextPairs& paths : {project.value().files, project.value().links})
         for (const auto& file : paths)
-            if (const auto obstacle = obstacle_to(file.first)) return report_errors({*obstacle});
+            if (const auto obstacle = path_conflict(file.first)) return report_errors({*obstacle});
     if (!write_new_files(project.value().files)) return output_failed;
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
     for (const auto& [name, folder] : project.value().links)

@@ -19,7 +19,7 @@ namespace {
 
 // Archives and CI servers add a folder or two around a shard. The limit also ends a circle of
 // links.
-constexpr int deepest_shard = 4;
+constexpr int max_shard_depth = 4;
 
 struct FoundShards {
     Words folders;
@@ -41,7 +41,7 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     if (is_system_junk(path)) return skip("the system made it");
     const Result<Words> entries = entries_of(path);
     if (!entries) return skip(entries.errors().front().message);
-    if (depth == deepest_shard) return;
+    if (depth == max_shard_depth) return;
     FoundShards below;
     for (const std::string& entry : entries.value()) add_shards(entry, depth + 1, below);
     if (below.folders.empty()) return skip("no campaign.json was found in it");
@@ -99,16 +99,16 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
             folder.read_results(plan, [&](const RunRecord& record) { pipeline.count(record); });
         if (!progress) return report_errors(progress.errors());
         if (!progress.value().is_complete(plan))
-            summary.add_gap(Verdict::undecided,
-                            "the shard in " + path + " is unfinished; resume it");
+            summary.note_early_end(Verdict::undecided,
+                                   "the shard in " + path + " is unfinished; resume it");
     }
     const std::uint64_t count = first.value().shard.count;
     std::vector<std::uint64_t> missing;
     for (std::uint64_t number = 1; number <= count; ++number)
         if (!shards.contains(number)) missing.push_back(number);
     if (!missing.empty())
-        summary.add_gap(Verdict::undecided, fmt::format("no folder has shard {} of {}",
-                                                        fmt::join(missing, ", "), count));
+        summary.note_early_end(Verdict::undecided, fmt::format("no folder has shard {} of {}",
+                                                               fmt::join(missing, ", "), count));
     summary.list_causes(listed_causes(pipeline.find_causes([] { return false; }), summary));
     return pipeline.finish(summary.digest(), digest_options_in(parsed));
 }

@@ -53,7 +53,7 @@ Result<FailureFile> random_run(const Parsed& parsed, Seeds seed, SimulationOptio
                          "bugs can be planted only in Whitewater's own Raft; add --no-project");
     Plan plan;
     plan.is_swarm = true;
-    plan.scenarios = {{name_of_drawn, ""}};
+    plan.scenarios = {{random_scenario_name, ""}};
     const Result<Runs> runs = Runs::of(plan, options);
     if (!runs) return runs.errors();
     return FailureFile{runs.value().scenario({seed.first, 0}), seed, {}, {}};
@@ -103,8 +103,8 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
         return report_errors({about("--base", "needs the folder of a failure")});
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
     if (!debugs && !parsed.has("original") && !found.value().folder.empty())
-        errors =
-            add_other_forms(FailureFolder(found.value().folder), options.setup, options.scenarios);
+        errors = add_other_scenarios(FailureFolder(found.value().folder), options.setup,
+                                     options.scenarios);
     if (!errors.empty()) return report_errors(errors);
     if (const auto error = adopt_options(parsed, found.value(), options))
         return report_errors({*error});

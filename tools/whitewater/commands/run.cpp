@@ -54,7 +54,7 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, RunCommandOptions& op
 
 // Replaces a failure's folder by its shrunk scenario, and adds the folder's seed, options, and
 // Raft.
-std::vector<Diagnostic> take_from_folder(Parsed& parsed, RunCommandOptions& options) {
+std::vector<Diagnostic> use_failure_folder(Parsed& parsed, RunCommandOptions& options) {
     const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
     const Result<FailureFile> shrunk = found ? shrunk_form(found.value(), {}) : found;
     if (!shrunk) return shrunk.errors();
@@ -82,7 +82,7 @@ int run_command(const Words& words) {
         return report_errors(errors);
     const FailureFolder folder(parsed.files.front());
     if (parsed.files.size() == 1 && folder.is_complete())
-        if (const auto errors = take_from_folder(parsed, options); !errors.empty())
+        if (const auto errors = use_failure_folder(parsed, options); !errors.empty())
             return report_errors(errors);
     if (const std::string lacking = folder.lack(); !lacking.empty())
         print_diagnostic(about(parsed.files.front(), "warning: " + lacking));

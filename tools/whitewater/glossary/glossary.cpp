@@ -42,12 +42,12 @@ struct MarkdownRow {
 // Returns the rows of the table that has this first line.
 std::vector<MarkdownRow> table_in(std::string_view page, std::string_view header) {
     page.remove_prefix(std::min(page.find(header), page.size()));
-    const Words lines = pieces_of(page.substr(0, page.find("\n\n")), '\n');
+    const Words lines = split_at_each(page.substr(0, page.find("\n\n")), '\n');
     std::vector<MarkdownRow> rows;
     for (std::size_t i = 2; i < lines.size(); ++i) {
-        MarkdownRow row{{}, pieces_of(lines[i].substr(1), '|')};
-        row.cells.resize(pieces_of(header.substr(1), '|').size());
-        const Words pieces = pieces_of(row.cells[0], '`');
+        MarkdownRow row{{}, split_at_each(lines[i].substr(1), '|')};
+        row.cells.resize(split_at_each(header.substr(1), '|').size());
+        const Words pieces = split_at_each(row.cells[0], '`');
         for (std::size_t k = 1; k < pieces.size(); k += 2) row.words.push_back(pieces[k]);
         rows.push_back(row);
     }
@@ -67,7 +67,7 @@ std::string what_to_do(std::string_view id) {
     return own.empty() ? text_about(check, remedies) : own;
 }
 
-std::string weight_of(raft::Gravity gravity) {
+std::string gravity_text(raft::Gravity gravity) {
     static const auto gravities = table_in(page_of_terms(), "|Gravity|Meaning|");
     return fmt::format("{}: {}.", name_of(gravity), text_about(name_of(gravity), gravities));
 }
@@ -78,7 +78,7 @@ GlossaryEntry entry_of_check(raft::Check check) {
     GlossaryEntry entry{name, is_property(check) ? "a property of Raft" : "a rule of Raft"};
     if (!row.section.empty()) entry.kind += fmt::format(" ({} of the dissertation)", row.section);
     entry.meaning = fmt::format("{}. What must hold: {}.", row.title, row.meaning);
-    entry.importance = "At worst, its gravity is " + weight_of(row.gravity);
+    entry.importance = "At worst, its gravity is " + gravity_text(row.gravity);
     for (std::size_t i = 0; i < raft::check_count; ++i)
         if (const auto harm = static_cast<raft::Check>(i); row.leads_to.contains(harm))
             entry.importance +=
@@ -96,7 +96,7 @@ std::string importance_of(const std::string& id) {
         return fmt::format("It says nothing against the Raft, because {}.", row->reason);
     if (row != nullptr)
         return fmt::format("{} Its gravity is {}", as_sentence(row->reason),
-                           weight_of(raft::Gravity::advice));
+                           gravity_text(raft::Gravity::advice));
     static const auto importances = table_in(page_of_ids(), "|Check|Why it matters|");
     return text_about(raft::check_in(id), importances);
 }
@@ -149,7 +149,7 @@ void add_check_entries(Glossary& all) {
 // do" from the first ID that has this name.
 void add_common_name_entries(Glossary& all) {
     for (const scenarios::CommonName& row : scenarios::common_names()) {
-        const Words findings = pieces_of(row.findings, ' ');
+        const Words findings = split_at_each(row.findings, ' ');
         GlossaryEntry entry = entry_of_finding(findings.at(0), row.meaning);
         entry.word = row.name;
         entry.kind = "a kind of failure";
@@ -179,12 +179,12 @@ void add_verdicts_and_exemptions(Glossary& all) {
 
 // Returns the Markdown with each row of a table as two lines, because tables are too wide for a
 // terminal. The second line has the last cell.
-std::string without_tables(std::string_view markdown) {
+std::string with_tables_flattened(std::string_view markdown) {
     std::string text;
-    for (const std::string& line : pieces_of(markdown, '\n')) {
+    for (const std::string& line : split_at_each(markdown, '\n')) {
         if (!line.starts_with('|')) {
             text += line + '\n';
-        } else if (const Words cells = pieces_of(line.substr(1), '|');
+        } else if (const Words cells = split_at_each(line.substr(1), '|');
                    line[1] != '-' && !cells.empty()) {
             text += fmt::format("  {}\n      {}\n",
                                 fmt::join(cells.begin(), cells.end() - 1, " | "), cells.back());
@@ -200,7 +200,7 @@ void add_adapter_entries(Glossary& all) {
         const auto file = read_file(installed_folder("guests") / name.substr(1) / "README.md");
         if (!file) continue;
         const std::string_view readme = as_text(ByteView(file.value()));
-        all.push_back({.word = name, .kind = "an adapter", .page = without_tables(readme)});
+        all.push_back({.word = name, .kind = "an adapter", .page = with_tables_flattened(readme)});
         for (const auto& [options, cells] : table_in(readme, "|Option|Default|Others|Meaning|"))
             for (const std::string& option : options)
                 all.push_back({option, "an option of " + name,
@@ -230,16 +230,17 @@ Glossary entries_of_terms(const Glossary& others) {
 Glossary entries_of_language(const std::string& word) {
     const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
     Glossary rows;
-    for (const std::string& row : pieces_of(page ? as_text(page.value()) : "", '\n'))
-        for (const std::string& code : pieces_of(row.substr(0, row.find("`|")), '`'))
+    for (const std::string& row : split_at_each(page ? as_text(page.value()) : "", '\n'))
+        for (const std::string& code : split_at_each(row.substr(0, row.find("`|")), '`'))
             if (row.starts_with("|`") && !word.empty() &&
                 (" " + code + " ").find(" " + word + " ") != std::string::npos)
-                rows.push_back(
-                    {.word = word, .kind = "", .page = "In a scenario:\n" + without_tables(row)});
+                rows.push_back({.word = word,
+                                .kind = "",
+                                .page = "In a scenario:\n" + with_tables_flattened(row)});
     return rows;
 }
 
-std::string plain_form(std::string word) {
+std::string normalized_word(std::string word) {
     for (char& c : word)
         c = c == ' ' || c == '-' || c == ':'
                 ? '_'
@@ -264,11 +265,11 @@ const Glossary& glossary() {
 }
 
 Glossary entries_for(const std::string& word) {
-    const std::string wanted = plain_form(word);
+    const std::string wanted = normalized_word(word);
     Glossary exact;
     Glossary by_pattern;
     for (const GlossaryEntry& each : glossary()) {
-        const std::string form = plain_form(each.word);
+        const std::string form = normalized_word(each.word);
         const std::string stem = form.substr(0, form.size() - 1);
         const bool is_plural = wanted == form + "s" || wanted == form + "es" ||
                                (form.ends_with('y') && wanted == stem + "ies");
@@ -281,11 +282,11 @@ Glossary entries_for(const std::string& word) {
 Words similar_words(const std::string& word) {
     constexpr std::size_t most = 5;
     constexpr std::size_t longest = 100;
-    const std::string wanted = plain_form(word);
+    const std::string wanted = normalized_word(word);
     if (wanted.size() < 3 || wanted.size() > longest) return {};
     std::multimap<std::size_t, std::string> by_distance;
     for (const GlossaryEntry& each : glossary()) {
-        const std::string form = plain_form(each.word);
+        const std::string form = normalized_word(each.word);
         const std::size_t distance =
             std::min(scenarios::edit_distance(wanted, form),
                      scenarios::edit_distance(wanted, form.substr(form.find('.') + 1)));

@@ -13,7 +13,7 @@ namespace whitewater::tools {
 namespace {
 
 constexpr std::string_view budget_prefix = "budget.";
-constexpr std::string_view far_above = " in most cases";
+constexpr std::string_view far_over_budget_suffix = " in most cases";
 
 // The rise at which advice counts as worse. With about a hundred kinds of advice, at most one
 // search in a hundred reports one by chance.
@@ -54,7 +54,7 @@ void Baseline::add(const RunRecord& record) {
         if (needless * 100 <= all * budget.percent) continue;
         const std::string id = fmt::format("{}{}", budget_prefix, budget.name);
         rows.insert(id);
-        if (needless * 2 > all) rows.insert(id + std::string(far_above));
+        if (needless * 2 > all) rows.insert(id + std::string(far_over_budget_suffix));
     }
     ++runs_;
     if (!record.counts.empty()) ++measured_;

@@ -29,7 +29,7 @@ bool needs_comparison(const FailedRun& failed) {
 }
 
 Suspect suspect_of(const FailedRun& failed) {
-    const std::string id = scenarios::id_in(failed.pattern.symptom);
+    const std::string id = scenarios::id_without_hash(failed.pattern.symptom);
     return {.run = failed.run,
             .id = id,
             .event = id == failed.finding.id ? failed.finding.event : 0,
@@ -44,7 +44,7 @@ std::pair<RunId, std::string> key_of(const FailedRun& failed) {
 
 }  // namespace
 
-bool Blame::holds_back(const RunRecord& record) {
+bool NewFailureFilter::should_defer(const RunRecord& record) {
     const scenarios::RunResult& result = record.result;
     ++runs_;
     for (const scenarios::Exemption& each : result.exemptions)
@@ -56,13 +56,14 @@ bool Blame::holds_back(const RunRecord& record) {
     // Remember the run only if its fingerprint, the hash of its events, can be compared. A run from
     // a resumed log has none. A run with a known failure has that of a repetition that ignored the
     // failure.
-    const bool is_plain = result.verdict == Verdict::passed && !record.passes_otherwise;
+    const bool is_plain = result.verdict == Verdict::passed && !record.passes_if_ignored;
     if (is_plain && result.fingerprint != 0 && passed_.size() < most_runs_to_repeat)
         passed_.push_back({record.run, result.fingerprint, result.figures.records});
     return false;
 }
 
-std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_t budget) {
+std::vector<RunRecord> NewFailureFilter::decide(VersionComparison& comparison,
+                                                std::uint64_t budget) {
     std::vector<Suspect*> suspects;
     for (const RunRecord& record : held_)
         for (const FailedRun& each : record.failures)
@@ -76,15 +77,16 @@ std::vector<RunRecord> Blame::decide(VersionComparison& comparison, std::uint64_
             origin->suspect.attribution != Attribution::is_new)
             origin->suspect = consequence;
 
-    altered_passed_ = comparison.count_altered(passed_);
-    for (RunRecord& record : held_) take_out_excused(record);
+    changed_passed_runs_ = comparison.count_changed_runs(passed_);
+    for (RunRecord& record : held_) remove_excused(record);
     return std::exchange(held_, {});
 }
 
 // Returns the findings that followed at least three failures, so that they are compared, too. A new
 // bug may begin with the same finding as an old one, but then go on to lose a write. Comparing only
 // first findings would call it old.
-std::vector<std::pair<Suspect, Blame::SuspectedFailure*>> Blame::frequent_consequences() {
+std::vector<std::pair<Suspect, NewFailureFilter::SuspectedFailure*>>
+NewFailureFilter::frequent_consequences() {
     constexpr std::size_t often = 3;
     std::map<std::string, std::multimap<std::uint64_t, SuspectedFailure*>>
         cases;  // the shortest runs first
@@ -104,16 +106,17 @@ std::vector<std::pair<Suspect, Blame::SuspectedFailure*>> Blame::frequent_conseq
     return consequences;
 }
 
-AlteredRuns Blame::altered_failed_runs() const {
+ChangedRunCount NewFailureFilter::count_changed_failed_runs() const {
     std::map<RunId, bool> is_altered;
     for (const auto& [key, each] : failures_)
-        is_altered[each.suspect.run] |= !each.suspect.is_in_same_run || each.suspect.is_moved;
-    AlteredRuns sum{is_altered.size()};
+        is_altered[each.suspect.run] |=
+            !each.suspect.base_fails_with_same_seed || each.suspect.base_fails_at_other_event;
+    ChangedRunCount sum{is_altered.size()};
     for (const auto& each : is_altered) sum.altered += each.second ? 1 : 0;
     return sum;
 }
 
-void Blame::take_out_excused(RunRecord& record) const {
+void NewFailureFilter::remove_excused(RunRecord& record) const {
     std::vector<FailedRun> rest;
     std::vector<scenarios::Exemption>& excuses = record.result.exemptions;
     for (const FailedRun& each : record.failures) {
@@ -128,10 +131,10 @@ void Blame::take_out_excused(RunRecord& record) const {
             excuses.push_back(
                 {"base.unattributed", each.finding.id, "it is open whether the base has it"});
     }
-    record.fail_only_for(rest, "a failure that isn't new");
+    record.keep_only_failures(rest, "a failure that isn't new");
 }
 
-std::vector<AttributedFailures> Blame::excused() const {
+std::vector<AttributedFailures> NewFailureFilter::excused() const {
     std::map<std::pair<Attribution, std::string>, std::vector<const SuspectedFailure*>> groups;
     for (const auto& [key, each] : failures_)
         if (each.suspect.attribution != Attribution::is_new)
@@ -159,26 +162,26 @@ std::vector<AttributedFailures> Blame::excused() const {
     return all;
 }
 
-std::string Blame::evidence_against(const std::string& symptom) const {
+std::string NewFailureFilter::evidence_that_new(const std::string& symptom) const {
     for (const auto& [key, each] : failures_) {
         const Suspect& suspect = each.suspect;
         if (suspect.attribution != Attribution::is_new || key.second != symptom) continue;
-        const bool is_symptom = suspect.id == scenarios::id_in(symptom);
+        const bool is_symptom = suspect.id == scenarios::id_without_hash(symptom);
         return (is_symptom ? "" : "It leads to " + suspect.id + ". ") + evidence_for(suspect);
     }
     return {};
 }
 
-std::string Blame::alteration() const {
-    const AlteredRuns of_failed = altered_failed_runs();
+std::string NewFailureFilter::changed_runs_text() const {
+    const ChangedRunCount of_failed = count_changed_failed_runs();
     // If the old version repeated only a sample of the passed runs, count the failed runs apart.
     // They differ between the versions more often, and would distort the share.
-    if (altered_passed_.repeated < passed_.size() && of_failed.altered > 0)
+    if (changed_passed_runs_.repeated < passed_.size() && of_failed.altered > 0)
         return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
                            of_failed.altered, counted(of_failed.repeated, "failed run"),
-                           altered_passed_.altered, altered_passed_.repeated);
-    const std::uint64_t repeated = altered_passed_.repeated + of_failed.repeated;
-    const std::uint64_t altered = altered_passed_.altered + of_failed.altered;
+                           changed_passed_runs_.altered, changed_passed_runs_.repeated);
+    const std::uint64_t repeated = changed_passed_runs_.repeated + of_failed.repeated;
+    const std::uint64_t altered = changed_passed_runs_.altered + of_failed.altered;
     const std::string runs =
         counted(repeated, "run") + (repeated < runs_ ? " that the base has repeated" : "");
     if (altered > 0 || has_kept_causes_ || repeated == 0)

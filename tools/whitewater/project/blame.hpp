@@ -18,11 +18,11 @@ struct AttributedFailures {
     ListedFailure entry;
 };
 
-class Blame {
+class NewFailureFilter {
   public:
     // Notes a run. Returns true if it has a failure to compare; decide() then returns the record
     // later.
-    bool holds_back(const RunRecord& record);
+    bool should_defer(const RunRecord& record);
 
     // Compares the failures within `budget` events. Returns the records that were held back, with
     // only their new failures.
@@ -35,9 +35,9 @@ class Blame {
     std::vector<AttributedFailures> excused() const;
     // Returns why the failures that began with the ID `symptom` are new; empty if they weren't
     // compared.
-    std::string evidence_against(const std::string& symptom) const;
+    std::string evidence_that_new(const std::string& symptom) const;
     // Returns "the change altered 6 of 1000 runs".
-    std::string alteration() const;
+    std::string changed_runs_text() const;
 
   private:
     struct SuspectedFailure {
@@ -46,14 +46,14 @@ class Blame {
     };
 
     std::vector<std::pair<Suspect, SuspectedFailure*>> frequent_consequences();
-    AlteredRuns altered_failed_runs() const;
-    void take_out_excused(RunRecord& record) const;
+    ChangedRunCount count_changed_failed_runs() const;
+    void remove_excused(RunRecord& record) const;
 
     std::vector<RunRecord> held_;
     std::vector<PassedRun> passed_;
     // By run, and the ID with which the failure began.
     std::map<std::pair<RunId, std::string>, SuspectedFailure> failures_;
-    AlteredRuns altered_passed_;
+    ChangedRunCount changed_passed_runs_;
     std::uint64_t runs_ = 0;
     bool has_kept_causes_ = false;  // a run had a known failure, so its fingerprint wasn't compared
 };

@@ -22,7 +22,7 @@ using scenarios::KeptFailure;
 namespace {
 
 // Returns `first`, or else `stem` with the lowest number from 2 on that isn't taken.
-std::string first_free(std::string first, const std::string& stem) {
+std::string first_unused_path(std::string first, const std::string& stem) {
     std::error_code none;
     for (int number = 2; fs::exists(fs::symlink_status(first, none)); ++number)
         first = stem + std::to_string(number);
@@ -54,8 +54,8 @@ std::string toml_text(const std::string& text) {
 }
 
 // Returns the text of the project's file with one more entry.
-Result<std::string> with_entry(const scenarios::Project& project, const std::string& folder,
-                               const KeepRequest& request) {
+Result<std::string> project_file_with_entry(const scenarios::Project& project,
+                                            const std::string& folder, const KeepRequest& request) {
     Result<std::string> text = scenarios::read_small_file(project.file);
     if (!text) return text;
     std::string& all = text.value();
@@ -115,18 +115,18 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     const KeptFailure* holder = kept_failure_with(example.value(), all.value());
     const std::string usual = folder_named_after(example.value().finding, parent);
     const std::string home = holder != nullptr      ? holder->folder
-                             : request.name.empty() ? first_free(usual, usual + "-")
+                             : request.name.empty() ? first_unused_path(usual, usual + "-")
                                                     : parent + "/" + request.name;
     const auto earlier = std::find_if(all.value().begin(), all.value().end(),
                                       [&home](const auto& each) { return each.folder == home; });
     const bool is_known = earlier != all.value().end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();
     const Result<std::string> text =
-        adds_entry ? with_entry(project, home, request) : std::string();
+        adds_entry ? project_file_with_entry(project, home, request) : std::string();
     if (!text) return text.errors();
 
     if (holder == nullptr) {
-        const std::string folder = first_free(home, home + "/");
+        const std::string folder = first_unused_path(home, home + "/");
         const Result<PortableFiles> files = portable_files(request.folder, project, folder);
         if (!files) return files.errors();
         if (!write_folder(folder, files.value())) return {};

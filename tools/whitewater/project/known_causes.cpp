@@ -38,11 +38,11 @@ void KnownCauses::add(const KeptFailure& kept, const scenarios::KeptExample& exa
     still_failing_.insert(wider, {&kept, *trial.cause});
     if (!entry.command.empty()) return;
     entry.command = "whitewater replay --explain " + shell_word(example.folder);
-    entry.needs = scenarios::telling_words(trial.cause->needs);
+    entry.needs = scenarios::main_ingredient_phrases(trial.cause->needs);
     if (!kept.entry) entry.finding = trial.finding;
 }
 
-const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
+const KeptFailure* KnownCauses::kept_failure_covering(const FailedRun& failed) {
     // A rerun of a saved failure belongs to that failure first. Otherwise, a known failure with a
     // similar cause could hide a regression.
     for (const StillFailing& each : still_failing_)
@@ -52,20 +52,21 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed) {
     for (StillFailing& each : still_failing_) {
         if (!has_cause(failed.pattern, each.cause)) continue;
         if (!failed.is_drawn) return each.kept;
-        if (has_risen(each.cause.rate, {each.drawn_runs + 1, drawn_}, rise_of_known)) continue;
-        ++each.drawn_runs;
+        if (has_risen(each.cause.rate, {each.random_runs + 1, random_runs_}, rise_of_known))
+            continue;
+        ++each.random_runs;
         return each.kept;
     }
     return nullptr;
 }
 
 void KnownCauses::apply_to(RunRecord& record) {
-    if (record.is_of_search) ++drawn_;
+    if (record.is_of_search) ++random_runs_;
     std::set<const KeptFailure*> owners;
     std::vector<FailedRun> rest;
     scenarios::RunResult& result = record.result;
     for (FailedRun& failed : record.failures) {
-        const KeptFailure* owner = owner_of(failed);
+        const KeptFailure* owner = kept_failure_covering(failed);
         if (owner != nullptr) {
             CoveredRuns& covered = covered_.at(owner);
             if (owners.insert(owner).second) ++covered.entry.runs;
@@ -79,7 +80,7 @@ void KnownCauses::apply_to(RunRecord& record) {
             rest.push_back(failed);
     }
     if (!owners.empty())
-        record.fail_only_for(rest, "the known failure " + (*owners.begin())->folder);
+        record.keep_only_failures(rest, "the known failure " + (*owners.begin())->folder);
 }
 
 std::vector<ListedFailure> KnownCauses::listed() const {
@@ -94,14 +95,14 @@ std::vector<ListedFailure> KnownCauses::listed() const {
         } else if (entry.status == Status::known && !still_fails) {
             entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
         }
-        add_others(covered.ids, covered.scenarios, plan_, entry);
+        add_other_ids_and_scenarios(covered.ids, covered.scenarios, plan_, entry);
         std::erase(entry.other_scenarios, kept->folder);
         entries.push_back(std::move(entry));
     }
     return entries;
 }
 
-std::string KnownCauses::difference_of(const scenarios::FailurePattern& pattern) const {
+std::string KnownCauses::difference_from_kept(const scenarios::FailurePattern& pattern) const {
     const StillFailing* nearest = nullptr;
     for (const StillFailing& each : still_failing_)
         if (each.cause.symptoms.contains(pattern.symptom) &&

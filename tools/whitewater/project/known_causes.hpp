@@ -32,14 +32,14 @@ class KnownCauses {
     std::vector<ListedFailure> listed() const;
     // Returns a sentence on how a new failure differs from a saved one that began with the same ID.
     // Returns an empty string if there is none.
-    std::string difference_of(const scenarios::FailurePattern& pattern) const;
+    std::string difference_from_kept(const scenarios::FailurePattern& pattern) const;
 
   private:
     // An example, saved by `whitewater keep`, that still fails as it did.
     struct StillFailing {
         const scenarios::KeptFailure* kept = nullptr;
         scenarios::Cause cause;
-        std::uint64_t drawn_runs = 0;  // the random runs that failed with its cause
+        std::uint64_t random_runs = 0;  // the random runs that failed with its cause
     };
     // The summary's entry for a saved failure, and the IDs and scenarios of the runs with its
     // cause.
@@ -49,12 +49,12 @@ class KnownCauses {
         std::set<std::size_t> scenarios{};
     };
 
-    const scenarios::KeptFailure* owner_of(const scenarios::FailedRun& failed);
+    const scenarios::KeptFailure* kept_failure_covering(const scenarios::FailedRun& failed);
 
     const Plan& plan_;
     std::vector<StillFailing> still_failing_;  // the most specific cause first
     std::map<const scenarios::KeptFailure*, CoveredRuns> covered_;
-    std::uint64_t drawn_ = 0;
+    std::uint64_t random_runs_ = 0;
 };
 
 }  // namespace whitewater::tools

@@ -29,8 +29,8 @@ Diagnostic in_file(const Project& project, const Diagnostic& error) {
 
 }  // namespace
 
-std::vector<Diagnostic> read_options_over(const Project& project, Parsed parsed,
-                                          SimulationOptions& options) {
+std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed parsed,
+                                                  SimulationOptions& options) {
     supply_option(parsed, "fail-on", project.fail_on.text);
     for (const auto& [name, value] : project.options)
         options.add_settings({fmt::format("option {}={}", name, value.text)});
@@ -40,7 +40,7 @@ std::vector<Diagnostic> read_options_over(const Project& project, Parsed parsed,
     return errors;
 }
 
-bool leaves_raft_to_file(const Parsed& parsed) {
+bool uses_raft_of_project(const Parsed& parsed) {
     return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
 }
 
@@ -53,7 +53,7 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
         if (!run_build(project.build.text, folder))
             return {project.build.mistake("this command has failed")};
     }
-    const bool is_all_of_file = leaves_raft_to_file(parsed);
+    const bool is_all_of_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
     supply_option(parsed, "raft", source.file);
     supply_option(parsed, "raft-command", source.command);
@@ -90,11 +90,11 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
             return errors;
     for (const ProjectValue& each : project.value().settings)
         if (parsed.files.empty()) options.add_settings({each.text});
-    if (auto errors = read_options_over(project.value(), parsed, options); !errors.empty())
+    if (auto errors = read_options_over_project(project.value(), parsed, options); !errors.empty())
         return errors;
     if (auto errors = open_raft_of(project.value(), parsed, options); !errors.empty())
         return errors;
-    options.is_raft_of_project = leaves_raft_to_file(parsed);
+    options.is_raft_of_project = uses_raft_of_project(parsed);
     return mistakes_in(project.value(), {}, run_options(options).guest);
 }
 

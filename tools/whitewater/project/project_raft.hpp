@@ -8,11 +8,11 @@
 namespace whitewater::tools {
 
 // Reads the options of a simulation from the file, and then from the command line, which wins.
-std::vector<Diagnostic> read_options_over(const scenarios::Project& project, Parsed parsed,
-                                          SimulationOptions& options);
+std::vector<Diagnostic> read_options_over_project(const scenarios::Project& project, Parsed parsed,
+                                                  SimulationOptions& options);
 
 // Returns true unless the command line names another Raft, version, or checkout than the file.
-bool leaves_raft_to_file(const Parsed& parsed);
+bool uses_raft_of_project(const Parsed& parsed);
 
 // Builds and opens the file's Raft, or opens the one that the command line names.
 std::vector<Diagnostic> open_raft_of(const scenarios::Project& project, Parsed parsed,

@@ -60,7 +60,7 @@ class TestPlanner {
     }
 
     void read_options() {
-        errors_ = read_options_over(project_, parsed_, plan_.options);
+        errors_ = read_options_over_project(project_, parsed_, plan_.options);
         plan_.options.shrinks = !parsed_.has("no-shrink");
         plan_.saves_baseline = parsed_.has("save-baseline");
         plan_.searches = parsed_.files.empty();
@@ -90,7 +90,7 @@ class TestPlanner {
         Project::Profile profile = profiles[chosen];
         // Compare with the version that whitewater.toml names only if that file's Raft is tested,
         // and not one from the command line.
-        if (leaves_raft_to_file(parsed_)) base_ = profile.base;
+        if (uses_raft_of_project(parsed_)) base_ = profile.base;
         base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;
         if (parsed_.has("seeds") || parsed_.has("for"))
@@ -157,9 +157,9 @@ class TestPlanner {
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!base_ || base_.text == no_base) return;
         const Guest* guest = plan_.options.guest.get();
-        const Project change = leaves_raft_to_file(parsed_) || guest == nullptr
+        const Project change = uses_raft_of_project(parsed_) || guest == nullptr
                                    ? project_
-                                   : project_with(guest->source());
+                                   : project_for_raft(guest->source());
         Result<Base> base = open_base(base_.text, change, plan_.options.terms);
         if (!base && base.errors().front().place.line != 0) {
             errors_ = base.errors();

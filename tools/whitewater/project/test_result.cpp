@@ -32,14 +32,14 @@ std::string title_of_test(const TestPlan& plan) {
 
 // Returns the entries for the new causes, and then those for the failures that `whitewater keep`
 // has saved. It first shrinks an example of each new cause, except after Ctrl-C.
-std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
+std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns& runs) {
     Pipeline& pipeline = runs.pipeline();
     const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
     std::vector<ListedFailure> entries = listed_causes(found, pipeline.summary());
     for (std::size_t i = 0; i < found.size(); ++i) {
         const scenarios::FailurePattern& pattern = found[i].example->pattern;
-        for (const std::string& note :
-             {runs.blame().evidence_against(pattern.symptom), runs.known().difference_of(pattern)})
+        for (const std::string& note : {runs.new_failures().evidence_that_new(pattern.symptom),
+                                        runs.known().difference_from_kept(pattern)})
             if (!note.empty()) entries[i].notes.push_back(note);
     }
     for (const ListedFailure& each : runs.known().listed()) entries.push_back(each);
@@ -47,11 +47,11 @@ std::vector<ListedFailure> new_and_kept(const TestPlan& plan, TestRuns& runs) {
 }
 
 // Returns the summary's lines about the comparison with the version before the change.
-Words notes_on_base(const TestPlan& plan, const Blame& blame,
+Words notes_on_base(const TestPlan& plan, const NewFailureFilter& new_failures,
                     const std::vector<ListedFailure>& excused) {
     if (plan.options.base == nullptr) return {};
     Words notes;
-    if (!plan.options.is_interrupted()) notes.push_back(blame.alteration());
+    if (!plan.options.is_interrupted()) notes.push_back(new_failures.changed_runs_text());
     std::set<std::string> harm;
     for (const ListedFailure& each : excused) {
         if (each.status != Status::unattributed) continue;
@@ -144,7 +144,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
             print_err("wrote {}\n", baseline_file);
     }
     Summary& summary = runs.pipeline().summary();
-    std::vector<ListedFailure> entries = new_and_kept(plan, runs);
+    std::vector<ListedFailure> entries = new_and_kept_failures(plan, runs);
     const std::vector<ListedFailure> excused = runs.list_excused();
     entries.insert(entries.end(), excused.begin(), excused.end());
     summary.list_causes(std::move(entries));
@@ -157,7 +157,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
             "it is open whether the base has all failures, and --fail-unattributed asks for that"));
 
     Digest digest = summary.digest();
-    const Words on_base = notes_on_base(plan, runs.blame(), excused);
+    const Words on_base = notes_on_base(plan, runs.new_failures(), excused);
     digest.notes.insert(digest.notes.begin(), on_base.begin(), on_base.end());
     explain_known_words(plan, digest.failures);
     compare_advice(plan, runs.advice(), digest);

@@ -12,8 +12,8 @@ namespace whitewater::tools {
 using scenarios::FailedRun;
 using scenarios::KeptExample;
 using scenarios::KeptFailure;
-using scenarios::Reach;
 using scenarios::Scenario;
+using scenarios::SeparationScope;
 
 namespace {
 
@@ -33,7 +33,7 @@ Plan plan_of_test(const TestPlan& test) {
 // new one later in the same run.
 Runs runs_of_search(const TestPlan& test) {
     Runs runs = Runs::of(test.search, test.search_options).value();
-    runs.reach = Reach::whole_run;
+    runs.reach = SeparationScope::whole_run;
     return runs;
 }
 
@@ -57,8 +57,8 @@ PipelineOptions TestRuns::pipeline_options() {
     const auto command_for = [this](const FailedRun& failed) {
         const RunId run = failed.run;
         if (run.scenario < first_file_) return command_to_repeat(test_.search, run, failed.behind);
-        return command_to_run(knowing(options_of(run), failed.behind), scenario_of(run).source.file,
-                              {run.seed, run.seed});
+        return command_to_run(with_known_ids(options_of(run), failed.behind),
+                              scenario_of(run).source.file, {run.seed, run.seed});
     };
     return {.command_for = command_for,
             .folder_for =
@@ -72,9 +72,9 @@ PipelineOptions TestRuns::pipeline_options() {
                     if (record.is_of_search) advice_.add(record);
                     known_.apply_to(record);
                 },
-            .holds_back =
+            .should_defer =
                 [this](const RunRecord& record) {
-                    return test_.options.base != nullptr && blame_.holds_back(record);
+                    return test_.options.base != nullptr && new_failures_.should_defer(record);
                 },
             .is_resumed = test_.is_resumed,
             .shrinks = test_.options.shrinks,
@@ -93,9 +93,10 @@ std::optional<int> TestRuns::run_all() {
     if (test_.options.base != nullptr) compare_with_base();
     pipeline_.line().clear();
     if (is_interrupted())
-        pipeline_.summary().add_gap(scenarios::Verdict::interrupted, "the test was interrupted");
+        pipeline_.summary().note_early_end(scenarios::Verdict::interrupted,
+                                           "the test was interrupted");
     else if (test_.searches && !search.is_complete())
-        pipeline_.summary().add_gap(scenarios::Verdict::undecided, "go on with --resume");
+        pipeline_.summary().note_early_end(scenarios::Verdict::undecided, "go on with --resume");
     return std::nullopt;
 }
 
@@ -120,7 +121,7 @@ void TestRuns::retry_kept() {
     }
     for (const auto& [position, example, judged] : runs) {
         const RunId run{judged.result.seed, position};
-        kept_forms_.insert_or_assign(run, std::pair(judged.scenario, example));
+        kept_reruns_.insert_or_assign(run, std::pair(judged.scenario, example));
         take(run, {.result = judged.result, .failures = judged.failures});
     }
 }
@@ -131,7 +132,7 @@ scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& exa
     const auto report = [&] { show_progress(fraction_of(index, test_.kept.size()), kept.folder); };
     report();
     const auto executor = [&](const std::set<std::string>& known) {
-        return std::make_unique<PoolExecutor>(knowing(options, known), report);
+        return std::make_unique<PoolExecutor>(with_known_ids(options, known), report);
     };
     const auto announce_more = [&](std::size_t runs) {
         pipeline_.line().clear();
@@ -157,24 +158,24 @@ void TestRuns::run_scenarios() {
     Summary& summary = pipeline_.summary();
     const auto next_after = [&](const RunId& run, ScenarioAnswer answer) {
         const Scenario& scenario = scenario_of(run);
-        if (was_interrupted(answer.result)) return Next::nothing;
+        if (was_interrupted(answer.result)) return AfterRun::nothing;
         show_progress(fraction_of(run.scenario - first_file_, all.size()), scenario.source.file);
         excuse_expected(scenario, answer.result);
         for (FailedRun& each : answer.failures)
             each.pattern = within(scenario, each.finding, each.pattern);
         take(run, answer);
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
-            return Next::scenario;
+            return AfterRun::scenario;
         if (scenario.setup.must && run.seed == work[run.scenario - first_file_].last)
-            summary.add_unmet_must(
+            summary.add_unmet_must_violate(
                 run.scenario, *scenario.setup.must,
                 command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
-        return Next::run;
+        return AfterRun::run;
     };
     const Campaign part{.work = work,
                         .task = task_of(all, {.options = run_options(test_.options),
-                                              .has_ingredients = true,
-                                              .reach = Reach::whole_run}),
+                                              .wants_ingredients = true,
+                                              .reach = SeparationScope::whole_run}),
                         .scenario_of = [this](const RunId& run) { return scenario_of(run); },
                         .take = next_after,
                         .show_progress = [](const Activity&) {},
@@ -183,7 +184,7 @@ void TestRuns::run_scenarios() {
                                 return RunId{run.seed, first_file_ + run.scenario};
                             },
                         .slow_run_after = std::chrono::minutes(1),
-                        .reach = Reach::whole_run};
+                        .reach = SeparationScope::whole_run};
     run_campaign(part, test_.options, summary);
 }
 
@@ -198,21 +199,22 @@ void TestRuns::compare_with_base() {
             return OriginalRun{scenario_of(run), options_of(run)};
         },
         [this](double done) { show_progress(done, "comparing with the base"); });
-    for (RunRecord& record : blame_.decide(comparison, events_to_compare(*test_.options.guest)))
+    for (RunRecord& record :
+         new_failures_.decide(comparison, events_to_compare(*test_.options.guest)))
         pipeline_.admit(std::move(record));
     pipeline_.save_and_announce(nullptr);
 }
 
 std::vector<ListedFailure> TestRuns::list_excused() {
     std::vector<ListedFailure> entries;
-    for (auto& [example, evidence, entry] : blame_.excused()) {
+    for (auto& [example, evidence, entry] : new_failures_.excused()) {
         entry.first_run = pipeline_.summary().run_name(example.run);
         entry.command = without_comment(plan_, entry.command);
         // If it is undecided whether the failure is new, save it for a closer look. Don't after
         // Ctrl-C, when --resume may still decide it.
         if (entry.status == ListedFailure::Status::unattributed &&
             !test_.options.is_interrupted()) {
-            entry.folder = pipeline_.save_apart(
+            entry.folder = pipeline_.save_without_counting(
                 example, folder_named_after(example.finding, folder_.path() + "/unattributed"));
             entry.notes = {evidence,
                            fmt::format("whitewater replay {} --base {}", shell_word(entry.folder),
@@ -230,7 +232,7 @@ void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {
 
 Scenario TestRuns::scenario_of(const RunId& run) const {
     if (run.scenario < first_file_) return search_.scenario(run);
-    if (run.scenario >= first_kept_) return kept_forms_.at(run).first;
+    if (run.scenario >= first_kept_) return kept_reruns_.at(run).first;
     Scenario scenario = test_.scenarios[run.scenario - first_file_];
     scenario.setup.seed = run.seed;
     return scenario;
@@ -238,7 +240,7 @@ Scenario TestRuns::scenario_of(const RunId& run) const {
 
 SimulationOptions TestRuns::options_of(const RunId& run) const {
     if (run.scenario < first_file_) return test_.search_options;
-    if (run.scenario >= first_kept_) return options_of_example(test_, *kept_forms_.at(run).second);
+    if (run.scenario >= first_kept_) return options_of_example(test_, *kept_reruns_.at(run).second);
     return static_cast<const SimulationOptions&>(test_.options);
 }
 

@@ -23,7 +23,7 @@ class TestRuns {
 
     Pipeline& pipeline() { return pipeline_; }
     const KnownCauses& known() const { return known_; }
-    const Blame& blame() const { return blame_; }
+    const NewFailureFilter& new_failures() const { return new_failures_; }
     const Baseline& advice() const { return advice_; }
     // Returns the entries for the failures that are older than the change, or may be. Saves the
     // latter.
@@ -49,11 +49,11 @@ class TestRuns {
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
     KnownCauses known_{plan_};
-    Blame blame_;
+    NewFailureFilter new_failures_;
     Pipeline pipeline_{plan_, pipeline_options()};
     Baseline advice_;
     // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
-    std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_forms_;
+    std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_reruns_;
     Stopwatch watch_;
     Duration last_log_line_;
 };

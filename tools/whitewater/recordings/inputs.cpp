@@ -51,8 +51,8 @@ bool is_named_like_a_recording(const std::string& file) {
 // Returns true if a file in a named folder should be checked. A folder also holds settings,
 // results, and sources, which may be JSON or EDN, too. But a damaged history must be taken and
 // cause an error, or its violation would go unnoticed.
-bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes,
-                     const linearizability::Renamings& renamings) {
+bool should_check_file(const std::string& file, const Result<Bytes>& bytes,
+                       const linearizability::Renamings& renamings) {
     if (!bytes) return is_named_like_a_recording(file);
     const std::string_view text = as_text(bytes.value());
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
@@ -64,7 +64,7 @@ bool is_worth_taking(const std::string& file, const Result<Bytes>& bytes,
 }
 
 // Returns true for a log whose "INFO" or "[10:00]" only looks like the beginning of a history.
-bool is_other_text(std::string_view text) {
+bool only_resembles_history(std::string_view text) {
     const std::optional<Format> format = linearizability::detect_format(text);
     return (format == Format::etcd || format == Format::jepsen_edn) && !has_call(text) &&
            !has_word(text, ":ok") && !has_word(text, "{:");
@@ -108,7 +108,7 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
 }
 
 // Returns the folder of the etcd report with this file, such as r for r/client-1/operations.json.
-std::string report_with(const std::string& file) {
+std::string etcd_report_folder(const std::string& file) {
     std::error_code none;
     const std::filesystem::path client =
         std::filesystem::absolute(file, none).lexically_normal().parent_path();
@@ -132,24 +132,24 @@ bool has_unknown_order(const Log& log) {
 
 class InputsReader {
   public:
-    InputsReader(std::optional<Format> format, Histories histories, const LogOptions& options)
+    InputsReader(std::optional<Format> format, HistoryGrouping histories, const LogOptions& options)
         : format_(format), histories_(histories), options_(options) {}
 
     void add(const std::string& name) {
         std::error_code none;
         if (name == "-" || !std::filesystem::is_directory(name, none)) {
-            if (Result<Bytes> bytes = read_input(name); is_fine(bytes))
+            if (Result<Bytes> bytes = read_input(name); is_ok_else_report(bytes))
                 take(std::move(bytes.value()), name);
             return;
         }
         const Result<Words> files = files_in_folder(name);
-        if (!is_fine(files)) return;
+        if (!is_ok_else_report(files)) return;
         const std::size_t before = all_.files.size() + all_.errors.size();
         for (const std::string& file : files.value()) {
             Result<Bytes> bytes = read_input(file);
-            if (!is_worth_taking(file, bytes, options_.renamings))
+            if (!should_check_file(file, bytes, options_.renamings))
                 all_.skipped.push_back(file);
-            else if (is_fine(bytes))
+            else if (is_ok_else_report(bytes))
                 take(std::move(bytes.value()), file);
         }
         if (all_.files.size() + all_.errors.size() == before)
@@ -159,8 +159,9 @@ class InputsReader {
 
     Inputs finish() {
         for (const auto& [report, files] : joined_) take_history(files);
-        if (all_.logs.excuses.size() == 1 && contains(all_.logs.excuses[0].what, "several Rafts"))
-            try_groups(all_.logs.excuses[0].name);
+        if (all_.logs.false_alarm_risks.size() == 1 &&
+            contains(all_.logs.false_alarm_risks[0].what, "several Rafts"))
+            try_groups(all_.logs.false_alarm_risks[0].name);
         return std::move(all_);
     }
 
@@ -174,13 +175,13 @@ class InputsReader {
         ServerLogs apart;
         for (const NamedText& log : logs_)
             if (add_server_log(log.text, log.file, apart, options)) return;
-        if (apart.excuses.empty() && apart.doubts.empty() &&
+        if (apart.false_alarm_risks.empty() && apart.doubts.empty() &&
             !judge_server_logs(apart, raft::Gravity::hazard).findings.is_empty())
             all_.logs = std::move(apart);
     }
 
     template <class T>
-    bool is_fine(const Result<T>& result) {
+    bool is_ok_else_report(const Result<T>& result) {
         if (!result)
             all_.errors.insert(all_.errors.end(), result.errors().begin(), result.errors().end());
         return result.is_ok();
@@ -196,15 +197,15 @@ class InputsReader {
         }
         if (!format_ && !linearizability::is_csv_history(as_text(bytes), options_.renamings)) {
             if (!is_history(as_text(bytes))) return take_trace(bytes, file);
-            if (is_other_text(as_text(bytes)))
+            if (only_resembles_history(as_text(bytes)))
                 return all_.errors.push_back(unknown_file(as_text(bytes), file));
         }
         const NamedText text{as_text(all_.texts.emplace_back(std::move(bytes))), file};
-        if (histories_ == Histories::together)
+        if (histories_ == HistoryGrouping::together)
             joined_[""].push_back(text);
         else if ((format_ ? format_ : linearizability::detect_format(text.text)) ==
                  Format::etcd_report)
-            joined_[report_with(file)].push_back(text);
+            joined_[etcd_report_folder(file)].push_back(text);
         else
             take_history({text});
     }
@@ -213,12 +214,12 @@ class InputsReader {
         if (sim::is_unknown_file(bytes))
             return all_.errors.push_back(unknown_file(as_text(bytes), file));
         Result<sim::Trace> trace = sim::read_trace(bytes, file);
-        if (is_fine(trace)) all_.each.push_back({file, std::move(trace.value())});
+        if (is_ok_else_report(trace)) all_.each.push_back({file, std::move(trace.value())});
     }
 
     void take_history(const std::vector<NamedText>& files) {
         Result<Log> log = linearizability::read_renamed_logs(files, format_, options_.renamings);
-        if (!is_fine(log)) return;
+        if (!is_ok_else_report(log)) return;
         if (has_unknown_order(log.value()))
             all_.errors.push_back(about(log.value().file,
                                         "these have different clients and not every event has a "
@@ -227,7 +228,7 @@ class InputsReader {
     }
 
     const std::optional<Format> format_;
-    const Histories histories_;
+    const HistoryGrouping histories_;
     const LogOptions& options_;
     std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
     std::vector<NamedText> logs_;                           // of servers
@@ -236,7 +237,7 @@ class InputsReader {
 
 }  // namespace
 
-Inputs read_inputs(const Words& names, std::optional<Format> format, Histories histories,
+Inputs read_inputs(const Words& names, std::optional<Format> format, HistoryGrouping histories,
                    const LogOptions& options) {
     InputsReader reader(format, histories, options);
     for (const std::string& name : names) reader.add(name);

@@ -30,11 +30,11 @@ struct Inputs {
     std::vector<Diagnostic> errors;
 };
 
-enum class Histories : std::uint8_t { apart, together };
+enum class HistoryGrouping : std::uint8_t { apart, together };
 
 // Reads the files, and those in the folders. If there is a `format`, each is read as a history in
-// it. The files of one etcd report always form one history, even with Histories::apart.
+// it. The files of one etcd report always form one history, even with HistoryGrouping::apart.
 Inputs read_inputs(const Words& names, std::optional<linearizability::Format> format,
-                   Histories histories, const LogOptions& options);
+                   HistoryGrouping histories, const LogOptions& options);
 
 }  // namespace whitewater::tools

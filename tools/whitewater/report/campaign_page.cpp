@@ -16,14 +16,15 @@ namespace whitewater::tools {
 
 namespace {
 
-using StorySource = std::function<const FailureStory&(const std::string&)>;
+using DetailsSource = std::function<const FailureDetails&(const std::string&)>;
 
 // The most bytes of HTML for each part of the page. A part may exceed its share by its last item,
 // but the page still stays below a million bytes.
-constexpr std::size_t share_of_stories = 400'000;
-constexpr std::size_t share_of_kind = 60'000;  // for one kind of findings, without explanations
-constexpr std::size_t share_of_list = 10'000;
-constexpr std::size_t share_of_steps = 20'000;
+constexpr std::size_t max_bytes_of_explanations = 400'000;
+constexpr std::size_t max_bytes_per_kind =
+    60'000;  // for one kind of findings, without explanations
+constexpr std::size_t max_bytes_per_list = 10'000;
+constexpr std::size_t max_bytes_of_steps = 20'000;
 constexpr std::size_t longest_name = 300;
 constexpr std::size_t longest_fact = 600;
 constexpr std::size_t longest_sentence = 2'000;
@@ -51,7 +52,7 @@ std::string html_of(std::string_view text, std::size_t most = longest_sentence) 
 }
 
 // Returns a relative address, in which no part of a name can be a scheme, a host, or a query.
-std::string address_of(std::string_view path) {
+std::string relative_url(std::string_view path) {
     std::string address = "./";
     for (const char c : path) {
         const auto byte = static_cast<unsigned char>(c);
@@ -75,7 +76,7 @@ std::string steps_of(const kv::Explanation& explanation) {
     std::string html;
     bool has_marked = !explanation.is_decision;
     for (const kv::Sentence& step : explanation.sentences) {
-        if (html.size() > share_of_steps) {
+        if (html.size() > max_bytes_of_steps) {
             html += "<li>The replay has the other steps.</li>";
             break;
         }
@@ -88,10 +89,10 @@ std::string steps_of(const kv::Explanation& explanation) {
     return "<div><h3>How it happened</h3><ol>" + html + "</ol></div>";
 }
 
-std::string html_of(const FailureStory& story) {
+std::string html_of(const FailureDetails& story) {
     std::string links;
-    for (const FailureStory::Link& link : story.links)
-        if (const std::string address = address_of(link.path); address.size() < longest_sentence)
+    for (const FailureDetails::Link& link : story.links)
+        if (const std::string address = relative_url(link.path); address.size() < longest_sentence)
             links += fmt::format("<a href=\"{}\">{}</a>", address, html_of(link.title));
     std::string html = links.empty() ? "" : "<p class=\"links\">" + links + "</p>\n";
     if (!story.harm.empty()) html.insert(0, "<p><b>" + html_of(story.harm) + "</b></p>\n");
@@ -104,8 +105,8 @@ std::string html_of(const FailureStory& story) {
 
 class FindingList {
   public:
-    FindingList(const CampaignPage& page, const StorySource& story_in)
-        : page_(page), story_in_(story_in) {}
+    FindingList(const CampaignPage& page, const DetailsSource& details_in)
+        : page_(page), details_in_(details_in) {}
 
     std::string html() {
         if (page_.findings.empty()) return "<p>No run has a finding.</p>\n";
@@ -128,12 +129,12 @@ class FindingList {
 
     // Appends as many findings of this kind as fit, and returns how many there are in all.
     std::size_t add_all(CampaignPage::Kind kind) {
-        const std::size_t limit = size_without_stories() + share_of_kind;
+        const std::size_t limit = size_without_details() + max_bytes_per_kind;
         std::size_t count = 0;
         for (const CampaignPage::Finding& finding : page_.findings) {
             if (finding.kind != kind) continue;
             ++count;
-            if (size_without_stories() < limit)
+            if (size_without_details() < limit)
                 add(finding);
             else
                 ++left_out_;
@@ -141,7 +142,7 @@ class FindingList {
         return count;
     }
 
-    std::size_t size_without_stories() const { return list_.size() - size_of_stories_; }
+    std::size_t size_without_details() const { return list_.size() - size_of_details_; }
 
     void add(const CampaignPage::Finding& finding) {
         const bool has_title = !finding.title.empty() && finding.title != finding.id;
@@ -158,7 +159,7 @@ class FindingList {
             rate_of(finding, page_.runs), html_of(finding.sentence),
             has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "", facts,
             finding.label.empty() ? kind : finding.label);
-        if (!finding.folder.empty()) add_story(finding.folder);
+        if (!finding.folder.empty()) add_failure_details(finding.folder);
         list_ += finding.command.empty()
                      ? "<p class=\"quiet\">No single run shows this.</p>"
                      : fmt::format("<h3>Repeat the first run</h3><pre class=\"command\">{}</pre>",
@@ -166,27 +167,27 @@ class FindingList {
         list_ += "</div></details>\n";
     }
 
-    void add_story(const std::string& folder) {
-        if (size_of_stories_ > share_of_stories) {
+    void add_failure_details(const std::string& folder) {
+        if (size_of_details_ > max_bytes_of_explanations) {
             list_ += fmt::format("<p>Its story is in <code>{}</code>.</p>", html_of(folder));
             return;
         }
-        const std::string story = html_of(story_in_(folder));
+        const std::string story = html_of(details_in_(folder));
         list_ += story;
-        size_of_stories_ += story.size();
+        size_of_details_ += story.size();
     }
 
     const CampaignPage& page_;
-    const StorySource& story_in_;
+    const DetailsSource& details_in_;
     std::string list_;
-    std::size_t size_of_stories_ = 0;
+    std::size_t size_of_details_ = 0;
     std::size_t left_out_ = 0;
 };
 
 std::string list_of(const std::vector<CampaignPage::Item>& items) {
     std::string html;
     std::size_t count = 0;
-    for (; count < items.size() && html.size() < share_of_list; ++count)
+    for (; count < items.size() && html.size() < max_bytes_per_list; ++count)
         html += fmt::format("<div><dt>{}</dt><dd>{}</dd></div>\n",
                             html_of(items[count].name, longest_name), html_of(items[count].remark));
     return fmt::format(
@@ -220,7 +221,7 @@ std::string section_of(const CampaignPage::Coverage& coverage) {
 
 }  // namespace
 
-std::string to_html(const CampaignPage& page, const StorySource& story_in) {
+std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
     std::string html(start_of_campaign_page);
     html += fmt::format(
         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
@@ -234,7 +235,7 @@ std::string to_html(const CampaignPage& page, const StorySource& story_in) {
     for (const std::string& fact : page.facts)
         html += fmt::format("<p class=\"quiet\">{}</p>\n", html_of(fact));
     html += "</header>\n<main>\n<section id=\"findings\"><h2>Findings</h2>\n";
-    html += FindingList(page, story_in).html() + "</section>\n";
+    html += FindingList(page, details_in).html() + "</section>\n";
     for (const CampaignPage::Coverage& coverage : page.coverage) html += section_of(coverage);
     if (!page.exemptions.empty())
         html += fmt::format(

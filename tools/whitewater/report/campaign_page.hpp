@@ -56,7 +56,7 @@ struct CampaignPage {
 };
 
 // The parts of a failure's folder that the page shows. Each may be missing.
-struct FailureStory {
+struct FailureDetails {
     struct Link {
         std::string title;
         std::string path;  // relative to the page
@@ -75,7 +75,8 @@ inline constexpr std::string_view start_of_campaign_page =
 // Returns less than a million bytes of HTML, which has no scripts and loads nothing. To stay that
 // small, it cuts long texts and lists short, and says so. It asks for the details of a failure only
 // if they fit.
-std::string to_html(const CampaignPage& page,
-                    const std::function<const FailureStory&(const std::string& folder)>& story_in);
+std::string to_html(
+    const CampaignPage& page,
+    const std::function<const FailureDetails&(const std::string& folder)>& details_in);
 
 }  // namespace whitewater::tools

@@ -106,7 +106,7 @@ std::string verdict_line(const Digest& digest) {
     return fmt::format("{}{}: {}", has_failed ? "FAILED  " : "", name_of(worst), digest.totals);
 }
 
-std::string first_few(const Words& items, std::size_t room) {
+std::string abbreviated_list(const Words& items, std::size_t room) {
     const auto rest_after = [&items](std::size_t count) {
         return count == items.size() ? "" : fmt::format(", and {} more", items.size() - count);
     };
@@ -124,7 +124,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
     Words facts;
     const auto add = [&](const std::string& opening, const Words& items, Length of_list) {
         const std::size_t room = of_list == Length::brief ? one_line - opening.size() : SIZE_MAX;
-        if (!items.empty()) facts.push_back(opening + first_few(items, room));
+        if (!items.empty()) facts.push_back(opening + abbreviated_list(items, room));
     };
     if (!failure.finding.hint.empty() && !failure.was_printed)
         facts.push_back("Hint: " + failure.finding.hint);

@@ -39,7 +39,7 @@ struct ListedFailure {
     Words resembles{};               // a sentence for each similar known bug of the library
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
-    bool needs_a_look() const { return fails() || status == Status::unattributed; }
+    bool needs_attention() const { return fails() || status == Status::unattributed; }
 };
 
 // Advice, a check that was relaxed or skipped, or a scenario that doesn't apply.
@@ -89,7 +89,7 @@ enum class Length : std::uint8_t { brief, complete };
 // Returns what is known about the cause, as sentences: what it needs, and what it leads to.
 Words facts_about(const ListedFailure& failure, Length length);
 // Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
-std::string first_few(const Words& items, std::size_t room);
+std::string abbreviated_list(const Words& items, std::size_t room);
 
 // Returns the text for a terminal with this many columns. With 0, nothing is wrapped.
 std::string to_text(const Digest& digest, Length length, std::size_t columns = 0);

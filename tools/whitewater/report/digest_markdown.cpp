@@ -10,19 +10,19 @@ namespace whitewater::tools {
 namespace {
 
 using scenarios::fenced;
-using scenarios::prose;
+using scenarios::markdown_escaped;
 
-constexpr std::size_t share_of_failures = 32'000;
-constexpr std::size_t share_of_known = 10'000;
-constexpr std::size_t share_of_notes = 4'000;
-constexpr std::size_t share_of_details = 12'000;
-constexpr std::size_t share_of_difference = 3'000;
-constexpr std::size_t share_of_command = 2'000;
+constexpr std::size_t max_failures_bytes = 32'000;
+constexpr std::size_t max_known_bytes = 10'000;
+constexpr std::size_t max_notes_bytes = 4'000;
+constexpr std::size_t max_details_bytes = 12'000;
+constexpr std::size_t max_difference_bytes = 3'000;
+constexpr std::size_t max_command_bytes = 2'000;
 
 std::string markdown_line(const std::string& line) {
     if (line.empty()) return {};
-    return line.starts_with("whitewater ") ? "\n" + fenced("sh", line, share_of_command) + "\n"
-                                           : "- " + prose(line) + "\n";
+    return line.starts_with("whitewater ") ? "\n" + fenced("sh", line, max_command_bytes) + "\n"
+                                           : "- " + markdown_escaped(line) + "\n";
 }
 
 // Returns a Markdown link for a plain http or https address, and escaped text for anything else.
@@ -31,25 +31,26 @@ std::string markdown_link(const std::string& link) {
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~:/?#&=%+,";
     const bool is_address = (link.starts_with("https://") || link.starts_with("http://")) &&
                             link.find_first_not_of(plain) == std::string::npos;
-    return is_address ? "<" + link + ">" : prose(link);
+    return is_address ? "<" + link + ">" : markdown_escaped(link);
 }
 
 // Returns the sentence as Markdown. An https address at its end becomes a link.
 std::string with_link(const std::string& sentence) {
     const std::size_t link = std::min(sentence.rfind(" https://"), sentence.size());
-    return prose(sentence.substr(0, link)) +
+    return markdown_escaped(sentence.substr(0, link)) +
            (link == sentence.size() ? "" : " " + markdown_link(sentence.substr(link + 1)));
 }
 
 std::string markdown_section(const ListedFailure& failure) {
-    std::string text = fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
-                                   prose(title_of(failure)), prose(failure.finding.id));
+    std::string text =
+        fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
+                    markdown_escaped(title_of(failure)), markdown_escaped(failure.finding.id));
     if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
-    if (!failure.first_run.empty()) text += ", first with " + prose(failure.first_run);
-    text += ": " + prose(failure.finding.sentence) + "\n\n";
+    if (!failure.first_run.empty()) text += ", first with " + markdown_escaped(failure.first_run);
+    text += ": " + markdown_escaped(failure.finding.sentence) + "\n\n";
     if (!failure.first_difference.empty())
         text += "The first difference from the base:\n\n" +
-                fenced("text", failure.first_difference, share_of_difference) + "\n";
+                fenced("text", failure.first_difference, max_difference_bytes) + "\n";
     text += markdown_line(failure.reason);
     for (const std::string& fact : facts_about(failure, Length::complete))
         text += "- " + with_link(fact) + "\n";
@@ -60,16 +61,17 @@ std::string markdown_section(const ListedFailure& failure) {
 }
 
 std::string markdown_row(const ListedFailure& failure) {
-    std::string why = prose(failure.reason);
+    std::string why = markdown_escaped(failure.reason);
     if (!failure.link.empty()) why += " " + markdown_link(failure.link);
-    for (const std::string& note : failure.notes) why += " " + prose(note);
+    for (const std::string& note : failure.notes) why += " " + markdown_escaped(note);
     for (const std::string& each : failure.resembles) why += " " + with_link(each);
-    return fmt::format("| {} | {} | {} | {} | {} |\n", label_of(failure), prose(title_of(failure)),
-                       prose(failure.finding.id), failure.runs, why);
+    return fmt::format("| {} | {} | {} | {} | {} |\n", label_of(failure),
+                       markdown_escaped(title_of(failure)), markdown_escaped(failure.finding.id),
+                       failure.runs, why);
 }
 
 // Joins as many of the parts as fit, and counts the others.
-std::string within_share(const Words& parts, std::size_t share) {
+std::string join_within_limit(const Words& parts, std::size_t share) {
     std::string text;
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (text.size() + parts[i].size() > share)
@@ -86,7 +88,7 @@ std::string to_markdown(const Digest& digest) {
     Words sections;
     Words rows;
     for (const ListedFailure& each : worst_first(digest.failures)) {
-        if (each.needs_a_look())
+        if (each.needs_attention())
             sections.push_back(markdown_section(each));
         else
             rows.push_back(markdown_row(each));
@@ -96,15 +98,16 @@ std::string to_markdown(const Digest& digest) {
     if (!digest.counts.empty()) notes.push_back(markdown_line(digest.counts));
 
     std::string text =
-        fmt::format("## Whitewater {}\n\n{}\n", prose(verdict_line(digest)), prose(digest.title));
-    text += within_share(sections, share_of_failures);
+        fmt::format("## Whitewater {}\n\n{}\n", markdown_escaped(verdict_line(digest)),
+                    markdown_escaped(digest.title));
+    text += join_within_limit(sections, max_failures_bytes);
     if (!rows.empty())
         text += "\n| Status | Failure | ID | Runs | Reason |\n|---|---|---|--:|---|\n" +
-                within_share(rows, share_of_known);
-    if (!notes.empty()) text += "\n### Notes\n\n" + within_share(notes, share_of_notes);
+                join_within_limit(rows, max_known_bytes);
+    if (!notes.empty()) text += "\n### Notes\n\n" + join_within_limit(notes, max_notes_bytes);
     if (digest.details.empty()) return text;
     return text + "\n<details><summary>Details</summary>\n\n" +
-           fenced("text", digest.details, share_of_details) + "\n</details>\n";
+           fenced("text", digest.details, max_details_bytes) + "\n</details>\n";
 }
 
 }  // namespace whitewater::tools

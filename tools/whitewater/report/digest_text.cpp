@@ -30,7 +30,7 @@ std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> fail
     std::erase_if(failures, is_word);
     failures.push_back({ListedFailure::Status::known});
     failures.back().finding.id =
-        fmt::format("{} failures: {}", words.size(), first_few(words, text_width - 15));
+        fmt::format("{} failures: {}", words.size(), abbreviated_list(words, text_width - 15));
     return failures;
 }
 
@@ -43,13 +43,13 @@ class DigestText {
         const std::vector<ListedFailure> failures =
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         for (const ListedFailure& each : failures) {
-            if (each.needs_a_look() || !is_brief())
+            if (each.needs_attention() || !is_brief())
                 add_paragraph(each);
             else
                 add_one_line(each);
         }
-        if (is_brief() && !failures.empty() && !failures.back().needs_a_look()) text_ += "\n";
-        add_bookkeeping(digest);
+        if (is_brief() && !failures.empty() && !failures.back().needs_attention()) text_ += "\n";
+        add_verbose_details(digest);
         const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";
         return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
     }
@@ -118,7 +118,7 @@ class DigestText {
         // campaign has neither, and its sentence ends with what to do.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
         if (!failure.was_printed)
-            add(is_brief() && has_more ? point_of(finding) : finding.sentence);
+            add(is_brief() && has_more ? summary_opening(finding) : finding.sentence);
         if (!failure.first_difference.empty()) add("The first difference from the base:");
         for (const std::string_view line : lines_of(failure.first_difference))
             if (!line.empty())
@@ -129,7 +129,7 @@ class DigestText {
         text_ += "\n";
     }
 
-    void add_bookkeeping(const Digest& digest) {
+    void add_verbose_details(const Digest& digest) {
         if (!is_brief()) text_ += printable_lines(digest.details);
         for (const std::string& note : digest.notes)
             if (is_brief() || digest.details.find(note) == std::string::npos)

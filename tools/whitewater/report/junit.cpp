@@ -14,7 +14,7 @@ namespace {
 
 // Escapes text for an attribute or an element. XML has no way to write control characters,
 // malformed UTF-8, U+FFFE, or U+FFFF, so these get a backslash.
-std::string xml(const std::string& raw) {
+std::string xml_escaped(const std::string& raw) {
     const std::string text = printable_lines(raw);
     std::string escaped;
     for (std::string_view rest = text; !rest.empty();) {
@@ -38,13 +38,15 @@ std::string time_of(Duration time) {
 
 std::string content_of(const JunitCase& test) {
     if (test.outcome == JunitCase::Outcome::failed)
-        return fmt::format(R"(<failure type="{}" message="{}">{}</failure>)", xml(test.type),
-                           xml(test.message), xml(test.details));
+        return fmt::format(R"(<failure type="{}" message="{}">{}</failure>)",
+                           xml_escaped(test.type), xml_escaped(test.message),
+                           xml_escaped(test.details));
     std::string text;
     if (test.outcome == JunitCase::Outcome::skipped)
-        text = fmt::format(R"(<skipped message="{}"/>)", xml(test.message));
-    return test.details.empty() ? text
-                                : text + "<system-out>" + xml(test.details) + "</system-out>";
+        text = fmt::format(R"(<skipped message="{}"/>)", xml_escaped(test.message));
+    return test.details.empty()
+               ? text
+               : text + "<system-out>" + xml_escaped(test.details) + "</system-out>";
 }
 
 }  // namespace
@@ -56,7 +58,8 @@ std::string junit_text(const std::string& title, const std::vector<JunitCase>& c
     std::size_t skipped = 0;
     for (const JunitCase& test : cases) {
         text += fmt::format("    <testcase classname=\"{}\" name=\"{}\" {}>{}</testcase>\n",
-                            xml(title), xml(test.name), time_of(test.time), content_of(test));
+                            xml_escaped(title), xml_escaped(test.name), time_of(test.time),
+                            content_of(test));
         time = time + test.time;
         failed += test.outcome == JunitCase::Outcome::failed ? 1 : 0;
         skipped += test.outcome == JunitCase::Outcome::skipped ? 1 : 0;

@@ -12,24 +12,24 @@ namespace whitewater::tools {
 
 namespace {
 
-using Ordered = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 
 // Adds the "title" and the "severity" of the violated check. Both are empty if the finding is no
 // violation.
-void add_check(const scenarios::Finding& finding, Ordered& json) {
+void add_check(const scenarios::Finding& finding, OrderedJson& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
     json["title"] = is_violation ? headline_of(*check, finding.sentence) : "";
     json["severity"] = !is_violation ? "" : is_property(*check) ? "property" : "rule";
 }
 
-Ordered step_json(const kv::Sentence& step) {
+OrderedJson step_json(const kv::Sentence& step) {
     const auto check = raft::check_named(step.check);
-    Ordered json = {{"title", check ? headline_of(*check, step.text) : ""},
-                    {"text", step.text},
-                    {"events", step.events},
-                    {"entries", Ordered::array()},
-                    {"remarks", Ordered::array()}};
+    OrderedJson json = {{"title", check ? headline_of(*check, step.text) : ""},
+                        {"text", step.text},
+                        {"events", step.events},
+                        {"entries", OrderedJson::array()},
+                        {"remarks", OrderedJson::array()}};
     for (const raft::EntryId entry : step.entries)
         json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});
     for (const kv::Remark& remark : step.remarks)
@@ -45,24 +45,24 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings,
     const auto verdict = findings.empty() ? scenarios::Verdict{} : findings.front().verdict;
     ReplayReport report{verdict, std::move(findings), explanation.sentences, "", explanation.cause};
     if (report.findings.empty()) return report;
-    report.opening = {scenarios::loss_in(report.findings.front(), explanation),
+    report.opening = {scenarios::summary_headline(report.findings.front(), explanation),
                       heading_of(explanation), explanation.gist, explanation.evidence,
                       explanation.complaint};
     return report;
 }
 
 std::string report_json(const ReplayReport& report) {
-    Ordered json;
+    OrderedJson json;
     json["verdict"] = name_of(report.verdict);
     json["exit"] = exit_code(report.verdict);
     json["findings"] = scenarios::findings_json(report.findings);
     for (std::size_t i = 0; i < report.findings.size(); ++i) {
         const scenarios::Finding& finding = report.findings[i];
-        Ordered& shown = json["findings"][i];
+        OrderedJson& shown = json["findings"][i];
         shown["summary"] = finding.summary.empty() ? finding.sentence : finding.summary;
         add_check(finding, shown);
     }
-    json["explanation"] = Ordered::array();
+    json["explanation"] = OrderedJson::array();
     for (const kv::Sentence& step : report.explanation)
         json["explanation"].push_back(step_json(step));
     json["cause"] = report.cause;
@@ -73,7 +73,7 @@ std::string report_json(const ReplayReport& report) {
                            {"evidence", opening.evidence},
                            {"complaint", opening.complaint}};
     json["reproduction"] = report.reproduction;
-    std::string text = json.dump(-1, ' ', true, Ordered::error_handler_t::replace);
+    std::string text = json.dump(-1, ' ', true, OrderedJson::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.
     for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at))
         text.replace(at, 1, "\\u003c");

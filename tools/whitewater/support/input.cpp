@@ -52,7 +52,7 @@ Diagnostic too_large_input(const std::string& name, const char* start = "this ha
 }
 
 // Returns the name of the program that has packed the bytes, if we can't unpack them.
-std::optional<std::string_view> foreign_packer(ByteView bytes) {
+std::optional<std::string_view> unsupported_compressor(ByteView bytes) {
     constexpr std::array<std::pair<std::string_view, std::string_view>, 4> marks = {
         {{"\x28\xB5\x2F\xFD", "zstd"},
          {"\xFD\x37zXZ", "xz"},
@@ -136,7 +136,7 @@ Bytes from_utf16(ByteView bytes, Encoding encoding) {
     return {text.begin(), text.end()};
 }
 
-void tidy_text(Bytes& bytes) {
+void strip_file_markers(Bytes& bytes) {
     constexpr std::string_view mark = "\xEF\xBB\xBF";
     constexpr std::uint8_t end_of_dos_file = 0x1A;
     if (as_text(bytes).starts_with(mark)) bytes.erase(bytes.begin(), bytes.begin() + mark.size());
@@ -163,13 +163,13 @@ Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
         if (!inner) return inner;
         bytes = std::move(inner.value());
     }
-    if (const auto packer = foreign_packer(bytes))
+    if (const auto packer = unsupported_compressor(bytes))
         return about(name, fmt::format("this is compressed with {}: unpack it first", *packer));
     const Encoding encoding = encoding_of(bytes);
     if (encoding == Encoding::utf32) return about(name, "this is UTF-32; save it as UTF-8");
     if (encoding == Encoding::utf16_little || encoding == Encoding::utf16_big)
         bytes = from_utf16(bytes, encoding);
-    if (encoding != Encoding::binary && encoding != Encoding::gzip) tidy_text(bytes);
+    if (encoding != Encoding::binary && encoding != Encoding::gzip) strip_file_markers(bytes);
     return bytes;
 }
 

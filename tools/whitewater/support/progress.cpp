@@ -39,7 +39,7 @@ void paint_first(std::string& line, const std::string& part, Style style) {
 }  // namespace
 
 bool ProgressLine::is_visible() {
-    return has_cursor(STDERR_FILENO);
+    return supports_escape_codes(STDERR_FILENO);
 }
 
 void ProgressLine::show(const std::string& text) {

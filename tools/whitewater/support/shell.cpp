@@ -10,8 +10,8 @@
 
 namespace whitewater::tools {
 
-std::optional<std::string> output_in(const std::filesystem::path& folder,
-                                     const std::string& command) {
+std::optional<std::string> command_output_in(const std::filesystem::path& folder,
+                                             const std::string& command) {
     const std::string whole = fmt::format("cd {} && {} < /dev/null", shell_word(folder), command);
     FILE* pipe = ::popen(whole.c_str(), "re");
     if (pipe == nullptr) return std::nullopt;
@@ -25,8 +25,8 @@ std::optional<std::string> output_in(const std::filesystem::path& folder,
 
 std::optional<std::string> git_output(const std::filesystem::path& folder,
                                       const std::string& arguments) {
-    std::optional<std::string> output =
-        output_in(folder, fmt::format("{} && git 2> /dev/null {}", unset_git_variables, arguments));
+    std::optional<std::string> output = command_output_in(
+        folder, fmt::format("{} && git 2> /dev/null {}", unset_git_variables, arguments));
     if (output && output->ends_with('\n')) output->pop_back();
     return output;
 }

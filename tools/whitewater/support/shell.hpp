@@ -8,8 +8,8 @@
 namespace whitewater::tools {
 
 // Returns what the command prints in the folder, or nullopt if it fails.
-std::optional<std::string> output_in(const std::filesystem::path& folder,
-                                     const std::string& command);
+std::optional<std::string> command_output_in(const std::filesystem::path& folder,
+                                             const std::string& command);
 
 // A shell command to run before git. Within a git hook, these variables would point git at the
 // hook's repository, and not at the folder that we ask about.

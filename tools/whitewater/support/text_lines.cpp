@@ -83,7 +83,7 @@ std::string_view take_line(std::string_view& text) {
     return line;
 }
 
-Words pieces_of(std::string_view text, char separator) {
+Words split_at_each(std::string_view text, char separator) {
     Words pieces;
     while (!text.empty()) {
         pieces.emplace_back(text.substr(0, text.find(separator)));

@@ -14,13 +14,13 @@ namespace whitewater::tools {
 std::string_view take_line(std::string_view& text);
 
 // Splits the text at each separator. A separator at its end adds no empty piece.
-Words pieces_of(std::string_view text, char separator);
+Words split_at_each(std::string_view text, char separator);
 
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
 
 // NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
-using scenarios::full_time;
+using scenarios::time_with_six_decimals;
 // NOLINTEND(misc-unused-using-decls)
 
 // Wraps the text at spaces into lines of at most `width` characters. All but the first begin with

@@ -11,18 +11,18 @@
 namespace whitewater::kv::decisions {
 
 // A statement about a server's wrong decision; nullopt if no server can be blamed.
-using Decision = std::optional<Statement>;
+using WrongDecision = std::optional<Statement>;
 
 // Returns the first message before the event `before` that contradicts its server's own state, such
 // as a rejection of an append that fits the log.
-Decision wrong_message(const TraceQueries& run, Seq before);
+WrongDecision wrong_message(const TraceQueries& run, Seq before);
 
 // Returns something that a server should have done but never did, such as answering a vote request.
 // Finds one only if the run failed because the cluster didn't recover.
-Decision omission(const TraceQueries& run);
+WrongDecision missing_action(const TraceQueries& run);
 
 // Returns the input on which a server panicked or exited, if that ended the run. It blames the
 // message's sender only if that broke a rule, because a panic may come long after the mistake.
-Decision decision_behind_stop(const TraceQueries& run);
+WrongDecision cause_of_server_exit(const TraceQueries& run);
 
 }  // namespace whitewater::kv::decisions

@@ -37,7 +37,7 @@ Seq last_interference(const TraceQueries& run) {
 // own. Vote requests don't count, because a server that hears from a leader may ignore them.
 void find_ignored_term(Stall& stall, NodeId server) {
     const TraceQueries& run = stall.run;
-    const std::uint64_t later = stall.finally[server].term.value + 1;
+    const std::uint64_t later = stall.final_states[server].term.value + 1;
     const auto news = gets(server, append_entries)
                           .labeled(append_entries_reply)
                           .where(&EventPattern::min_term, later);
@@ -45,19 +45,21 @@ void find_ignored_term(Stall& stall, NodeId server) {
     if (!stall.repeats(news) || run.first(news, stall.since(adopts)) > stall.middle) return;
     const Seq arrival = run.first(news, stall.since(adopts));
     if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
-    stall.blame(run.on_arrival(arrival)
-                    .add(" That message had term {0.term}, but {0.node} never entered that term. A "
-                         "correct server adopts a later term at once, as a follower (§3.3).",
-                         {run.cite(arrival), run.never(adopts, arrival)})
-                    .in_short("{0.node} never entered term {0.term}, although {0.peer} had told it "
-                              "of that term."));
+    stall.blame(
+        run.on_arrival(arrival)
+            .add(" That message had term {0.term}, but {0.node} never entered that term. A "
+                 "correct server adopts a later term at once, as a follower (§3.3).",
+                 {run.cite(arrival), run.never(adopts, arrival)})
+            .with_summary("{0.node} never entered term {0.term}, although {0.peer} had told it "
+                          "of that term."));
 }
 
 }  // namespace
 
 bool Stall::repeats(const EventPattern& pattern) const {
     // A sender may back off, so two attempts after the middle of the stall are enough.
-    return run.count(pattern, middle).count > 1 && run.count(pattern, calm).count >= repetitions;
+    return run.count(pattern, middle).count > 1 &&
+           run.count(pattern, last_disturbance).count >= repetitions;
 }
 
 bool Stall::lacks(const EventPattern& pattern) const {
@@ -76,7 +78,7 @@ void Stall::blame(const Statement& decision) {
     if (!found || decision.seq < found->seq) found = decision;
 }
 
-void find_silence(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
+void find_missing_reply(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(requests) || !stall.lacks(replies)) return;
     const Seq arrival = run.first(requests, stall.since(replies));
@@ -86,27 +88,28 @@ void find_silence(Stall& stall, const EventPattern& requests, const EventPattern
             .add(" Such requests arrived {0.times} in {0.span}: {0.node} received them and never "
                  "answered. A correct server answers each one, with yes or no.",
                  {run.count(requests, arrival - 1), run.never(replies, arrival)})
-            .in_short(
+            .with_summary(
                 "{0.node} never answered {0.message} from {0.peer}, although more kept arriving."));
 }
 
 // Examines only failures of the final recovery check, which waits as long as the Raft's timeouts
 // need. A step such as `await leader within 10ms` may be too short for any Raft, so its failure
 // proves no omission.
-Decision omission(const TraceQueries& run) {
+WrongDecision missing_action(const TraceQueries& run) {
     using enum raft::Evidence;
     if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};
     Stall stall{run, last_interference(run)};
-    const Duration quiet = run[run.end()].time - run[stall.calm].time;
-    if (stall.calm == 0 || quiet < seconds(2)) return {};
-    stall.middle = stall.calm;
-    while (run[stall.middle + 1].time < run[stall.calm].time + quiet / 2) ++stall.middle;
+    const Duration quiet = run[run.end()].time - run[stall.last_disturbance].time;
+    if (stall.last_disturbance == 0 || quiet < seconds(2)) return {};
+    stall.middle = stall.last_disturbance;
+    while (run[stall.middle + 1].time < run[stall.last_disturbance].time + quiet / 2)
+        ++stall.middle;
     for (const NodeId server : run.index().servers())
-        stall.halfway[server] = run.index().server(server, stall.middle);
+        stall.middle_states[server] = run.index().server(server, stall.middle);
     Seq election = 0;
     for (const NodeId server : run.index().servers()) {
-        const ServerView& view = stall.finally[server] = run.index().server(server, run.end());
-        if (view.is_up && stall.halfway[server].is_up) stall.running.insert(server);
+        const ServerView& view = stall.final_states[server] = run.index().server(server, run.end());
+        if (view.is_up && stall.middle_states[server].is_up) stall.running.insert(server);
         if (view.role == Role::leader && view.term.value > run[election].term)
             election = run.last(does(server, TraceKind::role_changed).labeled(Role::leader));
     }

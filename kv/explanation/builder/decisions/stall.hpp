@@ -28,16 +28,16 @@ struct Stall {
     void blame(const Statement& decision);
 
     const TraceQueries& run;
-    Seq calm = 0;                            // the last fault, repair, or step
-    Seq middle = 0;                          // the event halfway in time from `calm` to the end
-    NodeSet running{};                       // the servers that are up at `middle` and at the end
-    std::map<NodeId, ServerView> halfway{};  // each server's state at `middle`
-    std::map<NodeId, ServerView> finally{};  // each server's state at the end
-    Decision found{};
+    Seq last_disturbance = 0;  // the last fault, repair, or step
+    Seq middle = 0;            // the event halfway in time from `last_disturbance` to the end
+    NodeSet running{};         // the servers that are up at `middle` and at the end
+    std::map<NodeId, ServerView> middle_states{};  // each server's state at `middle`
+    std::map<NodeId, ServerView> final_states{};   // each server's state at the end
+    WrongDecision found{};
 };
 
 // Blames the receiver of these requests if it has stopped sending these replies.
-void find_silence(Stall& stall, const EventPattern& requests, const EventPattern& replies);
+void find_missing_reply(Stall& stall, const EventPattern& requests, const EventPattern& replies);
 
 // Blames a server that keeps the cluster from electing or keeping a leader.
 // REQUIRES: no server leads in the second half of the stall.

@@ -24,7 +24,7 @@ EventPattern vote_requests(NodeId server) {
 }
 
 // Returns the end of the server's log.
-EntryId end_of(const ServerView& view) {
+EntryId end_of_log_in(const ServerView& view) {
     return {view.term_at(view.last), view.last};
 }
 
@@ -54,7 +54,7 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
     for (int round = 0; round < max_rounds; ++round) {
         begin = run.first(rounds, begin);
         if (begin == 0 || begin > stall.middle) return;
-        EventPattern votes = gets(server, reply_to(kind)).saying(yes);
+        EventPattern votes = gets(server, reply_to(kind)).with_answer(yes);
         if (is_real) votes = votes.in_term(run[begin].term);
         const Seq won = run.first_majority(votes, begin);
         if (won == 0 || !is_undisturbed(run, run[begin], won)) continue;
@@ -81,10 +81,10 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                            "real election in the next {1.span}. A correct server waits for the "
                            "pre-votes, and with a majority votes for itself in a new term (§9.6).",
                  {run.majority(votes, begin, won), run.never(success, won)})
-            .in_short(is_real
-                          ? "{0.node} never became leader, although a majority had voted for it."
-                          : "{0.node} never began the election, although it had a majority of "
-                            "pre-votes.");
+            .with_summary(
+                is_real ? "{0.node} never became leader, although a majority had voted for it."
+                        : "{0.node} never began the election, although it had a majority of "
+                          "pre-votes.");
         return stall.blame(said);
     }
 }
@@ -94,13 +94,15 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
 // blames the candidate.
 void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
     const TraceQueries& run = stall.run;
-    if (!stall.repeats(replies.saying(no)) || !stall.lacks(replies.saying(yes))) return;
-    const EntryId offered = end_of(stall.halfway[requests.peer]);
-    if (offered < end_of(stall.finally[requests.node])) return;
+    if (!stall.repeats(replies.with_answer(no)) || !stall.lacks(replies.with_answer(yes))) return;
+    const EntryId offered = end_of_log_in(stall.middle_states[requests.peer]);
+    if (offered < end_of_log_in(stall.final_states[requests.node])) return;
     // Until its own timeout, a voter may still believe in the last leader.
     const Seq heard = run.last(gets(requests.node, append_entries));
-    const Seq timeout = heard == 0 ? stall.calm : run.first(vote_requests(requests.node), heard);
-    Seq arrival = std::max(stall.since(replies.saying(yes)), timeout == 0 ? stall.middle : timeout);
+    const Seq timeout =
+        heard == 0 ? stall.last_disturbance : run.first(vote_requests(requests.node), heard);
+    Seq arrival =
+        std::max(stall.since(replies.with_answer(yes)), timeout == 0 ? stall.middle : timeout);
     for (int round = 0; round < max_rounds; ++round) {
         arrival = run.first(requests, arrival);
         const Seq refusal = run.first(replies, arrival);
@@ -108,7 +110,7 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
         if (run[arrival].term <= run.index().server(requests.node, arrival).term.value) continue;
         const Seq sent = run[arrival].msg;
         const EntryId told{Term{run.detail(sent, TraceDetail::last_term)}, Index{run[sent].a}};
-        const Ground own_log = run.state(requests.peer, sent);
+        const CitedFact own_log = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
             told < last_entry(run.index(), requests.peer, sent))
             return stall.blame(
@@ -116,17 +118,18 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
                     .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct "
                          "candidate names its last entry (§3.6.1).",
                          {run.cite(sent), own_log})
-                    .in_short("{0.node} asked {0.peer} for a vote, but named an earlier last entry "
-                              "than its log had."));
+                    .with_summary(
+                        "{0.node} asked {0.peer} for a vote, but named an earlier last entry "
+                        "than its log had."));
         return stall.blame(
             run.on_arrival(arrival)
                 .add(" It refused, {0.times} in all. But its own log {1.log}, and {2.node}'s "
                      "{2.log}. Without a leader, a correct voter says yes to a later term and a "
                      "log as good as its own (§3.6.1).",
-                     {run.count(replies.saying(no), arrival), run.state(requests.node, arrival),
-                      own_log})
-                .in_short("{0.node} kept refusing {0.peer} its vote, although nobody led, and "
-                          "{0.peer} had a later term and a log as good as its own."));
+                     {run.count(replies.with_answer(no), arrival),
+                      run.state(requests.node, arrival), own_log})
+                .with_summary("{0.node} kept refusing {0.peer} its vote, although nobody led, and "
+                              "{0.peer} had a later term and a log as good as its own."));
     }
 }
 
@@ -140,7 +143,7 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
                 .add("{0.node} stood for election in term {0.term}, but never asked {1.peer} for "
                      "its vote. A correct candidate asks every voter (§3.4).",
                      {run.cite(stood), run.never(requests, stood)})
-                .in_short(
+                .with_summary(
                     "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
     // Many Rafts ignore a request from a server that they don't know as a voter, or from an earlier
     // term, so neither silence is blamed.
@@ -148,8 +151,9 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
     for (const MessageKind kind : {pre_vote, request_vote}) {
         const EventPattern arrivals = gets(voter, kind).with(candidate);
         const EventPattern replies = sends(voter, reply_to(kind)).with(candidate);
-        if (stall.repeats(arrivals.where(&EventPattern::min_term, stall.halfway[voter].term.value)))
-            find_silence(stall, arrivals, replies);
+        if (stall.repeats(
+                arrivals.where(&EventPattern::min_term, stall.middle_states[voter].term.value)))
+            find_missing_reply(stall, arrivals, replies);
         find_wrong_refusal(stall, arrivals, replies);
     }
 }
@@ -158,7 +162,8 @@ bool can_win(Stall& stall, NodeId server) {
     const raft::Configuration members = stall.members_of(server);
     NodeSet supporters;
     for (const NodeId voter : stall.running)
-        if (end_of(stall.finally[voter]) <= end_of(stall.finally[server])) supporters.insert(voter);
+        if (end_of_log_in(stall.final_states[voter]) <= end_of_log_in(stall.final_states[server]))
+            supporters.insert(voter);
     return members.voters().contains(server) && members.is_met_by(supporters);
 }
 
@@ -166,11 +171,13 @@ bool can_win(Stall& stall, NodeId server) {
 // voter in n2's shorter one. So n2 needs a vote that n4 must refuse. REQUIRES: no voter can win.
 void find_blocking_learner(Stall& stall, NodeId server) {
     const TraceQueries& run = stall.run;
-    const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).saying(no);
+    const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).with_answer(no);
     if (stall.members_of(server).voters().contains(server) || !stall.repeats(refusals)) return;
     for (const NodeId rival : stall.running)
-        if (end_of(stall.finally[server]) < end_of(stall.finally[rival])) return;
-    const Seq refusal = run.first(refusals, std::max(stall.calm, run.last(vote_requests(server))));
+        if (end_of_log_in(stall.final_states[server]) < end_of_log_in(stall.final_states[rival]))
+            return;
+    const Seq refusal =
+        run.first(refusals, std::max(stall.last_disturbance, run.last(vote_requests(server))));
     if (refusal == 0 || refusal > stall.middle) return;
     stall.blame(
         Statement{refusal}
@@ -180,8 +187,9 @@ void find_blocking_learner(Stall& stall, NodeId server) {
                  "voter in its own configuration (§4.2.2).",
                  {run.cite(refusal), run.state(server, refusal),
                   run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
-            .in_short("{0.node} kept refusing its vote, but never stood itself, although no voter "
-                      "could win without it."));
+            .with_summary(
+                "{0.node} kept refusing its vote, but never stood itself, although no voter "
+                "could win without it."));
 }
 
 // Blames a server that hears from no leader, but never starts an election.
@@ -207,8 +215,9 @@ void find_missing_candidate(Stall& stall, NodeId server) {
         return stall.blame(
             said.add(" A correct pre-candidate asks the other voters, counts its own pre-vote, and "
                      "with a majority begins the real election (§9.6).")
-                .in_short("{0.node} became a pre-candidate, but neither asked for a vote nor began "
-                          "the election."));
+                .with_summary(
+                    "{0.node} became a pre-candidate, but neither asked for a vote nor began "
+                    "the election."));
     }
     Statement said{last};
     said.add(
@@ -216,7 +225,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
             "never asked for a vote.",
             {run.state(server, run.end()), run.never(heartbeats, last),
              run.never(vote_requests(server), last), run.never(self_votes(server), last)})
-        .in_short(
+        .with_summary(
             "{0.node} never asked for a vote, although it heard from no leader for {1.span}.");
     // If the silence begins with a restart, the trace doesn't show what went wrong, so the
     // statement cites no rule.
@@ -229,7 +238,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
 // heartbeats. Call it if leaders keep changing.
 void find_lost_leadership(Stall& stall) {
     const TraceQueries& run = stall.run;
-    const Record& won = run[run.first(wins(nobody), stall.calm)];
+    const Record& won = run[run.first(wins(nobody), stall.last_disturbance)];
     const Record& lost = run[run.first(does(won.node, TraceKind::role_changed), won.seq)];
     if (lost.seq == 0) return;
     Statement said{lost.seq};
@@ -248,7 +257,7 @@ void find_lost_leadership(Stall& stall) {
                 ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
                 "stayed in term {1.term}. A correct server adopts the later term (§3.3).",
                 {run.cite(later), run.cite(lost.seq)})
-            .in_short("{0.node} stepped down because of a later term, but stayed in its own.");
+            .with_summary("{0.node} stepped down because of a later term, but stayed in its own.");
     } else if (lost.term == won.term && run.last(news, lost.seq) < won.seq && confirmed != 0 &&
                confirmed < lost.seq) {
         said.add(
@@ -256,14 +265,16 @@ void find_lost_leadership(Stall& stall) {
                 "({1.servers}) in the last {1.span}. A correct leader stays while a majority "
                 "answers (§6.2).",
                 {run.cite(lost.seq), run.majority(acks, recently, lost.seq)})
-            .in_short("{0.node} stepped down as leader, although a majority still answered it.");
+            .with_summary(
+                "{0.node} stepped down as leader, although a majority still answered it.");
     } else if (sent.count == 0 &&
                stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
         said.add(
                 ", but sent no heartbeat in the {0.span} before it lost that role. A correct "
                 "leader sends heartbeats more often than followers time out (§3.4).",
                 {sent, run.cite(lost.seq)})
-            .in_short("{0.node} stopped sending heartbeats while it led, and then lost that role.");
+            .with_summary(
+                "{0.node} stopped sending heartbeats while it led, and then lost that role.");
     } else {
         return;
     }

@@ -24,22 +24,23 @@ class FollowerExchange {
         if (answer != 0 && run_.index().details(answer).is_empty()) return;
         if (answer != 0 && last_term_of_fetch(run_[answer], run_.index().details(answer)))
             return examine_fetches();
-        find_silence(stall_, arrivals(), answers());
-        if (stall_.finally[follower_].term.value > election_.term) return;
+        find_missing_reply(stall_, arrivals(), answers());
+        if (stall_.final_states[follower_].term.value > election_.term) return;
         if (stall_.lacks(appends())) return find_missing_heartbeats();
-        if (stall_.lacks(replies().saying(yes)) && stall_.lacks(replies().saying(no))) return;
+        if (stall_.lacks(replies().with_answer(yes)) && stall_.lacks(replies().with_answer(no)))
+            return;
         std::uint64_t needed = 1;
         for (Seq ack = election_.seq; ack != 0;) {
-            ack = run_.first(replies().saying(yes).reaching(needed), ack);
+            ack = run_.first(replies().with_answer(yes).index_at_least(needed), ack);
             needed = std::max(needed, run_[ack].a + 1);
         }
         // If the follower has lost entries that it had acknowledged, a correct leader may never
         // send them again.
-        if (needed > stall_.finally[follower_].last.value + 1) return;
+        if (needed > stall_.final_states[follower_].last.value + 1) return;
         find_unknown_commit(needed - 1);
-        if (needed > stall_.halfway[leader_].last.value || find_unused_snapshot()) return;
-        if (stall_.repeats(replies().saying(no))) return find_ignored_rejection();
-        if (stall_.lacks(appends().reaching(needed))) return find_missing_append(needed);
+        if (needed > stall_.middle_states[leader_].last.value || find_unused_snapshot()) return;
+        if (stall_.repeats(replies().with_answer(no))) return find_ignored_rejection();
+        if (stall_.lacks(appends().index_at_least(needed))) return find_missing_append(needed);
         find_missing_acknowledgment(needed);
     }
 
@@ -68,42 +69,44 @@ class FollowerExchange {
     // Examines a Raft whose followers pull entries, as KRaft's do. Then answers() and replies()
     // match the fetches, and appends() the leader's responses.
     void examine_fetches() {
-        const ServerView& has = stall_.finally[follower_];
-        const ServerView& due = stall_.halfway[leader_];
+        const ServerView& has = stall_.final_states[follower_];
+        const ServerView& due = stall_.middle_states[leader_];
         if (has.term.value != election_.term || has.term_at(due.last) == due.term_at(due.last))
             return;
         if (stall_.lacks(answers())) return find_missing_fetch();
-        if (stall_.lacks(appends())) return find_silence(stall_, replies(), appends());
+        if (stall_.lacks(appends())) return find_missing_reply(stall_, replies(), appends());
         if (has.term_at(has.last) != due.term_at(has.last) || !stall_.repeats(replies())) return;
-        const EventPattern useful = appends().reaching(has.last.value + 1);
-        const Seq fetch = run_.first(replies().reaching(has.last.value), stall_.middle);
+        const EventPattern useful = appends().index_at_least(has.last.value + 1);
+        const Seq fetch = run_.first(replies().index_at_least(has.last.value), stall_.middle);
         if (fetch == 0 || !stall_.lacks(useful)) return;
-        stall_.blame(run_.on_arrival(fetch)
-                         .add(" Its log {0.log}, but it never sent entry {1.index}, although "
-                              "{1.peer} asked {2.times} more. A correct leader answers with the "
-                              "next entries, or with its snapshot.",
-                              {run_.state(leader_, fetch), run_.never(useful, fetch),
-                               run_.count(replies(), fetch)})
-                         .in_short("{0.node} never sent {0.peer} the next entry, although {0.peer} "
-                                   "kept asking for it."));
+        stall_.blame(
+            run_.on_arrival(fetch)
+                .add(" Its log {0.log}, but it never sent entry {1.index}, although "
+                     "{1.peer} asked {2.times} more. A correct leader answers with the "
+                     "next entries, or with its snapshot.",
+                     {run_.state(leader_, fetch), run_.never(useful, fetch),
+                      run_.count(replies(), fetch)})
+                .with_summary("{0.node} never sent {0.peer} the next entry, although {0.peer} "
+                              "kept asking for it."));
     }
 
     void find_missing_fetch() {
         const Seq news = run_.first(arrivals(), stall_.since(answers()));
         if (news == 0 || news > stall_.middle) return;
-        stall_.blame(run_.on_arrival(news)
-                         .add(" It fetched nothing in the next {0.span}, and in the end, its log "
-                              "{1.log}. A correct follower keeps fetching from its leader.",
-                              {run_.never(answers(), news), run_.state(follower_, run_.end())})
-                         .in_short("{0.node} stopped fetching from its leader {0.peer}, although "
-                                   "it lacked entries."));
+        stall_.blame(
+            run_.on_arrival(news)
+                .add(" It fetched nothing in the next {0.span}, and in the end, its log "
+                     "{1.log}. A correct follower keeps fetching from its leader.",
+                     {run_.never(answers(), news), run_.state(follower_, run_.end())})
+                .with_summary("{0.node} stopped fetching from its leader {0.peer}, although "
+                              "it lacked entries."));
     }
 
     // Blames a leader that sends nothing to a follower that is behind. A leader need not send
     // anything to one that is up to date.
     void find_missing_heartbeats() {
-        const ServerView& has = stall_.finally[follower_];
-        const ServerView& due = stall_.halfway[leader_];
+        const ServerView& has = stall_.final_states[follower_];
+        const ServerView& due = stall_.middle_states[leader_];
         if (has.last >= due.last && has.committed >= due.committed) return;
         const Seq last = std::max({run_.last(appends()), election_.seq,
                                    run_.last(does(leader_, TraceKind::configured), stall_.middle)});
@@ -114,20 +117,22 @@ class FollowerExchange {
                      "{2.log}. A correct leader keeps sending to every member (§3.5).",
                      {run_.never(appends(), last), run_.state(leader_, run_.end()),
                       run_.state(follower_, run_.end())})
-                .in_short("The leader {0.node} sent {0.peer} neither entries nor a heartbeat for "
-                          "{0.span}, although {0.peer} was behind."));
+                .with_summary(
+                    "The leader {0.node} sent {0.peer} neither entries nor a heartbeat for "
+                    "{0.span}, although {0.peer} was behind."));
     }
 
     // Blames a leader that never sends the entry `needed`, although the follower keeps answering.
     void find_missing_append(std::uint64_t needed) {
-        const EventPattern useful = appends().reaching(needed);
+        const EventPattern useful = appends().index_at_least(needed);
         const Seq sent = run_.last(useful.in_term(election_.term));
         Seq fate = sent == 0 ? 0 : sent + 1;
         while (fate != 0 && run_[fate].msg != sent) fate = fate < run_.end() ? fate + 1 : 0;
         const Seq made =
-            run_.first(does(leader_, TraceKind::appended).reaching(needed), election_.seq);
+            run_.first(does(leader_, TraceKind::appended).index_at_least(needed), election_.seq);
         const Seq due = run_[made].a == needed ? made : election_.seq;
-        const Seq progress = run_.first(replies().saying(yes).reaching(needed - 1), election_.seq);
+        const Seq progress =
+            run_.first(replies().with_answer(yes).index_at_least(needed - 1), election_.seq);
         const Seq reply =
             run_.first(replies(), std::max({sent + 1, fate + 1, due + 1, progress}) - 1);
         if (reply == 0) return;
@@ -141,48 +146,51 @@ class FollowerExchange {
             " It had no acknowledgment of entry {0.index}, but did not send it to {0.peer}, then "
             "or in the next {0.span}, although {0.peer} answered {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
-             run_.never(replies().saying(yes).reaching(needed), election_.seq)});
-        if (stall_.repeats(appends().reaching(1)))
+             run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
+        if (stall_.repeats(appends().index_at_least(1)))
             said.add(" Instead, it sent {0.message}.",
-                     {run_.cite(run_.first(appends().reaching(1), reply))});
+                     {run_.cite(run_.first(appends().index_at_least(1), reply))});
         stall_.blame(
             said.add(" A correct leader goes on after what a follower has acknowledged, and "
                      "retries until it has every entry (§3.5).")
-                .in_short("From here on, the leader {0.node} never sent {0.peer} the first entry "
-                          "for which it had no acknowledgment, although {0.peer} kept answering."));
+                .with_summary(
+                    "From here on, the leader {0.node} never sent {0.peer} the first entry "
+                    "for which it had no acknowledgment, although {0.peer} kept answering."));
     }
 
     void find_missing_acknowledgment(std::uint64_t needed) {
-        const EventPattern useful = arrivals().reaching(needed);
-        const EventPattern acks = answers().reaching(needed);
-        const EventPattern rejections = answers().saying(no);
+        const EventPattern useful = arrivals().index_at_least(needed);
+        const EventPattern acks = answers().index_at_least(needed);
+        const EventPattern rejections = answers().with_answer(no);
         if (!stall_.repeats(useful)) return;
         if (!stall_.lacks(acks)) return find_repeated_snapshot();
         const Seq arrival = run_.first(useful, std::max(stall_.since(acks), run_.last(rejections)));
         if (arrival == 0 || arrival > stall_.middle) return;
-        stall_.blame(run_.on_arrival(arrival)
-                         .add(" It neither acknowledged entry {0.index} nor sent a rejection, "
-                              "although such messages arrived {0.times} in {0.span}. In the end, "
-                              "its log {1.log}. A correct follower acknowledges what it has "
-                              "stored, and rejects what doesn't fit (§3.5).",
-                              {run_.count(useful, arrival - 1), run_.state(follower_, run_.end()),
-                               run_.never(acks, arrival), run_.never(rejections, arrival)})
-                         .in_short("{0.node} neither acknowledged nor rejected the entries that "
-                                   "{0.peer} kept sending."));
+        stall_.blame(
+            run_.on_arrival(arrival)
+                .add(" It neither acknowledged entry {0.index} nor sent a rejection, "
+                     "although such messages arrived {0.times} in {0.span}. In the end, "
+                     "its log {1.log}. A correct follower acknowledges what it has "
+                     "stored, and rejects what doesn't fit (§3.5).",
+                     {run_.count(useful, arrival - 1), run_.state(follower_, run_.end()),
+                      run_.never(acks, arrival), run_.never(rejections, arrival)})
+                .with_summary("{0.node} neither acknowledged nor rejected the entries that "
+                              "{0.peer} kept sending."));
     }
 
     // Blames a leader that is rejected again and again, but never goes back far enough in its log.
     void find_ignored_rejection() {
-        const EventPattern probes = sends(leader_, append_entries).with(follower_).reaching(1);
+        const EventPattern probes =
+            sends(leader_, append_entries).with(follower_).index_at_least(1);
         const std::uint64_t previous = run_.detail(run_.last(probes), TraceDetail::prev_index);
-        const ServerView& has = stall_.finally[follower_];
-        if (has.term_at(Index{previous}) == stall_.finally[leader_].term_at(Index{previous}))
+        const ServerView& has = stall_.final_states[follower_];
+        if (has.term_at(Index{previous}) == stall_.final_states[leader_].term_at(Index{previous}))
             return;
         const std::uint64_t gap = std::min(previous, has.last.value + 1);
         const EventPattern earlier =
-            appends().reaching(1).where(&EventPattern::previous_below, gap);
+            appends().index_at_least(1).where(&EventPattern::previous_below, gap);
         if (!stall_.lacks(earlier)) return find_repeated_snapshot();
-        const Seq rejection = run_.first(replies().saying(no), run_.last(earlier));
+        const Seq rejection = run_.first(replies().with_answer(no), run_.last(earlier));
         const Seq next = run_.first(probes, rejection);
         if (next == 0) return;
         stall_.blame(
@@ -191,27 +199,29 @@ class FollowerExchange {
                      "back far enough, and was rejected {2.times} more. A correct leader answers a "
                      "rejection with earlier entries, or with its snapshot (§3.5).",
                      {run_.state(follower_, rejection), run_.cite(next),
-                      run_.count(replies().saying(no), rejection), run_.never(earlier, rejection)})
-                .in_short("The leader {0.node} never went back far enough in its log, although "
-                          "{0.peer} kept rejecting its appends."));
+                      run_.count(replies().with_answer(no), rejection),
+                      run_.never(earlier, rejection)})
+                .with_summary("The leader {0.node} never went back far enough in its log, although "
+                              "{0.peer} kept rejecting its appends."));
     }
 
     void find_repeated_snapshot() {
         const EventPattern snapshots = sends(leader_, install_snapshot).with(follower_);
         const auto receipts = gets(leader_, install_snapshot_reply).with(follower_);
-        const Seq loaded = run_.first(
-            does(follower_, TraceKind::snapshot_loaded).reaching(run_[run_.last(snapshots)].a),
-            election_.seq);
+        const Seq loaded = run_.first(does(follower_, TraceKind::snapshot_loaded)
+                                          .index_at_least(run_[run_.last(snapshots)].a),
+                                      election_.seq);
         const Seq receipt = run_.first(receipts, loaded);
         if (loaded == 0 || receipt == 0 || receipt > stall_.middle) return;
-        if (!stall_.repeats(snapshots) || !stall_.lacks(replies().saying(no))) return;
-        stall_.blame(run_.on_arrival(receipt)
-                         .add(" {0.node} had loaded the snapshot up to entry {0.index}, but "
-                              "{1.node} sent a snapshot {1.times} more. A correct leader goes on "
-                              "with the entries after it (§5.1).",
-                              {run_.cite(loaded), run_.count(snapshots, receipt)})
-                         .in_short("The leader {0.node} kept sending {0.peer} a snapshot, although "
-                                   "{0.peer} had loaded it."));
+        if (!stall_.repeats(snapshots) || !stall_.lacks(replies().with_answer(no))) return;
+        stall_.blame(
+            run_.on_arrival(receipt)
+                .add(" {0.node} had loaded the snapshot up to entry {0.index}, but "
+                     "{1.node} sent a snapshot {1.times} more. A correct leader goes on "
+                     "with the entries after it (§5.1).",
+                     {run_.cite(loaded), run_.count(snapshots, receipt)})
+                .with_summary("The leader {0.node} kept sending {0.peer} a snapshot, although "
+                              "{0.peer} had loaded it."));
     }
 
     // Returns true if a snapshot keeps arriving that the follower never installs. Blames the
@@ -220,7 +230,7 @@ class FollowerExchange {
     bool find_unused_snapshot() {
         const auto snapshots = gets(follower_, install_snapshot)
                                    .in_term(election_.term)
-                                   .reaching(stall_.finally[follower_].last.value + 1);
+                                   .index_at_least(stall_.final_states[follower_].last.value + 1);
         const EventPattern loads = does(follower_, TraceKind::snapshot_loaded);
         const Seq arrival = run_.first(snapshots, stall_.since(loads));
         if (arrival == 0 || arrival > stall_.middle || !stall_.repeats(snapshots)) return false;
@@ -231,22 +241,23 @@ class FollowerExchange {
                               "snapshot that reaches further (§5.1).",
                               {run_.state(follower_, arrival), run_.count(snapshots, arrival - 1),
                                run_.never(loads, arrival)})
-                         .in_short("{0.node} never installed the snapshot that {0.peer} kept "
-                                   "sending, although it reached beyond its log."));
+                         .with_summary("{0.node} never installed the snapshot that {0.peer} kept "
+                                       "sending, although it reached beyond its log."));
         return true;
     }
 
     // Blames the follower or the leader if the follower never commits entries that it has
     // acknowledged, and that the leader has committed.
     void find_unknown_commit(std::uint64_t acknowledged) {
-        const ServerView& has = stall_.finally[follower_];
-        const std::uint64_t due = std::min(acknowledged, stall_.halfway[leader_].committed.value);
+        const ServerView& has = stall_.final_states[follower_];
+        const std::uint64_t due =
+            std::min(acknowledged, stall_.middle_states[leader_].committed.value);
         const std::uint64_t next = std::max(has.committed, has.applied).value + 1;
-        if (next > due || stall_.halfway[leader_].term_at(Index{due}).value != election_.term)
+        if (next > due || stall_.middle_states[leader_].term_at(Index{due}).value != election_.term)
             return;
-        const EventPattern commits = does(follower_, TraceKind::committed).reaching(next);
+        const EventPattern commits = does(follower_, TraceKind::committed).index_at_least(next);
         const Seq acked =
-            run_.first(answers().saying(yes).in_term(election_.term).reaching(next), 0);
+            run_.first(answers().with_answer(yes).in_term(election_.term).index_at_least(next), 0);
         const EventPattern news = arrivals().where(&EventPattern::min_commit, next);
         const Seq told = run_.first(news, std::max(acked, stall_.since(commits)));
         if (told != 0 && told < stall_.middle && stall_.repeats(news))
@@ -256,25 +267,27 @@ class FollowerExchange {
                          "{1.span}. A correct follower adopts the leader's commit index for such "
                          "entries (§3.5).",
                          {run_.cite(acked), run_.never(commits, told)})
-                    .in_short("{0.node} never committed an entry that it had acknowledged, "
-                              "although {0.peer} kept saying that it was committed."));
+                    .with_summary("{0.node} never committed an entry that it had acknowledged, "
+                                  "although {0.peer} kept saying that it was committed."));
         const EventPattern tells = appends().where(&EventPattern::min_commit, next);
         const Seq known =
-            run_.first(does(leader_, TraceKind::committed).reaching(next), election_.seq);
-        const Seq heard = run_.first(replies().saying(yes).reaching(next), election_.seq);
+            run_.first(does(leader_, TraceKind::committed).index_at_least(next), election_.seq);
+        const Seq heard =
+            run_.first(replies().with_answer(yes).index_at_least(next), election_.seq);
         const Seq sent = run_.first(appends(), std::max({known, heard, run_.last(tells)}));
         const bool has_contents =
-            !run_.index().details(run_.last(appends().reaching(1))).is_empty();
+            !run_.index().details(run_.last(appends().index_at_least(1))).is_empty();
         if (sent == 0 || sent > stall_.middle || !has_contents) return;
-        stall_.blame(Statement{sent}
-                         .add("{0.node}, {1.role}, had commit index {1.commit}, and {0.peer} had "
-                              "acknowledged entry {2.index}. But it sent {0.peer} {0.message}, and "
-                              "did not tell it of the commit in the next {3.span}. A correct "
-                              "leader keeps sending its commit index (§3.5).",
-                              {run_.cite(sent), run_.state(leader_, sent), run_.cite(heard),
-                               run_.never(tells, sent)})
-                         .in_short("The leader {0.node} never told {0.peer} of a commit, although "
-                                   "{0.peer} had acknowledged that entry."));
+        stall_.blame(
+            Statement{sent}
+                .add("{0.node}, {1.role}, had commit index {1.commit}, and {0.peer} had "
+                     "acknowledged entry {2.index}. But it sent {0.peer} {0.message}, and "
+                     "did not tell it of the commit in the next {3.span}. A correct "
+                     "leader keeps sending its commit index (§3.5).",
+                     {run_.cite(sent), run_.state(leader_, sent), run_.cite(heard),
+                      run_.never(tells, sent)})
+                .with_summary("The leader {0.node} never told {0.peer} of a commit, although "
+                              "{0.peer} had acknowledged that entry."));
     }
 
     Stall& stall_;
@@ -287,20 +300,23 @@ class FollowerExchange {
 void find_missing_commit(Stall& stall, const Record& election) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
-    const ServerView& view = stall.finally[leader];
+    const ServerView& view = stall.final_states[leader];
     const EventPattern own = does(leader, TraceKind::appended).in_term(election.term);
     if (run.last(own) == 0 && view.committed < view.last)
-        return stall.blame(Statement{election.seq}
-                               .add("{0.node} became {0.role}, but appended no entry in the next "
-                                    "{1.span}. A correct leader appends one of its own term, "
-                                    "because only that can commit earlier ones (§3.6.2).",
-                                    {run.state(leader, election.seq), run.never(own, election.seq)})
-                               .in_short("{0.node} appended no entry as leader, although only an "
-                                         "entry of its own term can commit the earlier ones."));
-    const Record& entry = run[run.first(own.reaching(view.committed.value + 1), 0)];
-    if (entry.seq == 0 || stall.halfway[leader].durable.value < entry.a) return;
-    const auto acks =
-        gets(leader, append_entries_reply).in_term(election.term).saying(yes).reaching(entry.a);
+        return stall.blame(
+            Statement{election.seq}
+                .add("{0.node} became {0.role}, but appended no entry in the next "
+                     "{1.span}. A correct leader appends one of its own term, "
+                     "because only that can commit earlier ones (§3.6.2).",
+                     {run.state(leader, election.seq), run.never(own, election.seq)})
+                .with_summary("{0.node} appended no entry as leader, although only an "
+                              "entry of its own term can commit the earlier ones."));
+    const Record& entry = run[run.first(own.index_at_least(view.committed.value + 1), 0)];
+    if (entry.seq == 0 || stall.middle_states[leader].durable.value < entry.a) return;
+    const auto acks = gets(leader, append_entries_reply)
+                          .in_term(election.term)
+                          .with_answer(yes)
+                          .index_at_least(entry.a);
     const Seq begin =
         std::max({entry.seq, election.seq, run.last(does(leader, TraceKind::configured))});
     const Seq enough = run.first_majority(acks, begin);
@@ -313,32 +329,34 @@ void find_missing_commit(Stall& stall, const Record& election) {
                  "it in the next {1.span}. A correct leader counts each stored copy, also its own, "
                  "and commits an entry of its term once a majority has it (§3.5).",
                  {run.majority(acks, begin, enough),
-                  run.never(does(leader, TraceKind::committed).reaching(entry.a), enough),
+                  run.never(does(leader, TraceKind::committed).index_at_least(entry.a), enough),
                   run.cite(entry.seq), run.state(leader, stall.middle)})
-            .in_short("The leader {0.node} never committed its next entry, although a majority had "
-                      "stored it."));
+            .with_summary(
+                "The leader {0.node} never committed its next entry, although a majority had "
+                "stored it."));
 }
 
 // Blames a server that has committed a command, but never applies it. Other entries don't count,
 // because a Raft need not pass them to its state machine.
 void find_missing_apply(Stall& stall, NodeId server) {
     const TraceQueries& run = stall.run;
-    const ServerView& view = stall.halfway[server];
+    const ServerView& view = stall.middle_states[server];
     const auto commands = does(server, TraceKind::appended).labeled(raft::EntryKind::command);
     const Seq start = run.last(does(server, TraceKind::recovered));
-    const Record& entry =
-        run[run.first(commands.reaching(stall.finally[server].applied.value + 1), start)];
+    const Record& entry = run[run.first(
+        commands.index_at_least(stall.final_states[server].applied.value + 1), start)];
     if (entry.seq == 0 || view.term_at(Index{entry.a}).value != entry.term) return;
-    const Seq commit = run.first(does(server, TraceKind::committed).reaching(entry.a), start);
-    const EventPattern applies = does(server, TraceKind::applied).reaching(entry.a);
+    const Seq commit = run.first(does(server, TraceKind::committed).index_at_least(entry.a), start);
+    const EventPattern applies = does(server, TraceKind::applied).index_at_least(entry.a);
     if (commit == 0 || commit > stall.middle || run.first(applies, commit) != 0) return;
-    stall.blame(Statement{commit}
-                    .add("{0.node}, {1.role}, advanced its commit index to {0.index}, but never "
-                         "applied entry {2.index} in the next {2.span}. A correct server hands "
-                         "each committed command to its state machine (Figure 3.1).",
-                         {run.cite(commit), run.state(server, commit), run.never(applies, commit)})
-                    .in_short("{0.node} stopped applying commands, although it had committed up to "
-                              "entry {0.index}."));
+    stall.blame(
+        Statement{commit}
+            .add("{0.node}, {1.role}, advanced its commit index to {0.index}, but never "
+                 "applied entry {2.index} in the next {2.span}. A correct server hands "
+                 "each committed command to its state machine (Figure 3.1).",
+                 {run.cite(commit), run.state(server, commit), run.never(applies, commit)})
+            .with_summary("{0.node} stopped applying commands, although it had committed up to "
+                          "entry {0.index}."));
 }
 
 }  // namespace

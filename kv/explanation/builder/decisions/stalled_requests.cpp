@@ -32,7 +32,7 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     // A new leader may put requests off until it has committed an entry.
     const Seq ready =
         std::max(election.seq, run.first(does(leader, TraceKind::committed), election.seq));
-    const Seq arrival = first_unserved(stall, access, sends(leader, reply).saying(yes), ready);
+    const Seq arrival = first_unserved(stall, access, sends(leader, reply).with_answer(yes), ready);
     if (arrival == 0) return;
     const auto of_it = [&](const EventPattern& pattern) {
         return pattern.where(&EventPattern::operation, run[arrival].op.value);
@@ -41,22 +41,22 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     const Seq confirmed = run.first_majority(acks, arrival);
     if (confirmed == 0) return;
     Statement said = run.on_arrival(arrival);
-    said.in_short(
+    said.with_summary(
         "The leader {0.node} never served {0.request}, although it heard from a majority.");
-    const Seq refusal = run.first(of_it(sends(leader, reply).saying(no)), arrival);
+    const Seq refusal = run.first(of_it(sends(leader, reply).with_answer(no)), arrival);
     if (refusal != 0) said.add(" It refused at {0.time}.", {run.cite(refusal)});
     const Seq transfer = run.last(does(leader, TraceKind::transferring));
     if (transfer > election.seq && transfer < arrival && run[transfer].peer != nobody)
         said.add(" It never gave up the transfer to {0.peer} that it had begun at {0.time}.",
                  {run.cite(transfer), run.never(does(leader, TraceKind::transferring), transfer)})
-            .in_short(
+            .with_summary(
                 "The leader {0.node} never gave up a transfer of its leadership, and never served "
                 "{0.request}.");
-    const Ground unserved = run.never(of_it(sends(leader, reply).saying(yes)), arrival);
+    const CitedFact unserved = run.never(of_it(sends(leader, reply).with_answer(yes)), arrival);
     const EventPattern proposes = of_it(does(leader, TraceKind::proposed));
     if (const Seq proposed = run.first(proposes, arrival); proposed != 0) {
         const Seq applied =
-            run.first(does(leader, TraceKind::applied).reaching(run[proposed].a), proposed);
+            run.first(does(leader, TraceKind::applied).index_at_least(run[proposed].a), proposed);
         if (applied == 0) return;
         said.add(
             " It appended it as entry {0.index} and applied that, but never returned the result. A "
@@ -94,45 +94,49 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     const Seq used = run.last(switches);
     const Seq change = run.last(changes);
     const Seq asked = run.last(does(nobody, TraceKind::requested));
-    const Seq unused = run.first(changes.reaching(run[used].a + 1), std::max(asked, election.seq));
+    const Seq unused =
+        run.first(changes.index_at_least(run[used].a + 1), std::max(asked, election.seq));
     if (asked == 0 || !stall.lacks(switches)) return;
     const Seq commit =
-        run.first(does(leader, TraceKind::committed).reaching(run[unused].a), unused);
+        run.first(does(leader, TraceKind::committed).index_at_least(run[unused].a), unused);
     if (unused != 0 && commit > used && commit < stall.middle)
-        return stall.blame(Statement{commit}
-                               .add("After the request {0.text}, the leader {1.node} committed "
-                                    "entry {1.index}, a change of members. But its configuration "
-                                    "stayed the same for {2.span}. A correct server uses the new "
-                                    "one when it applies the entry, at the latest (§4.1).",
-                                    {run.cite(asked), run.cite(unused), run.never(switches, commit),
-                                     run.cite(commit)})
-                               .in_short("The leader {1.node} committed a change of members, but "
-                                         "never began to use it."));
+        return stall.blame(
+            Statement{commit}
+                .add("After the request {0.text}, the leader {1.node} committed "
+                     "entry {1.index}, a change of members. But its configuration "
+                     "stayed the same for {2.span}. A correct server uses the new "
+                     "one when it applies the entry, at the latest (§4.1).",
+                     {run.cite(asked), run.cite(unused), run.never(switches, commit),
+                      run.cite(commit)})
+                .with_summary("The leader {1.node} committed a change of members, but "
+                              "never began to use it."));
     const Seq due = std::max({used, change, election.seq});
-    if (due > stall.middle || stall.halfway[leader].committed.value < run[change].a) return;
+    if (due > stall.middle || stall.middle_states[leader].committed.value < run[change].a) return;
     if (used != 0 && stall.members_of(leader).is_joint())
-        return stall.blame(Statement{due}
-                               .add("The leader {0.node} used the joint configuration {0.text}, "
-                                    "but appended no other in the next {1.span}. A correct leader "
-                                    "leaves it once it is committed (§4.3).",
-                                    {run.cite(used), run.never(changes, due)})
-                               .in_short("The leader {0.node} never left its joint configuration, "
-                                         "although that was committed."));
+        return stall.blame(
+            Statement{due}
+                .add("The leader {0.node} used the joint configuration {0.text}, "
+                     "but appended no other in the next {1.span}. A correct leader "
+                     "leaves it once it is committed (§4.3).",
+                     {run.cite(used), run.never(changes, due)})
+                .with_summary("The leader {0.node} never left its joint configuration, "
+                              "although that was committed."));
     const auto kind = static_cast<RequestKind>(run[asked].label);
     const bool is_only = run.first(does(nobody, TraceKind::requested), 0) == asked;
     if (kind == RequestKind::transfer || kind >= RequestKind::snapshot) return;
     if (!is_only && change > asked) return;
     // A leader may delay a change of members until a new server has caught up.
     for (const NodeId member : stall.members_of(leader).members())
-        if (stall.finally[member].last < stall.halfway[leader].last) return;
+        if (stall.final_states[member].last < stall.middle_states[leader].last) return;
     const Seq idle = std::max(due, asked);
-    stall.blame(Statement{idle}
-                    .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended "
-                         "no change of members in the next {2.span}. A correct leader begins one "
-                         "when all earlier ones are committed (§4.1).",
-                         {run.cite(asked), run.state(leader, idle), run.never(changes, idle)})
-                    .in_short("The leader {1.node} never began the change {0.text}, although all "
-                              "earlier ones were committed."));
+    stall.blame(
+        Statement{idle}
+            .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended "
+                 "no change of members in the next {2.span}. A correct leader begins one "
+                 "when all earlier ones are committed (§4.1).",
+                 {run.cite(asked), run.state(leader, idle), run.never(changes, idle)})
+            .with_summary("The leader {1.node} never began the change {0.text}, although all "
+                          "earlier ones were committed."));
 }
 
 }  // namespace
@@ -141,7 +145,7 @@ void examine_requests(Stall& stall, const Record& election) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     // Whatever keeps entries from being committed also holds up requests.
-    if (stall.finally[leader].committed < stall.halfway[leader].last) return;
+    if (stall.final_states[leader].committed < stall.middle_states[leader].last) return;
     find_unserved_client(stall, election, Access::write);
     find_unserved_client(stall, election, Access::read);
     if (stall.found) return;
@@ -149,10 +153,10 @@ void examine_requests(Stall& stall, const Record& election) {
         return find_unfinished_change(stall, election);
     for (const NodeId server : stall.running) {
         const EventPattern forwarded = gets(leader, read_index).with(server);
-        find_silence(stall, forwarded, sends(leader, read_index_reply).with(server));
+        find_missing_reply(stall, forwarded, sends(leader, read_index_reply).with(server));
         // If a follower passes requests on, the trace doesn't say which of the two drops them.
         if (!stall.lacks(sends(server, other).labeled(read_index))) continue;
-        find_silence(stall, gets(server, request), sends(server, reply));
+        find_missing_reply(stall, gets(server, request), sends(server, reply));
     }
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 // Returns the server's panic or exit message, without the time and the exit code that the finding
 // begins with.
-ExitMessage last_words(const sim::TraceFinding& finding) {
+ExitMessage exit_message_of(const sim::TraceFinding& finding) {
     constexpr std::size_t longest = 160;
     std::string_view text = finding.sentence;
     text = text.substr(0, text.find('\n'));
@@ -38,12 +38,13 @@ Seq last_event(const TraceQueries& run, const sim::TraceFinding& finding) {
 // index 5 to n2, whose log ends at 3, and n2 panics. If the heartbeat names no previous entry, n2
 // can't check it, so n1 must not exceed what n2 has acknowledged. If n2 has acknowledged entry 5,
 // n1 isn't blamed.
-Decision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
+WrongDecision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
     const std::uint64_t commit = run.detail(arrival.seq, TraceDetail::commit);
     if (arrival.a != 0 || commit <= run.index().server(arrival.node, arrival.seq).last.value)
         return {};
-    const auto acks = gets(arrival.peer, append_entries_reply).with(arrival.node).saying(yes);
-    const EventCount had = run.count(acks.in_term(arrival.term).reaching(commit), 0, arrival.msg);
+    const auto acks = gets(arrival.peer, append_entries_reply).with(arrival.node).with_answer(yes);
+    const EventCount had =
+        run.count(acks.in_term(arrival.term).index_at_least(commit), 0, arrival.msg);
     if (had.count != 0 || !run.sees({raft::Evidence::acks_sent})) return {};
     return Statement{arrival.msg}
         .add(
@@ -53,7 +54,7 @@ Decision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
             "what that follower has acknowledged.",
             {run.cite(arrival.msg), run.state(arrival.peer, arrival.msg), had,
              run.state(arrival.node, arrival.seq)})
-        .in_short(
+        .with_summary(
             "The leader {0.node} sent {0.peer} {0.message}, although {0.peer} had not acknowledged "
             "that entry.");
 }
@@ -91,7 +92,7 @@ Statement failed_start(const TraceQueries& run, const Record& boot, const ExitMe
                  {run.cite(boot.seq), words, run.count({Kind::crash, boot.node}, 0, boot.seq)});
         if (const Seq members = run.last(does(nobody, TraceKind::members), boot.seq); members != 0)
             said.add(" The members were {0.text}.", {run.cite(members)});
-        return said.in_short("{0.node} failed during its first start.");
+        return said.with_summary("{0.node} failed during its first start.");
     }
     said.add(
         "{0.node} stopped while it restarted from its disk, with {1.words}. Before its crash, its "
@@ -99,10 +100,10 @@ Statement failed_start(const TraceQueries& run, const Record& boot, const ExitMe
         {run.cite(boot.seq), words, run.state(boot.node, crash - 1)});
     if (const Seq taken = run.last(does(boot.node, TraceKind::snapshot_taken), crash); taken != 0)
         said.add(" It had taken a snapshot up to entry {0.index}.", {run.cite(taken)});
-    return said.in_short("{0.node} failed while it restarted from its disk.");
+    return said.with_summary("{0.node} failed while it restarted from its disk.");
 }
 
-Decision failed_call(const TraceQueries& run, const Record& event, const ExitMessage& words) {
+WrongDecision failed_call(const TraceQueries& run, const Record& event, const ExitMessage& words) {
     const bool is_input = of_kind(Kind::deliver, Kind::timer_fired, Kind::sync_done)(event);
     // The administrator's calls into a Raft have no events. If the trace ends with an action of the
     // follower n2, the leader n1 may have failed in such a call, so n2 isn't blamed.
@@ -110,23 +111,23 @@ Decision failed_call(const TraceQueries& run, const Record& event, const ExitMes
     const bool is_named = !run.index().finding()->servers.empty();
     if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
         return {};
-    const Ground state = run.state(event.node, event.seq);
-    Statement said = event.kind == Kind::sync_done ? run.occasion_of(event.seq) : Statement{};
+    const CitedFact state = run.state(event.node, event.seq);
+    Statement said = event.kind == Kind::sync_done ? run.trigger_sentence(event.seq) : Statement{};
     said.seq = event.seq;
     if (event.kind == Kind::deliver)
         said = run.on_arrival(event.seq)
                    .add(" It failed on that message")
-                   .in_short("{0.node} failed when it received {0.message} from {0.peer}.");
+                   .with_summary("{0.node} failed when it received {0.message} from {0.peer}.");
     else if (run[event.cause].kind == Kind::deliver && !is_input)
-        said =
-            run.on_arrival(event.cause)
-                .add(" Right after that, it failed")
-                .in_short("{0.node} failed right after it had received {0.message} from {0.peer}.");
+        said = run.on_arrival(event.cause)
+                   .add(" Right after that, it failed")
+                   .with_summary(
+                       "{0.node} failed right after it had received {0.message} from {0.peer}.");
     else
         said.add("{0.node} failed", {run.cite(event.seq)});
     if (event.kind == Kind::sync_done)
         said.add(" when a write reached its disk,")
-            .in_short("{0.node} failed when a write reached its disk.");
+            .with_summary("{0.node} failed when a write reached its disk.");
     said.add(" with {0.words}. Its log {1.log}.", {words, state});
     add_background(run, event, said);
     return said;
@@ -145,7 +146,7 @@ bool had_bad_disk(const TraceQueries& run, NodeId server) {
 
 }  // namespace
 
-Decision decision_behind_stop(const TraceQueries& run) {
+WrongDecision cause_of_server_exit(const TraceQueries& run) {
     const sim::TraceFinding& finding = *run.index().finding();
     const std::string& name = finding.name;
     if (name != "exit" && name != "failure" && name != "exception" &&
@@ -154,16 +155,16 @@ Decision decision_behind_stop(const TraceQueries& run) {
     const Record& event = run[finding.event > run.end() ? 0 : last_event(run, finding)];
     if (event.seq == 0) return {};
     if (event.kind == Kind::deliver && run.sees({raft::Evidence::log}))
-        if (Decision senders = commit_beyond_log(run, event)) return senders;
-    const ExitMessage words = last_words(finding);
+        if (WrongDecision senders = commit_beyond_log(run, event)) return senders;
+    const ExitMessage words = exit_message_of(finding);
     if (has_kind(event, TraceKind::requested))
         return Statement{event.seq}
             .add(
                 "The administrator asked for {0.text}, and the Raft failed at once with {1.words}.",
                 {run.cite(event.seq), words})
-            .in_short("The Raft failed as soon as the administrator asked for {0.text}.");
+            .with_summary("The Raft failed as soon as the administrator asked for {0.text}.");
     if (had_bad_disk(run, event.node)) return {};
-    const Record& input = run[run.input_behind(event.seq)];
+    const Record& input = run[run.triggering_input(event.seq)];
     if (input.kind == Kind::boot) return failed_start(run, input, words);
     if (!run.index().server(event.node, event.seq).is_up || !run.sees({raft::Evidence::log}))
         return {};

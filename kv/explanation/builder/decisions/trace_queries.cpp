@@ -51,7 +51,7 @@ Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const 
     return counts_majorities && index_.members(seq) == members ? seq : 0;
 }
 
-Seq TraceQueries::input_behind(Seq seq) const {
+Seq TraceQueries::triggering_input(Seq seq) const {
     const NodeId server = index_.event(seq).node;
     for (; seq != 0 && index_.event(seq).node == server; seq = index_.event(seq).cause)
         if (of_kind(Kind::deliver, Kind::timer_fired, Kind::boot)(index_.event(seq))) return seq;
@@ -62,23 +62,23 @@ std::uint64_t TraceQueries::detail(Seq seq, TraceDetail key) const {
     return index_.details(index_.event(seq).msg).find(key).value_or(0);
 }
 
-Ground TraceQueries::cite(Seq seq) const {
+CitedFact TraceQueries::cite(Seq seq) const {
     const Seq sent = index_.event(seq).msg;
     const sim::Details details = index_.details(sent);
     return CitedEvent{
         index_.claim_about(seq), {details.begin(), details.end()}, std::string(index_.text(sent))};
 }
 
-Ground TraceQueries::state(NodeId server, Seq at) const {
+CitedFact TraceQueries::state(NodeId server, Seq at) const {
     const Seq own = last_of(server, at);
     return knowledge_of(index_, own, own);
 }
 
-Ground TraceQueries::never(const EventPattern& pattern, Seq after) const {
+CitedFact TraceQueries::never(const EventPattern& pattern, Seq after) const {
     return EventCount{pattern, after, end(), index_.event(end()).time - index_.event(after).time};
 }
 
-Ground TraceQueries::majority(const EventPattern& arrivals, Seq after, Seq until) const {
+CitedFact TraceQueries::majority(const EventPattern& arrivals, Seq after, Seq until) const {
     EventCount counted = count(arrivals, after, until);
     counted.is_majority = true;
     return counted;
@@ -93,8 +93,8 @@ EventCount TraceQueries::count(const EventPattern& pattern, Seq after, Seq until
     return counted;
 }
 
-Statement TraceQueries::occasion_of(Seq seq) const {
-    const Record& input = index_.event(input_behind(seq));
+Statement TraceQueries::trigger_sentence(Seq seq) const {
+    const Record& input = index_.event(triggering_input(seq));
     if (input.seq == 0 || !is_node(input.node)) return {};
     const char* form = "{0.node} had received {0.message} from {0.peer} at {0.time}. ";
     if (input.kind == Kind::boot) form = "{0.node} had started from its disk at {0.time}. ";

@@ -47,17 +47,17 @@ class TraceQueries {
     Seq first_majority(const EventPattern& arrivals, Seq after) const;
     // Returns the arrival, timer, or start that led to the server's event, even if a disk write
     // lies between them; 0 if there is none.
-    Seq input_behind(Seq seq) const;
+    Seq triggering_input(Seq seq) const;
     // Returns a field of the event's message, such as its commit index; 0 if there is none.
     std::uint64_t detail(Seq seq, TraceDetail key) const;
 
     // These return evidence for a Statement: an event, a server's state, that no event matches,
     // that a majority answered, and a count. never() and majority() don't verify their claims;
     // is_confirmed() does that later.
-    Ground cite(Seq seq) const;
-    Ground state(NodeId server, Seq at) const;
-    Ground never(const EventPattern& pattern, Seq after) const;
-    Ground majority(const EventPattern& arrivals, Seq after, Seq until) const;
+    CitedFact cite(Seq seq) const;
+    CitedFact state(NodeId server, Seq at) const;
+    CitedFact never(const EventPattern& pattern, Seq after) const;
+    CitedFact majority(const EventPattern& arrivals, Seq after, Seq until) const;
     EventCount count(const EventPattern& pattern, Seq after, Seq until) const;
     EventCount count(const EventPattern& pattern, Seq after) const {
         return count(pattern, after, end());
@@ -65,9 +65,9 @@ class TraceQueries {
 
     // Returns the beginning of a statement: "n2, a follower in term 1, received ... from n1."
     Statement on_arrival(Seq arrival) const;
-    // Returns a sentence such as "n2's timer had fired at 1s. " for input_behind(seq), or an empty
-    // statement.
-    Statement occasion_of(Seq seq) const;
+    // Returns a sentence such as "n2's timer had fired at 1s. " for triggering_input(seq), or an
+    // empty statement.
+    Statement trigger_sentence(Seq seq) const;
 
   private:
     const sim::Trace& trace_;

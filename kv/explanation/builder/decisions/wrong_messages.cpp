@@ -10,13 +10,13 @@ namespace whitewater::kv::decisions {
 namespace {
 
 // Reads a trace in order, and finds messages that contradict their server's own state.
-class MessageReader {
+class WrongMessageFinder {
   public:
-    explicit MessageReader(const TraceQueries& run) : run_(run) {}
+    explicit WrongMessageFinder(const TraceQueries& run) : run_(run) {}
 
     // Returns the wrong decision that the event shows, if any. REQUIRES: it gets all events in
     // order.
-    Decision read(const Record& event) {
+    WrongDecision read(const Record& event) {
         if (event.kind == Kind::fault_on && sim::row_of(event).verb == "disk")
             bad_disks_ = bad_disks_ | run_.index().details(event.seq).nodes(sim::DetailKey::nodes);
         if (has_kind(event, TraceKind::snapshot_taken)) compacted_[event.node] = event.a;
@@ -57,7 +57,7 @@ class MessageReader {
     // A reply doesn't say which request it answers. n2 gets an append with a gap, and then the one
     // that fills it. Its rejection of the first may leave only now. So a rejection is wrong only if
     // n2 has already sent one for each append that deserved it.
-    Decision wrong_rejection(const Record& reply) {
+    WrongDecision wrong_rejection(const Record& reply) {
         std::uint64_t& deserved = may_reject_[{reply.node, reply.peer}];
         if (deserved > 0) {
             --deserved;
@@ -65,14 +65,15 @@ class MessageReader {
         }
         const Record& arrival = run_[reply.cause];
         const auto appends = gets(reply.node, append_entries).with(reply.peer).in_term(reply.term);
-        if (!appends.reaching(1).matches(run_.trace(), arrival) || !must_accept(arrival)) return {};
+        if (!appends.index_at_least(1).matches(run_.trace(), arrival) || !must_accept(arrival))
+            return {};
         // An adapter may let one write fail, which no trace shows. So rejecting new entries is
         // wrong only if the follower never stores any, and still rejects them in the second half of
         // the time left.
         if (arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index)) {
             if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
             const Time last =
-                run_[run_.last(sends(reply.node, append_entries_reply).saying(no))].time;
+                run_[run_.last(sends(reply.node, append_entries_reply).with_answer(no))].time;
             if (last - reply.time <= run_[run_.end()].time - last) return {};
         }
         return run_.on_arrival(arrival.seq)
@@ -80,7 +81,7 @@ class MessageReader {
                 " It answered with {0.message}, although its log {1.log}. A correct follower "
                 "accepts an append if it has the entry before it (§3.5).",
                 {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)})
-            .in_short(
+            .with_summary(
                 "{0.node} rejected {0.message} from {0.peer}, although it had the preceding "
                 "entry.");
     }
@@ -88,10 +89,12 @@ class MessageReader {
     // Blames a follower that appends an entry although it lacks the append's previous entry. The
     // entry must be the first of this very append, because one call may also save entries that an
     // earlier append has brought.
-    Decision wrong_acceptance(const Record& entry) const {
+    WrongDecision wrong_acceptance(const Record& entry) const {
         const Record& arrival = run_[entry.cause];
         const Index previous{run_.detail(arrival.seq, TraceDetail::prev_index)};
-        if (!gets(entry.node, append_entries).reaching(entry.a).matches(run_.trace(), arrival))
+        if (!gets(entry.node, append_entries)
+                 .index_at_least(entry.a)
+                 .matches(run_.trace(), arrival))
             return {};
         const Term named{run_.detail(arrival.seq, TraceDetail::prev_term)};
         if (entry.a != previous.value + 1 || named == Term{}) return {};
@@ -104,15 +107,15 @@ class MessageReader {
                 " It appended entry {0.index}, although its log {1.log}. A correct follower "
                 "rejects an append unless it has the entry before it, with the same term (§3.5).",
                 {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
-            .in_short(
+            .with_summary(
                 "{0.node} accepted {0.message} from {0.peer}, although it lacked that preceding "
                 "entry.");
     }
 
     // Blames a leader that gets an append from a later term, and adopts that term but keeps its
     // role. In the trace, that looks like an election without a vote.
-    Decision ignored_later_leader(const Record& role) const {
-        const Record& arrival = run_[run_.input_behind(role.seq)];
+    WrongDecision ignored_later_leader(const Record& role) const {
+        const Record& arrival = run_[run_.triggering_input(role.seq)];
         const auto appends = gets(role.node, append_entries).labeled(install_snapshot);
         if (!appends.in_term(role.term).matches(run_.trace(), arrival)) return {};
         if (run_.last(does(role.node, TraceKind::voted).with(role.node).in_term(role.term)) != 0)
@@ -123,12 +126,12 @@ class MessageReader {
                 "correct server becomes a follower when it hears from the leader of a later term "
                 "(§3.3).",
                 {run_.cite(role.seq)})
-            .in_short(
+            .with_summary(
                 "{0.node} went on leading, although it had heard from {0.peer}, the leader of the "
                 "later term {0.term}.");
     }
 
-    Decision unasked_vote(const Record& vote) const {
+    WrongDecision unasked_vote(const Record& vote) const {
         const EventPattern requests = gets(vote.node, request_vote).with(vote.peer);
         const Seq arrival = run_.last(requests, vote.seq);
         if (vote.term == 0 || run_[arrival].term == 0) return {};
@@ -138,11 +141,11 @@ class MessageReader {
                 " It answered with {0.message}. A correct voter grants a vote only in the term of "
                 "the request (§3.4).",
                 {run_.cite(vote.seq)})
-            .in_short(
+            .with_summary(
                 "{0.node} granted {0.peer} a vote in a term for which {0.peer} had not asked.");
     }
 
-    Decision wrong_append(const Record& sent) const {
+    WrongDecision wrong_append(const Record& sent) const {
         const ServerView& view = view_at(sent);
         const Index previous{run_.detail(sent.seq, TraceDetail::prev_index)};
         const Term own = view.term_at(previous);
@@ -156,7 +159,7 @@ class MessageReader {
                 "{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}. A "
                 "correct leader names the term that the preceding entry has in its log (§3.5).",
                 {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
-            .in_short(
+            .with_summary(
                 "The leader {0.node} sent {0.peer} {0.message}, although the preceding entry has "
                 "another term in its log.");
     }
@@ -170,11 +173,11 @@ class MessageReader {
 
 }  // namespace
 
-Decision wrong_message(const TraceQueries& run, Seq before) {
+WrongDecision wrong_message(const TraceQueries& run, Seq before) {
     if (!run.sees({raft::Evidence::log, raft::Evidence::roles})) return {};
-    MessageReader reader(run);
+    WrongMessageFinder reader(run);
     for (Seq seq = 1; seq < before; ++seq)
-        if (Decision wrong = reader.read(run[seq])) return wrong;
+        if (WrongDecision wrong = reader.read(run[seq])) return wrong;
     return {};
 }
 

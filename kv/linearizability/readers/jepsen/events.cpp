@@ -53,8 +53,8 @@ std::string_view name_in(const Datum& datum, LogBuilder& builder) {
     return datum.is_word() ? datum.text : builder.log().store->keep(text_of(datum));
 }
 
-std::optional<Diagnostic> take_origin(const Datum& type, const Datum& process, LogBuilder& builder,
-                                      LoggedEvent& event) {
+std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& process,
+                                                LogBuilder& builder, LoggedEvent& event) {
     const std::optional<LoggedEvent::Type> known = event_type(type.text);
     event.type = LoggedEvent::Type::disturbance;
     if (is_nemesis(process)) {
@@ -89,7 +89,7 @@ bool is_transaction(const Datum& value) {
            std::all_of(value.items.begin(), value.items.end(), is_part_of_transaction);
 }
 
-void unify_forms(Log& log) {
+void normalize_operations(Log& log) {
     DataStore& store = *log.store;
     for (Logged& operation : log.operations) {
         Datum& argument = operation.argument;

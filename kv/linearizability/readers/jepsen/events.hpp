@@ -21,14 +21,14 @@ std::string_view name_in(const Datum& datum, LogBuilder& builder);
 // `disturbance` if the process is the nemesis, or has a name and calls nothing that a model knows.
 //
 // REQUIRES: `event.f` and `event.line` are set.
-std::optional<Diagnostic> take_origin(const Datum& type, const Datum& process, LogBuilder& builder,
-                                      LoggedEvent& event);
+std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& process,
+                                                LogBuilder& builder, LoggedEvent& event);
 
 // Returns true for a value such as [[:r 1 nil] [:append 2 3]].
 bool is_transaction(const Datum& value);
 
 // Rewrites the variants that tools similar to Jepsen write into Jepsen's own form: a cas with [key
 // expected new], a read or write whose value is a transaction, and [:r key] without its nil.
-void unify_forms(Log& log);
+void normalize_operations(Log& log);
 
 }  // namespace whitewater::linearizability

@@ -72,7 +72,7 @@ class LogLines {
     Problem skip(std::string_view line, int number) {
         follows_text_ = true;
         has_value_ = false;
-        if (has_operations_ && !has_logger_ && !may_go_on_)
+        if (has_operations_ && !has_logger_ && !error_may_continue_)
             return builder_.wrong(number, "this is not a line of Jepsen's log");
         if (has_operations_ && line.find("jepsen.core") != std::string_view::npos &&
             line.find("Running test") != std::string_view::npos)
@@ -95,11 +95,13 @@ class LogLines {
         LoggedEvent event;
         event.line = number;
         event.f = builder_.log().store->keyword(name_in(said[2], builder_));
-        if (Problem problem = take_origin(said[1], said[0], builder_, event)) return problem;
+        if (Problem problem = take_type_and_process(said[1], said[0], builder_, event))
+            return problem;
         has_operations_ = true;
         has_logger_ |= start > line.find_first_not_of(" \t");
         // An operation that went wrong may end with its error, which can be any text.
-        may_go_on_ = event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
+        error_may_continue_ =
+            event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
         if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
         if (Problem problem = take_value(parser, line, event)) return problem;
         event.is_mismatch = event.is_mismatch && is_prefix_of_etcd_test(line.substr(0, start));
@@ -108,7 +110,7 @@ class LogLines {
 
     Problem take_value(DataParser& parser, std::string_view line, LoggedEvent& event) {
         event.has_value = parser.next(event.value);
-        if (!may_go_on_ && !event.has_value) {
+        if (!error_may_continue_ && !event.has_value) {
             if (Problem problem = parser.error(builder_.log().file)) return problem;
             if (is_unfinished_ && !has_lines_without_value_)
                 return builder_.wrong(event.line, "this operation has no value");
@@ -120,11 +122,11 @@ class LogLines {
         const bool has_more = parser.next(extra) || parser.error("");
         event.is_mismatch = event.type == LoggedEvent::Type::fail && !has_more && event.f == "cas";
         if (!has_more) return is_unfinished_ ? check_cut_off(event) : std::nullopt;
-        if (!may_go_on_ &&
+        if (!error_may_continue_ &&
             (extra.column < 2 || line[static_cast<std::size_t>(extra.column) - 2] != '\t'))
             return builder_.wrong(extra.line > 0 ? extra : event.value,
                                   "an operation has only one value, so this is one too many");
-        may_go_on_ = true;
+        error_may_continue_ = true;
         builder_.ignore({Ignored::Kind::field, "error"}, event.line);
         return std::nullopt;
     }
@@ -165,9 +167,9 @@ class LogLines {
     bool has_operations_ = false;
     bool has_logger_ = false;  // true in a log, false in history.txt
     bool has_lines_without_value_ = false;
-    bool may_go_on_ = false;      // true if an error of several lines may follow
-    bool is_unfinished_ = false;  // true if the file ends within the current line
-    bool has_value_ = false;      // true if the current line goes on to the end of its value
+    bool error_may_continue_ = false;  // true if an error of several lines may follow
+    bool is_unfinished_ = false;       // true if the file ends within the current line
+    bool has_value_ = false;           // true if the current line goes on to the end of its value
 };
 
 }  // namespace

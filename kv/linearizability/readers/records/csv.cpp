@@ -98,7 +98,8 @@ bool is_csv_history(std::string_view text, const Renamings& renamings) {
     return find_table(without_byte_order_mark(text), renamings, store).has_value();
 }
 
-std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder, Dialect& dialect) {
+std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
+                                   HistoryConventions& dialect) {
     CsvRows rows = *find_table(text, dialect.renamings, *builder.log().store);
     builder.log().style = "csv";
     rows.line += builder.lines_before();

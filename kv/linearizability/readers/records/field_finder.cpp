@@ -57,7 +57,7 @@ Datum datum_of_word(std::string_view word, int line, std::size_t column) {
 void FieldFinder::assign(const Datum& map) {
     fields_.clear();
     ambiguity_.clear();
-    home_ = 0;
+    preferred_map_ = 0;
     add(map, 0);
 }
 
@@ -86,7 +86,7 @@ bool FieldFinder::is_used(const Field& field) const {
 const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
     const auto distance = [this](const Field& field) {
         const bool is_nested = field.parent > 0 || field.name->text.find('.') != std::string::npos;
-        return (field.parent == home_ ? 0 : 2) + (is_nested ? 1 : 0);
+        return (field.parent == preferred_map_ ? 0 : 2) + (is_nested ? 1 : 0);
     };
     const auto nearest = [&](std::string_view path, auto is_eligible) {
         const Field* best = nullptr;
@@ -111,7 +111,7 @@ const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
                 return found;
     const auto is_free = [&](const Field& each) {
         return !each.is_open && !is_used(each) &&
-               (reach == Reach::anywhere || each.parent == home_);
+               (reach == Reach::anywhere || each.parent == preferred_map_);
     };
     for (const std::string_view name : names)
         if (const Field* found = nearest(name, is_free)) return found;

@@ -18,7 +18,7 @@ using Renamings = std::vector<std::pair<std::string, std::string>>;
 // Returns our name for a value, such as "put" for 1 or "PUT". The value 1 may also stand for an
 // outcome, so `is_wanted` selects among our names.
 template <class IsWanted>
-std::string our_word(const Datum& value, const Renamings& renamings, IsWanted is_wanted) {
+std::string standard_name_of(const Datum& value, const Renamings& renamings, IsWanted is_wanted) {
     const std::string word = text_of(value);
     for (const auto& [ours, theirs] : renamings)
         if (is_same_word(theirs, word) && is_wanted(ours)) return ours;
@@ -36,7 +36,7 @@ Datum datum_of_word(std::string_view word, int line, std::size_t column);
 class FieldFinder {
   public:
     using Names = std::initializer_list<std::string_view>;
-    // Where a lookup searches: only in the map that make_home() chose, or at any depth.
+    // Where a lookup searches: only in the map that prefer_map_of() chose, or at any depth.
     enum class Reach : std::uint8_t { home, anywhere };
 
     struct Field {
@@ -57,7 +57,7 @@ class FieldFinder {
     // Finds a field as find() does, marks it as used, and returns its value or nullptr.
     const Datum* take(Names names, Reach reach = Reach::anywhere);
     // Makes lookups prefer the map that holds this field. At first, they prefer the outermost map.
-    void make_home(const Field& field) { home_ = field.parent; }
+    void prefer_map_of(const Field& field) { preferred_map_ = field.parent; }
 
     const std::vector<Field>& fields() const { return fields_; }
     // Appends the name, and then the value, of each field that no reader has used.
@@ -75,7 +75,7 @@ class FieldFinder {
 
     const Renamings& renamings_;
     std::vector<Field> fields_;
-    std::size_t home_ = 0;
+    std::size_t preferred_map_ = 0;
     std::string ambiguity_;
 };
 

@@ -48,7 +48,7 @@ Problem RecordReader::take(const Datum& map) {
     if (log.style.empty() && (has_client_id ? map.field("Input") : map.find("Input")) != nullptr)
         log.style = "porcupine-json";
     if (const Datum* f = take_operation_name(record_); is_given(f)) {
-        event.f = log.store->keep(our_word(*f, dialect_.renamings, is_known_operation));
+        event.f = log.store->keep(standard_name_of(*f, dialect_.renamings, is_known_operation));
         if (!f->is_word() && !is_known_operation(event.f))
             return builder_.wrong(
                 *f, fmt::format("this history has codes for its operations; say what {0} "
@@ -99,7 +99,7 @@ void RecordReader::take_argument(LoggedEvent& event) {
 
 // "false" and "error" don't say whether the operation had an effect, so its outcome is unknown.
 std::optional<EventType> RecordReader::type_of(const Datum& word) const {
-    const std::string name = our_word(word, dialect_.renamings, event_type);
+    const std::string name = standard_name_of(word, dialect_.renamings, event_type);
     if (name == "true" || name == "success") return EventType::ok;
     if (name == "false" || name == "error" || name == "timeout" || name == "unknown")
         return EventType::info;
@@ -187,7 +187,7 @@ Problem RecordReader::take_outcome(LoggedEvent& end) {
                             end.line);
     }
     if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
-        our_word(*outcome, dialect_.renamings, event_type) == "false")
+        standard_name_of(*outcome, dialect_.renamings, event_type) == "false")
         builder_.ignore({Ignored::Kind::field, "false", Doubt::of_any_verdict,
                          "may be a timeout (--field info=false), a missing key (ok=false), or a "
                          "cas that found another value (ok=false,swapped=NAME)"},

@@ -11,7 +11,7 @@
 namespace whitewater::linearizability {
 
 // The conventions of one history: the user's names for its fields, and the form of its times.
-struct Dialect {
+struct HistoryConventions {
     const Renamings& renamings;
     std::optional<bool> has_dates{};  // false: they are numbers; nullopt: none was read yet
 };
@@ -21,7 +21,7 @@ class RecordReader {
   public:
     using Problem = std::optional<Diagnostic>;
 
-    RecordReader(LogBuilder& builder, Dialect& dialect)
+    RecordReader(LogBuilder& builder, HistoryConventions& dialect)
         : builder_(builder), dialect_(dialect), record_(dialect.renamings) {}
 
     // Adds the events of one record, or returns an error. A record with a start and an end needs a
@@ -40,7 +40,7 @@ class RecordReader {
     Problem add(LoggedEvent& event);
 
     LogBuilder& builder_;
-    Dialect& dialect_;
+    HistoryConventions& dialect_;
     FieldFinder record_;
 };
 
@@ -49,8 +49,10 @@ bool is_csv_history(std::string_view text, const Renamings& renamings);
 
 // These read a history as their counterparts in formats.hpp and log.hpp do, but with the user's
 // names for the fields.
-std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder, Dialect& dialect);
-std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder, Dialect& dialect);
+std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
+                                   HistoryConventions& dialect);
+std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
+                                    HistoryConventions& dialect);
 std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
                                     const Renamings& renamings);
 Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format> format,

@@ -6,28 +6,28 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 // Returns true if the server's election may be its response to a TimeoutNow.
-bool may_have_been_called(const Server& s) {
-    return s.candidacy.called_in != 0 && s.candidacy.called_in >= s.term_before;
+bool may_follow_timeout_now(const Server& s) {
+    return s.candidacy.timeout_now_term != 0 && s.candidacy.timeout_now_term >= s.term_before;
 }
 
 void on_timeout(Model& at, Server& s) {
     Candidacy& own = s.candidacy;
     at.count("late_elections", s);
-    if (!may_have_been_called(s))
+    if (!may_follow_timeout_now(s))
         at.count("needless_votes", s,
-                 {s.heeded_leader < at.now() && at.is_recent(s, s.heeded_leader)});
+                 {s.answered_leader < at.now() && at.is_within_timeout(s, s.answered_leader)});
     // A server that is no voter may be the only one whose log can win (§4.2.2).
     at.count("non_voter_elections", s,
              {!s.is_voter() && s.committed >= std::max(s.members_index, s.last_change) &&
-              !own.blocks_another});
+              !own.may_block_candidate});
     const Duration pause = at.now() - own.began;
     if (own.attempts >= 2 && at.raft.election.max - at.raft.election.min >= milliseconds(100) &&
         at.time_since(s, own.began - own.pause) > pause)
         at.count("same_timeouts", s, {pause == own.pause});
     own.pause = pause;
     own.began = s.quiet_since = at.now();
-    own.support = NodeSet::of(s.id);
-    if (at.is_free(s) && s.synced < at.now()) own.blocks_another = false;
+    own.supporters = NodeSet::of(s.id);
+    if (at.is_unblocked(s) && s.synced < at.now()) own.may_block_candidate = false;
     ++own.attempts;
 }
 
@@ -38,16 +38,16 @@ void on_own_vote(Model& at, const Event& event) {
     if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == s.term_before)
         own.transfer_term = s.term;
     // In one step, n1 may apply the change that makes it the only voter, and win its pre-vote.
-    if (at.raft.pre_vote && at.has(Feature::majorities) && !may_have_been_called(s) &&
+    if (at.raft.pre_vote && at.has(Feature::majorities) && !may_follow_timeout_now(s) &&
         s.members_index >= s.last_change)
         at.count("ignored_pre_vote", s,
-                 {!s.members.is_met_by(own.may_support | NodeSet::of(s.id))});
+                 {!s.members.is_met_by(own.possible_supporters | NodeSet::of(s.id))});
     if (!own.is_pre_vote) on_timeout(at, s);
     own.is_pre_vote = false;
-    own.may_support = own.support = NodeSet::of(s.id);
+    own.possible_supporters = own.supporters = NodeSet::of(s.id);
 }
 
-void on_support(Model& at, const Event& event) {
+void on_vote_granted(Model& at, const Event& event) {
     Server& s = event.server;
     Candidacy& own = s.candidacy;
     const Message& m = *event.message;
@@ -57,10 +57,11 @@ void on_support(Model& at, const Event& event) {
     if (is_pre_vote && (m.request == nullptr || m.request->sent < own.began)) return;
     // Don't expect a reaction if the candidate's request may have timed out, as after a jump of its
     // clock.
-    if (at.now() - own.began > at.raft.election.min / 2 || s.clock.hurried >= own.began) return;
-    own.support.insert(event.record.peer);
-    if (at.has(Feature::majorities) && s.members.is_met_by(own.support))
-        at.expect_in_role("ignored_votes", s, at.at_once, [] { return false; });
+    if (at.now() - own.began > at.raft.election.min / 2 || s.clock.last_ran_fast >= own.began)
+        return;
+    own.supporters.insert(event.record.peer);
+    if (at.has(Feature::majorities) && s.members.is_met_by(own.supporters))
+        at.expect_in_role("ignored_votes", s, at.immediate_limit, [] { return false; });
 }
 
 void on_message_to_candidate(Model& at, const Event& event) {
@@ -69,17 +70,18 @@ void on_message_to_candidate(Model& at, const Event& event) {
     const Message& m = *event.message;
     const bool is_unknown = m.kind == MessageKind::other;
     if (m.kind == MessageKind::timeout_now || (is_unknown && at.has(Feature::transfers)))
-        own.called_in = std::max({own.called_in, m.term, m.term == 0 ? s.term : 0});
+        own.timeout_now_term = std::max({own.timeout_now_term, m.term, m.term == 0 ? s.term : 0});
     if (is_unknown || (m.kind == MessageKind::pre_vote_reply && m.answer != Message::Answer::no))
-        own.may_support.insert(event.record.peer);
-    if (!event.is_prompt) return;
-    if (m.answers_vote() && m.answer == Message::Answer::yes) on_support(at, event);
+        own.possible_supporters.insert(event.record.peer);
+    if (!event.can_handle_now) return;
+    if (m.answers_vote() && m.answer == Message::Answer::yes) on_vote_granted(at, event);
     // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
-    const bool is_only_successor = at[event.record.peer].leading.called == NodeSet::of(s.id);
+    const bool is_only_successor =
+        at[event.record.peer].leading.got_timeout_now == NodeSet::of(s.id);
     if (m.kind == MessageKind::timeout_now && m.term == s.term && s.is_voter() &&
         is_only_successor && !s.is_replacement && s.role == Role::follower &&
         s.members_index >= s.last_change)
-        at.expect_in_role("late_transfers", s, at.at_once, [] { return false; });
+        at.expect_in_role("late_transfers", s, at.immediate_limit, [] { return false; });
 }
 
 }  // namespace

@@ -13,35 +13,36 @@ Time Clock::true_time(LocalTime reading) const {
 }
 
 // Subtracts a heartbeat, because a Raft that counts ticks may time out one tick early.
-bool Model::is_recent(const Server& s, Time since) const {
-    return s.clock.is_accurate() && s.clock.hurried < since &&
+bool Model::is_within_timeout(const Server& s, Time since) const {
+    return s.clock.is_accurate() && s.clock.last_ran_fast < since &&
            now_ - since < raft.election.min * 97 / 100 - raft.heartbeat;
 }
 
 Duration Model::time_since(const Server& s, Time since) const {
     if (!s.is_up || s.is_paused || !s.clock.is_accurate()) return {};
-    return (now_ - std::max(since, s.disturbed)) * 97 / 100;
+    return (now_ - std::max(since, s.disturbed_until)) * 97 / 100;
 }
 
 Duration Model::free_time_since(const Server& s, Time since) const {
     return s.syncs > 0 ? Duration{} : time_since(s, std::max(since, s.synced));
 }
 
-bool Model::is_steady(const Server& s, NodeId other) const {
+bool Model::is_link_steady(const Server& s, NodeId other) const {
     const Server& peer = servers_[other.value];
-    const Time trouble = std::max({s.links[other.value].had_gap, peer.links[s.id.value].had_gap,
-                                   s.restarted, peer.restarted});
+    const Time trouble =
+        std::max({s.links[other.value].last_loss_or_delay,
+                  peer.links[s.id.value].last_loss_or_delay, s.restarted, peer.restarted});
     // n1's call with entry 5 is lost, and its later calls on that connection wait behind it. Only
     // the transport knows for how long, but the next leader has new connections.
-    if (makes_calls() && trouble >= (s.leads() ? s : peer).role_began) return false;
+    if (uses_rpcs() && trouble >= (s.leads() ? s : peer).role_began) return false;
     return now_ - trouble > raft.election.max * 2;
 }
 
 // Allows two election timeouts, because a leader should abort a transfer after about one (§3.10).
 bool Model::may_be_transferring(const Server& s) const {
     const Time asked = s.leading.asked_to_transfer;
-    return asked != long_ago &&
-           time_since(s, std::max(asked, s.slow_sync_ended)) < raft.election.max * 2 + in_time;
+    return asked != long_ago && time_since(s, std::max(asked, s.slow_sync_ended)) <
+                                    raft.election.max * 2 + heartbeat_limit;
 }
 
 void Model::count(Duty duty, const Server& s, DutyCase one) {
@@ -55,27 +56,28 @@ void Model::count_at(Duty duty, NodeId server, Time time, DutyCase one) {
 }
 
 void Model::expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done) {
-    fresh_.push_back({duty, &s, now_, within, std::move(is_done)});
+    new_expectations_.push_back({duty, &s, now_, within, std::move(is_done)});
 }
 
 void Model::advance_to(Time time) {
     now_ = time;
     disturb_slow_servers();
-    for (Expectation& each : fresh_) judge(each);
-    fresh_.clear();
-    while (!open_.empty() && open_.begin()->first < now_)
-        judge(open_.extract(open_.begin()).mapped());
+    for (Expectation& each : new_expectations_) judge(each);
+    new_expectations_.clear();
+    while (!open_expectations_.empty() && open_expectations_.begin()->first < now_)
+        judge(open_expectations_.extract(open_expectations_.begin()).mapped());
 }
 
 void Model::judge(Expectation& open) {
     const Server& s = *open.server;
-    if (s.disturbed >= open.began || !s.is_up || s.is_paused || !s.clock.is_accurate()) return;
+    if (s.disturbed_until >= open.began || !s.is_up || s.is_paused || !s.clock.is_accurate())
+        return;
     const Time due = (s.syncs > 0 ? now_ : std::max(open.began, s.synced)) + open.within;
     const bool is_done = open.is_done();
     if (is_done || due < now_)
         count_at(open.duty, s.id, open.began, {!is_done});
     else if (now_ - open.began < raft.election.max + open.within)
-        open_.emplace(due, std::move(open));
+        open_expectations_.emplace(due, std::move(open));
 }
 
 }  // namespace whitewater::scenarios::duties

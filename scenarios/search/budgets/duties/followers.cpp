@@ -10,22 +10,22 @@ void on_replication(Model& at, const Event& event) {
     const Message& m = *event.message;
     const Link& link = s.links[event.record.peer.value];
     const sim::Seq seq = at.seq();
-    if (m.kind == MessageKind::append_entries && !at.is_steady(s, event.record.peer)) return;
-    at.expect("unanswered_appends", s, at.at_once,
+    if (m.kind == MessageKind::append_entries && !at.is_link_steady(s, event.record.peer)) return;
+    at.expect("unanswered_appends", s, at.immediate_limit,
               [&s, &link, &m, seq] { return link.answered > seq || s.term > m.term; });
     const bool is_append = m.kind == MessageKind::append_entries;
     const Number term = is_append ? m.prev_term : m.last_term;
     if (term == 0 || s.term_at(is_append ? m.prev : m.index) != term || m.term != s.term) return;
     const Number needed = m.index > m.prev ? m.index : 0;
     if (is_append)
-        at.expect_in_role("refused_appends", s, at.at_once, [&link, seq, needed] {
-            return link.agreed > seq && link.acknowledged >= needed;
+        at.expect_in_role("refused_appends", s, at.immediate_limit, [&link, seq, needed] {
+            return link.last_grant_or_ack > seq && link.acknowledged >= needed;
         });
     // Expect the follower to advance its commit index, but only up to `prev`, since it may first
     // save the new entries. Skip index 1, because nobody reports the commit of a bootstrap entry.
     const Number commit = std::min(m.commit, m.prev);
-    if (commit > std::max<Number>(s.committed, 1) && at.is_told(raft::Evidence::commits))
-        at.expect_in_role("late_commits", s, at.at_once,
+    if (commit > std::max<Number>(s.committed, 1) && at.is_reported(raft::Evidence::commits))
+        at.expect_in_role("late_commits", s, at.immediate_limit,
                           [&s, commit] { return s.committed >= commit; });
 }
 
@@ -34,15 +34,17 @@ void on_replication(Model& at, const Event& event) {
 void compare_logs(const Server& follower, const Server& leader, Message& rejection) {
     const Number prev = rejection.request->prev;
     if (!leader.leads() || leader.term != rejection.term) return;
-    Number common = std::min(prev, follower.last());
-    while (common > follower.committed && follower.term_at(common) != leader.term_at(common))
-        --common;
-    if (common <= leader.snapshot || common == prev) return;
-    Number highest_retry = std::min(prev, follower.last());
-    while (highest_retry > common && follower.term_at(highest_retry) == follower.term_at(prev))
-        --highest_retry;
-    rejection.common = common;
-    rejection.highest_retry = highest_retry;
+    Number last_common_index = std::min(prev, follower.last());
+    while (last_common_index > follower.committed &&
+           follower.term_at(last_common_index) != leader.term_at(last_common_index))
+        --last_common_index;
+    if (last_common_index <= leader.snapshot || last_common_index == prev) return;
+    Number highest_retry_prev = std::min(prev, follower.last());
+    while (highest_retry_prev > last_common_index &&
+           follower.term_at(highest_retry_prev) == follower.term_at(prev))
+        --highest_retry_prev;
+    rejection.last_common_index = last_common_index;
+    rejection.highest_retry_prev = highest_retry_prev;
 }
 
 }  // namespace
@@ -50,13 +52,13 @@ void compare_logs(const Server& follower, const Server& leader, Message& rejecti
 void watch_followers(Model& at, const Event& event) {
     const Server& s = event.server;
     Message* m = event.message;
-    if (event.is(Trigger::gets) && event.is_prompt && m->replicates() && m->term >= s.term)
+    if (event.is(Trigger::gets) && event.can_handle_now && m->replicates() && m->term >= s.term)
         on_replication(at, event);
     if (event.is(Trigger::sends) && m->answer == Message::Answer::no && m->request != nullptr &&
         m->request->prev != 0 && m->request->term == m->term)
         compare_logs(s, at[event.record.peer], *m);
     if (event.is(Trigger::writes))
-        at.expect("unsynced_writes", s, at.at_once,
+        at.expect("unsynced_writes", s, at.immediate_limit,
                   [&s, file = event.record.label] { return !s.is_dirty.at(file); });
 }
 

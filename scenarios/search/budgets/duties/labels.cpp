@@ -39,7 +39,7 @@ void expect_status_after_message(Model& at, const Event& event) {
     const Message& m = *event.message;
     const NodeId from = event.record.peer;
     if (m.replicates() && m.term >= s.term && s.leader != from)
-        at.expect("wrong_status", s, at.at_once, [&s, &m, from] {
+        at.expect("wrong_status", s, at.immediate_limit, [&s, &m, from] {
             const bool is_learner = !s.is_voter() && s.members.learners().contains(s.id);
             const bool follows =
                 s.role == Role::learner || (s.role == Role::follower && !is_learner);
@@ -47,10 +47,10 @@ void expect_status_after_message(Model& at, const Event& event) {
         });
     if (!s.leads() || !m.answers_leader() || m.answer != Message::Answer::yes) return;
     const Peer& peer = s.peer(from);
-    if (m.term == s.term && s.term_at(m.index) == s.term && s.term_at(peer.may_match) != s.term &&
-        peer.may_match < m.index && !peer.has_returned && s.members.voters().contains(from) &&
-        at.is_steady(s, from) && at.is_told(raft::Evidence::matches))
-        at.expect_in_role("wrong_status", s, at.at_once,
+    if (m.term == s.term && s.term_at(m.index) == s.term && s.term_at(peer.max_match) != s.term &&
+        peer.max_match < m.index && !peer.was_member_before && s.members.voters().contains(from) &&
+        at.is_link_steady(s, from) && at.is_reported(raft::Evidence::matches))
+        at.expect_in_role("wrong_status", s, at.immediate_limit,
                           [&peer, &m] { return peer.reported_match >= m.index; });
 }
 
@@ -60,9 +60,10 @@ void expect_role(Model& at, const Server& s, const Message& sent) {
         sent.kind == MessageKind::pre_vote ||
         (sent.term == s.term && s.leader == nobody && s.role_began < s.candidacy.began);
     // n1 asks for pre-votes, and hears from a leader while they wait for a save or a thread.
-    const bool is_late = s.has_stood && at.free_time_since(s, s.role_began) <= at.at_once;
+    const bool is_late =
+        s.was_candidate && at.free_time_since(s, s.role_began) <= at.immediate_limit;
     if (!stands && is_new && !is_late)
-        at.expect_in_role("wrong_status", s, at.at_once, [&s] {
+        at.expect_in_role("wrong_status", s, at.immediate_limit, [&s] {
             return s.leader != nobody && s.may_have_heard_leader >= s.candidacy.began;
         });
 }
@@ -76,9 +77,9 @@ void watch_labels(Model& at, const Event& event) {
             at.count("wrong_labels", s, {is_mislabeled(s, *event.message)});
         if (event.message->asks_for_vote()) expect_role(at, s, *event.message);
     }
-    if (event.is(Trigger::gets) && event.is_prompt) expect_status_after_message(at, event);
+    if (event.is(Trigger::gets) && event.can_handle_now) expect_status_after_message(at, event);
     if (event.is(Trigger::changes_members) && s.role == Role::learner)
-        at.expect("wrong_status", s, at.at_once,
+        at.expect("wrong_status", s, at.immediate_limit,
                   [&s] { return s.role != Role::learner || !s.is_voter(); });
 }
 

@@ -35,7 +35,7 @@ Event Model::read(Trigger what, const sim::Record& record, sim::Details details)
     Event event{what, record, (*this)[record.node]};
     if (what == Trigger::sends || what == Trigger::answers_client) read_sent(event, details);
     if (what == Trigger::gets) read_delivered(event);
-    if (what == Trigger::gets_request) event.is_prompt = is_free(event.server);
+    if (what == Trigger::gets_request) event.can_handle_now = is_unblocked(event.server);
     if (what == Trigger::changes_members)
         event.members = raft::Configuration(details.nodes(kv::TraceDetail::voters) & machines,
                                             details.nodes(kv::TraceDetail::learners) & machines,
@@ -60,7 +60,7 @@ void Model::read_sent(Event& event, sim::Details details) {
     m.senders_term = s.term;
     m.index = record.a;
     m.bytes = record.b;
-    m.may_be_damaged = !damaging_.empty();
+    m.may_be_damaged = !damage_faults_.empty();
     // n2 fetches after its entry 7. That says neither yes nor no, so n2 may have the whole log.
     const bool is_fetch = kv::last_term_of_fetch(record, details).has_value();
     has_seen_fetch_ = has_seen_fetch_ || is_fetch;
@@ -74,7 +74,7 @@ void Model::read_sent(Event& event, sim::Details details) {
         event.what = Trigger::nothing;  // the transport resent it, not the server
     m.is_for_transfer = m.kind == MessageKind::request_vote && m.term == s.candidacy.transfer_term;
     const Message* cause = s.cause_of(record);
-    if (cause == nullptr || s.got_from != record.peer) return;
+    if (cause == nullptr || s.received_from != record.peer) return;
     if (s.links[record.peer.value].unanswered == 1 &&
         (cause->replicates() ? m.answers_leader() : cause->asks_for_vote() && m.answers_vote()))
         m.request = cause;
@@ -89,13 +89,13 @@ void Model::read_delivered(Event& event) {
     }
     const Message& m = *event.message;
     Link& link = event.server.links[record.peer.value];
-    const bool may_have_timed_out = makes_calls() && now_ - m.sent > raft.election.min / 2;
-    if (m.previous != link.newest || may_have_timed_out) link.had_gap = now_;
-    const bool may_be_dropped = makes_calls() && (m.replicates() || m.answers_leader()) &&
-                                !is_steady(event.server, record.peer);
-    event.is_intact = !m.may_be_damaged && !may_be_dropped && m.term != 0 && m.seq > link.newest &&
-                      m.sent != long_ago;
-    event.is_prompt = event.is_intact && is_free(event.server);
+    const bool may_have_timed_out = uses_rpcs() && now_ - m.sent > raft.election.min / 2;
+    if (m.previous != link.newest_received || may_have_timed_out) link.last_loss_or_delay = now_;
+    const bool may_be_dropped = uses_rpcs() && (m.replicates() || m.answers_leader()) &&
+                                !is_link_steady(event.server, record.peer);
+    event.is_intact = !m.may_be_damaged && !may_be_dropped && m.term != 0 &&
+                      m.seq > link.newest_received && m.sent != long_ago;
+    event.can_handle_now = event.is_intact && is_unblocked(event.server);
 }
 
 // Updates the link for a sent message. If its kind, term, or answer is unknown, it counts as
@@ -106,16 +106,16 @@ void Model::follow_sent(const Event& event) {
     event.server.sent = link.sent = seq_;
     link.sent_at = now_;
     if (m.replicates() || m.kind == MessageKind::other)
-        link.led_in = std::max(m.term, event.server.term);
+        link.term_as_leader = std::max(m.term, event.server.term);
     const bool is_reply = m.answers_vote() || m.answers_leader();
     const bool answers_several = link.unanswered > 1;
     if (is_reply) link.unanswered = 0;
     if (m.answers_leader() && event.record.peer == event.server.leader)
-        event.server.heeded_leader =
+        event.server.answered_leader =
             m.request != nullptr && m.request->term == m.term ? now_ : event.server.heard_leader;
     if (!is_reply && m.kind != MessageKind::other) return;
     link.answered = seq_;
-    if (m.answer != Message::Answer::no) link.agreed = seq_;
+    if (m.answer != Message::Answer::no) link.last_grant_or_ack = seq_;
     if (m.answers_vote() && m.answer != Message::Answer::no) event.server.quiet_since = now_;
     if (m.answers_vote()) return;
     const Number term = is_reply && m.term != 0 ? m.term : event.server.term;
@@ -130,26 +130,26 @@ void Model::follow_delivered(const Event& event) {
     const Message& m = *event.message;
     Server& s = event.server;
     Link& link = s.links[event.record.peer.value];
-    link.newest = std::max(link.newest, m.seq);
+    link.newest_received = std::max(link.newest_received, m.seq);
     if (m.replicates() || m.asks_for_vote()) ++link.unanswered;
-    s.got = is_free(s) ? &m : nullptr;
-    s.got_at = seq_;
-    s.got_from = event.record.peer;
+    s.last_received = is_unblocked(s) ? &m : nullptr;
+    s.received_seq = seq_;
+    s.received_from = event.record.peer;
     if (m.kind != MessageKind::pre_vote && m.kind != MessageKind::pre_vote_reply)
         s.highest_term_heard = std::max(s.highest_term_heard, m.term);
     if (m.term == 0 || m.answer == Message::Answer::no)
-        s.highest_term_heard = std::max(s.highest_term_heard, (*this)[s.got_from].term);
+        s.highest_term_heard = std::max(s.highest_term_heard, (*this)[s.received_from].term);
     if (m.answers_vote() || m.answers_leader()) return;
     // A request for a vote must not restart the election timer. We allow it only if the candidate
     // is no voter in this server's configuration, so that this server can't ask it in turn.
-    if (!m.asks_for_vote() || !s.members.voters().contains(s.got_from)) s.quiet_since = now_;
+    if (!m.asks_for_vote() || !s.members.voters().contains(s.received_from)) s.quiet_since = now_;
     if (m.asks_for_vote()) return;
     s.may_have_heard_leader = now_;
-    if (!event.is_prompt || !m.replicates() || m.term < s.term) return;
+    if (!event.can_handle_now || !m.replicates() || m.term < s.term) return;
     s.heard_leader = now_;
     s.heard_from = m.term == s.term ? event.record.peer : nobody;
     s.candidacy.attempts = 0;
-    s.candidacy.blocks_another = false;
+    s.candidacy.may_block_candidate = false;
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -49,8 +49,8 @@ Model::Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_tra
     : raft(setup.raft),
       traits(its_traits),
       machines(NodeSet::first(setup.machines())),
-      at_once(std::max(raft.heartbeat / 4, milliseconds(3))),
-      in_time(raft.heartbeat * 2 + at_once),
+      immediate_limit(std::max(raft.heartbeat / 4, milliseconds(3))),
+      heartbeat_limit(raft.heartbeat * 2 + immediate_limit),
       longest_round((longest_latency(setup) + setup.disk.sync.max) * 2),
       is_faultless_(setup.network.loss == Ratio{} && setup.network.reorder == Ratio{} &&
                     raft.stalls == Ratio{}),
@@ -74,13 +74,13 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
     if (kind == TraceKind::requested && kv::RequestKind{record.label} == kv::RequestKind::snapshot)
         snapshot_wanted_ = true;
     if (record.kind == Kind::fault_off) {
-        damaging_.erase(record.a);
+        damage_faults_.erase(record.a);
         slow_applying_.erase(record.a);
     }
     if (record.kind != Kind::fault_on) return;
     is_faultless_ = false;
     const FaultRow& row = sim::row_of(record);
-    if (row.verb == "damage") damaging_.insert(record.a);
+    if (row.verb == "damage") damage_faults_.insert(record.a);
     if (const auto by = details.find(sim::DetailKey::by_us); by && row.verb == "apply") {
         slow_applying_[record.a] = {details.nodes(sim::DetailKey::nodes) & machines,
                                     Duration{static_cast<std::int64_t>(*by)}};
@@ -99,7 +99,7 @@ void Model::disturb_slow_servers() {
         Time applied = now_;
         for (const auto& [ordinal, fault] : slow_applying_)
             if (fault.servers.contains(s.id)) applied = applied + fault.by;
-        if (applied > now_) s.disturbed = std::max(s.disturbed, applied);
+        if (applied > now_) s.disturbed_until = std::max(s.disturbed_until, applied);
     }
 }
 
@@ -118,7 +118,7 @@ void Model::follow_machine(const sim::Record& record, Server& s) {
     if (record.kind == Kind::send || record.kind == Kind::deliver) return;
     if (record.kind == Kind::disk_write) {
         s.is_dirty.at(record.label) = true;
-        s.wrote_in = record.cause;
+        s.last_write_step = record.cause;
     } else if (record.kind == Kind::sync_begun) {
         s.is_dirty.at(record.label) = false;
         if (s.syncs++ == 0) s.sync_began = now_;
@@ -131,7 +131,7 @@ void Model::follow_machine(const sim::Record& record, Server& s) {
         if (now_ - s.sync_began > raft.heartbeat / 2) s.slow_sync_ended = now_;
     } else {
         if (record.kind == Kind::file_error && kv::is_file_sync(record)) --s.syncs;
-        s.disturbed = std::max(s.disturbed, now_);
+        s.disturbed_until = std::max(s.disturbed_until, now_);
     }
     if (record.kind == Kind::pause || record.kind == Kind::resume)
         s.is_paused = record.kind == Kind::pause;
@@ -147,14 +147,14 @@ void Model::follow_machine(const sim::Record& record, Server& s) {
     const Duration offset{static_cast<std::int64_t>(record.a)};
     const bool is_set_back = s.clock.drift_ppm == 0 && offset <= s.clock.offset;
     s.clock = {now_, offset, static_cast<std::int64_t>(record.b),
-               is_set_back ? s.clock.hurried : now_};
+               is_set_back ? s.clock.last_ran_fast : now_};
 }
 
 void Model::add_peers(Server& s, NodeSet added) const {
     for (const NodeId id : added) {
         Peer& peer = s.peer(id) = {};
         peer.added = now_;
-        peer.has_returned = s.leading.ever_members.contains(id);
+        peer.was_member_before = s.leading.ever_members.contains(id);
         s.leading.ever_members.insert(id);
     }
 }
@@ -164,44 +164,45 @@ void Model::follow_state(const Event& event, Server& s) {
     const auto kind = static_cast<TraceKind>(record.kind);
     if (kind == TraceKind::recovered) {
         s.is_up = true;
-        s.term = s.started_in = record.term;
+        s.term = s.term_at_start = record.term;
         s.vote = record.peer;
         s.members = first_members_;
     } else if (kind == TraceKind::term_changed) {
         s.term_before = std::exchange(s.term, record.term);
         s.vote = s.leader = s.heard_from = nobody;
         s.quiet_since = now_;
-        s.duties_began = seq_;
+        s.last_state_change = seq_;
     } else if (kind == TraceKind::role_changed) {
         s.leader = record.peer;
         s.quiet_since = now_;
         if (s.leads()) s.may_have_heard_leader = now_;
         if (std::exchange(s.role, Role{record.label}) == Role{record.label}) return;
         s.role_began = now_;
-        if (s.role == Role::pre_candidate || s.role == Role::candidate) s.has_stood = true;
-        s.duties_began = seq_;
+        if (s.role == Role::pre_candidate || s.role == Role::candidate) s.was_candidate = true;
+        s.last_state_change = seq_;
         if (!s.leads()) return;
         s.leading = {};
         s.leading.term = s.term;
         s.leading.peers.resize(servers_.size());
         // A leader that resumes its term may ignore answers to what it sent before the restart.
-        if (s.restarted != long_ago && s.term == s.started_in) s.leading.ever_members = machines;
+        if (s.restarted != long_ago && s.term == s.term_at_start) s.leading.ever_members = machines;
         add_peers(s, s.others());
     } else if (kind == TraceKind::configured) {
         if (s.leads()) add_peers(s, event.members.members() - s.members.members());
         s.members = event.members;
         s.members_index = record.a;
         s.members_began = s.quiet_since = now_;
-        s.duties_began = seq_;
+        s.last_state_change = seq_;
     }
     if (kind == TraceKind::voted) s.vote = record.peer;
     if (kind == TraceKind::match_advanced && s.leads() && machines.contains(record.peer))
         s.peer(record.peer).reported_match = record.a;
     if (kind == TraceKind::leased) s.leading.lease_end = {static_cast<std::int64_t>(record.b)};
     if (kind == TraceKind::replaced) s.is_replacement = true;
-    if (kind == TraceKind::unreported) untold_.set(record.label);
+    if (kind == TraceKind::unreported) unreported_.set(record.label);
     if (kind == TraceKind::stalled)
-        s.disturbed = std::max(s.disturbed, now_ + Duration{static_cast<std::int64_t>(record.a)});
+        s.disturbed_until =
+            std::max(s.disturbed_until, now_ + Duration{static_cast<std::int64_t>(record.a)});
 }
 
 void Model::follow_log(const sim::Record& record, Server& s) {
@@ -214,7 +215,7 @@ void Model::follow_log(const sim::Record& record, Server& s) {
     if (index == 0 || index > seq_) return;  // each entry of a sound log has had an event
     if (kind == TraceKind::snapshot_loaded) {
         s.log.clear();
-        s.committed = s.snapshot = s.saved_snapshot = s.loaded = index;
+        s.committed = s.snapshot = s.saved_snapshot = s.installed_snapshot = index;
         s.last_change = 0;
     } else if (kind != TraceKind::appended && kind != TraceKind::truncated) {
         return;

@@ -41,8 +41,8 @@ struct Event {
     const sim::Record& record;
     Server& server;
     Message* message = nullptr;
-    bool is_intact = false;  // the message is neither damaged, nor a copy, nor overtaken
-    bool is_prompt = false;  // it is intact, and no save or stall can be blocking the server
+    bool is_intact = false;       // the message is neither damaged, nor a copy, nor overtaken
+    bool can_handle_now = false;  // it is intact, and no save or stall can be blocking the server
     raft::Configuration members{};
 
     bool is(Trigger trigger) const { return what == trigger; }
@@ -73,7 +73,9 @@ class Model {
     sim::Seq seq() const { return seq_; }
     Server& operator[](NodeId id) { return servers_[id.value]; }
     bool has(Feature feature) const { return !lacking_.contains(feature); }
-    bool is_told(raft::Evidence what) const { return !untold_[static_cast<std::size_t>(what)]; }
+    bool is_reported(raft::Evidence what) const {
+        return !unreported_[static_cast<std::size_t>(what)];
+    }
     // Returns the client's operation if it is a read that needs no entry.
     OperationId read_of(NodeId client) const { return reads_[client.value]; }
     bool is_current(NodeId client, OperationId op) const { return invoked_[client.value] == op; }
@@ -84,19 +86,19 @@ class Model {
     bool is_snapshot_wanted() const { return snapshot_wanted_; }
 
     // Returns true if no election timeout that began at `since` can have passed for the server.
-    bool is_recent(const Server& s, Time since) const;
+    bool is_within_timeout(const Server& s, Time since) const;
     // Returns how long the server has certainly run undisturbed since `since`, by its own clock.
     Duration time_since(const Server& s, Time since) const;
     // Like time_since(), but counts only from the server's last sync, which may have blocked it.
     Duration free_time_since(const Server& s, Time since) const;
     // Returns true if no sync, stall, or other fault can be blocking the server now.
-    bool is_free(const Server& s) const { return s.syncs == 0 && s.disturbed <= now_; }
+    bool is_unblocked(const Server& s) const { return s.syncs == 0 && s.disturbed_until <= now_; }
     // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
     // until it has reconnected.
-    bool is_steady(const Server& s, NodeId other) const;
+    bool is_link_steady(const Server& s, NodeId other) const;
     // Returns true if the Raft has threads, and so sends its requests as RPCs. Those time out, and
     // may queue behind each other.
-    bool makes_calls() const { return makes_calls_; }
+    bool uses_rpcs() const { return uses_rpcs_; }
     // Returns true if a transfer may be keeping the leader from other work.
     bool may_be_transferring(const Server& s) const;
 
@@ -110,7 +112,7 @@ class Model {
     template <class Test>
     void expect_in_role(Duty duty, const Server& s, Duration within, Test is_done) {
         expect(duty, s, within,
-               [&s, seq = seq_, is_done] { return s.duties_began > seq || is_done(); });
+               [&s, seq = seq_, is_done] { return s.last_state_change > seq || is_done(); });
     }
     const auto& counts() const { return counts_; }
 
@@ -118,8 +120,8 @@ class Model {
     const raft::Traits traits;
     const NodeSet machines;
     // The time for an immediate action: enough to batch, but less than a heartbeat.
-    const Duration at_once;
-    const Duration in_time;  // the time for an action that may wait for a heartbeat
+    const Duration immediate_limit;
+    const Duration heartbeat_limit;  // the time for an action that may wait for a heartbeat
 
     const Duration longest_round;  // the longest round trip, with a sync on each side
 
@@ -153,23 +155,23 @@ class Model {
     bool has_seen_fetch_ = false;
     const raft::Configuration first_members_;
     std::set<Feature> lacking_;
-    const bool makes_calls_ = has(Feature::threads) && !has(Feature::own_raft);
-    std::bitset<raft::evidence_count> untold_;
+    const bool uses_rpcs_ = has(Feature::threads) && !has(Feature::own_raft);
+    std::bitset<raft::evidence_count> unreported_;
     Time now_;
     sim::Seq seq_ = 0;
     std::vector<Server> servers_;
     std::deque<Message> messages_;
     std::vector<Message*> by_seq_;
     Message to_client_;
-    std::set<std::uint64_t> damaging_;  // the ordinals of the `damage` faults in force
+    std::set<std::uint64_t> damage_faults_;  // the ordinals of the `damage` faults in force
     std::map<std::uint64_t, SlowApplying> slow_applying_;  // by the number of the fault
     bool snapshot_wanted_ = false;                         // the administrator has asked for one
     std::array<OperationId, max_addresses> invoked_{};
     std::array<OperationId, max_addresses> reads_{};
     std::array<sim::Seq, max_addresses> answers_{};
     // The expectations begun at this instant; most are met within it.
-    std::vector<Expectation> fresh_;
-    std::multimap<Time, Expectation> open_;
+    std::vector<Expectation> new_expectations_;
+    std::multimap<Time, Expectation> open_expectations_;
     std::array<Count, table.size()> counts_{};
 };
 

@@ -7,7 +7,7 @@ namespace {
 
 bool is_transferring(const Model& at, const Server& s) {
     const Time began = s.leading.transfer_began;
-    return at.is_recent(s, began) && std::max(s.disturbed, s.members_began) < began;
+    return at.is_within_timeout(s, began) && std::max(s.disturbed_until, s.members_began) < began;
 }
 
 void expect_no_entry(Model& at, const Server& s) {
@@ -17,10 +17,10 @@ void expect_no_entry(Model& at, const Server& s) {
 
 void expect_handover(Model& at, Server& s) {
     const Peer& successor = s.peer(s.leading.successor);
-    if (successor.match != s.last() || !at.is_recent(s, successor.heard)) return;
-    at.expect_in_role("late_transfers", s, at.at_once,
+    if (successor.match != s.last() || !at.is_within_timeout(s, successor.last_reply)) return;
+    at.expect_in_role("late_transfers", s, at.immediate_limit,
                       [&s, seq = s.leading.transfer_seq, last = s.last()] {
-                          return s.leading.handed_over > seq || s.last() > last;
+                          return s.leading.last_timeout_now > seq || s.last() > last;
                       });
 }
 
@@ -28,26 +28,27 @@ void expect_handover(Model& at, Server& s) {
 // without a request, but then to the voter with the longest log.
 void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
     if (s.leading.peers.empty() || s.leading.term != s.term) return;
-    s.leading.called.insert(to);
+    s.leading.got_timeout_now.insert(to);
     const Peer& successor = s.peer(to);
     if (s.leads() && s.is_voter() && s.members_index >= s.last_change) {
-        const bool is_late = s.leading.wanted.contains(to) && !at.may_be_transferring(s);
-        const bool is_behind = std::max(successor.may_match, at[to].last()) < s.last();
+        const bool is_late = s.leading.transfer_targets.contains(to) && !at.may_be_transferring(s);
+        const bool is_behind = std::max(successor.max_match, at[to].last()) < s.last();
         at.count("wrong_transfers", s, {is_late || is_behind});
         // The leader began this transfer itself.
-        if (!s.leading.wanted.contains(to)) s.leading.asked_to_transfer = at.now();
-    } else if (!s.is_voter() && !s.leading.wanted.contains(to) && s.synced < at.now()) {
+        if (!s.leading.transfer_targets.contains(to)) s.leading.asked_to_transfer = at.now();
+    } else if (!s.is_voter() && !s.leading.transfer_targets.contains(to) && s.synced < at.now()) {
         Number best = 0;
         for (const NodeId id : s.members.voters())
-            if (at.is_recent(s, s.peer(id).heard)) best = std::max(best, s.peer(id).match);
-        at.count("wrong_transfers", s, {successor.may_match < best});
+            if (at.is_within_timeout(s, s.peer(id).last_reply))
+                best = std::max(best, s.peer(id).match);
+        at.count("wrong_transfers", s, {successor.max_match < best});
     }
 }
 
 // Checks that a new voter had caught up recently when it got its vote (§4.2.1).
 void on_promotion(Model& at, Server& s, const Peer& peer) {
-    Time caught_up = peer.may_have_heard;
-    if (peer.may_match < s.last()) caught_up = std::min(caught_up, s.log[peer.may_match].appended);
+    Time caught_up = peer.last_any_message;
+    if (peer.max_match < s.last()) caught_up = std::min(caught_up, s.log[peer.max_match].appended);
     // A Raft may use a configuration long after it has appended it.
     const Time decided = s.log[s.last_change - 1].appended;
     at.count("early_promotions", s,
@@ -74,11 +75,11 @@ void on_members_changed(Model& at, const Event& event) {
 
 void on_asked_to_transfer(Model& at, Server& s, NodeId to) {
     if (!s.leads()) return;
-    const bool is_free = !at.may_be_transferring(s) && at.is_free(s) && s.is_settled();
+    const bool is_unblocked = !at.may_be_transferring(s) && at.is_unblocked(s) && s.is_settled();
     s.leading.asked_to_transfer = at.now();
-    s.leading.wanted.insert(to);
+    s.leading.transfer_targets.insert(to);
     s.leading.transfer_began = long_ago;  // a new request may replace the old one
-    if (!is_free || to == s.id || !s.members.new_voters().contains(to)) return;
+    if (!is_unblocked || to == s.id || !s.members.new_voters().contains(to)) return;
     s.leading.successor = to;
     s.leading.transfer_seq = at.seq();
     s.leading.transfer_began = at.now();
@@ -88,19 +89,19 @@ void on_asked_to_transfer(Model& at, Server& s, NodeId to) {
 void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request) {
     if (!s.leads()) return;
     s.leading.change.reset();
-    if (is_transferring(at, s) && at.is_free(s)) expect_no_entry(at, s);
-    if (!at.is_free(s) || !s.is_settled() || s.members.is_joint() || !s.is_voter()) return;
+    if (is_transferring(at, s) && at.is_unblocked(s)) expect_no_entry(at, s);
+    if (!at.is_unblocked(s) || !s.is_settled() || s.members.is_joint() || !s.is_voter()) return;
     s.leading.change = request;
     s.leading.asked_to_change = at.now();
     if (request.target == s.members || at.may_be_transferring(s)) return;
     if (!request.target.voters().contains(s.id)) return;  // a leader needn't remove itself
     for (const NodeId id : request.target.voters() - s.members.voters()) {
         const Time caught_up = s.peer(id).caught_up;
-        if (!s.members.learners().contains(id) || !at.is_recent(s, caught_up) ||
-            caught_up <= std::max(s.disturbed, s.members_began))
+        if (!s.members.learners().contains(id) || !at.is_within_timeout(s, caught_up) ||
+            caught_up <= std::max(s.disturbed_until, s.members_began))
             return;
     }
-    at.expect_in_role("ignored_changes", s, at.in_time,
+    at.expect_in_role("ignored_changes", s, at.heartbeat_limit,
                       [&s, change = s.last_change] { return s.last_change != change; });
 }
 
@@ -111,8 +112,8 @@ void watch_requests(Model& at, const Event& event) {
         const MessageKind kind = event.message->kind;
         if (kind == MessageKind::timeout_now) on_timeout_now_sent(at, s, peer);
         if (kind == MessageKind::timeout_now ||
-            (kind == MessageKind::other && s.leading.wanted.contains(peer)))
-            s.leading.handed_over = at.seq();
+            (kind == MessageKind::other && s.leading.transfer_targets.contains(peer)))
+            s.leading.last_timeout_now = at.seq();
     }
     if (!s.leads()) return;
     // A message of an unknown kind may be a forwarded request for a transfer.
@@ -120,10 +121,11 @@ void watch_requests(Model& at, const Event& event) {
         s.leading.asked_to_transfer = at.now();
     if (event.is(Trigger::changes_members)) on_members_changed(at, event);
     if (s.leading.transfer_began == long_ago || !is_transferring(at, s)) return;
-    if (event.is(Trigger::gets) && event.is_prompt && peer == s.leading.successor &&
-        s.peer(peer).advanced == at.seq())
+    if (event.is(Trigger::gets) && event.can_handle_now && peer == s.leading.successor &&
+        s.peer(peer).match_rose_at == at.seq())
         expect_handover(at, s);
-    if (event.is(Trigger::gets_request) && event.is_prompt && at.read_of(peer) != event.record.op)
+    if (event.is(Trigger::gets_request) && event.can_handle_now &&
+        at.read_of(peer) != event.record.op)
         expect_no_entry(at, s);
 }
 

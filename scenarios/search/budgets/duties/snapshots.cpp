@@ -6,9 +6,9 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 // A library that decides itself when to take a snapshot may wait for this many entries.
-constexpr Number own_threshold = 100;
+constexpr Number max_snapshot_threshold = 100;
 // The bytes that a message may need besides its chunk.
-constexpr Number overhead = 1024;
+constexpr Number chunk_overhead_bytes = 1024;
 // A leader need not keep more entries than this for a follower that gets a snapshot.
 constexpr Number short_backlog = 1000;
 
@@ -19,20 +19,22 @@ bool is_same_snapshot(const Message* a, const Message& b) {
 void on_snapshot_taken(Model& at, const Event& event) {
     Server& s = event.server;
     const Number index = event.record.a;
-    const Number every = at.raft.snapshot_every == 0 ? own_threshold : at.raft.snapshot_every;
+    const Number every =
+        at.raft.snapshot_every == 0 ? max_snapshot_threshold : at.raft.snapshot_every;
     // A new member may need a snapshot that names it.
     const Number least = at.is_snapshot_wanted() || s.last_change > s.snapshot
                              ? 1
-                             : (std::min(every, own_threshold) + 1) / 2;
+                             : (std::min(every, max_snapshot_threshold) + 1) / 2;
     at.count("early_snapshots", s, {index < s.snapshot + least});
     s.snapshot = index;
     s.snapshot_step = event.record.cause;
     Number unneeded = index - std::min(index, at.raft.keep);
     for (const NodeId id : s.leads() ? s.others() : NodeSet()) {
         Peer& peer = s.peer(id);
-        if (!at.is_recent(s, peer.heard) || s.disturbed >= peer.heard) peer.was_given_up = true;
-        const Time heard = std::max(peer.may_have_heard, peer.added);
-        if (peer.chunk != nullptr && at.time_since(s, heard) < at.raft.election.max * 2)
+        if (!at.is_within_timeout(s, peer.last_reply) || s.disturbed_until >= peer.last_reply)
+            peer.snapshot_abandoned = true;
+        const Time last_reply = std::max(peer.last_any_message, peer.added);
+        if (peer.chunk != nullptr && at.time_since(s, last_reply) < at.raft.election.max * 2)
             unneeded = std::min(unneeded, peer.match);
     }
     s.compacted = std::max(s.compacted, unneeded);
@@ -44,24 +46,26 @@ void on_transfer_begun(Model& at, const Event& event, Peer& peer) {
     if (at.has(Feature::keep)) {
         at.count("uncompacted_logs", s);
         at.count("ignored_keep", s,
-                 {peer.match > s.loaded && at.now() - peer.heard_before > at.at_once &&
-                  at.is_recent(s, peer.heard) && s.synced < at.now() &&
+                 {peer.match > s.installed_snapshot &&
+                  at.now() - peer.previous_any_message > at.immediate_limit &&
+                  at.is_within_timeout(s, peer.last_reply) && s.synced < at.now() &&
                   peer.match + at.raft.keep >= std::max(s.snapshot, m.index) &&
                   at[event.record.peer].last() >= peer.match});
     }
-    const bool is_loop = peer.chunk != nullptr && !peer.was_given_up && m.index <= s.snapshot &&
-                         m.index < peer.chunk->index + short_backlog &&
-                         (peer.match >= peer.chunk->index || peer.advanced < peer.chunk->seq);
+    const bool is_loop = peer.chunk != nullptr && !peer.snapshot_abandoned &&
+                         m.index <= s.snapshot && m.index < peer.chunk->index + short_backlog &&
+                         (peer.match >= peer.chunk->index || peer.match_rose_at < peer.chunk->seq);
     at.count("snapshot_loops", s, {is_loop && s.cause_of(event.record) != nullptr});
-    peer.was_given_up = false;
+    peer.snapshot_abandoned = false;
 }
 
 void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
     const Server& s = event.server;
     const Message& m = *event.message;
     if (at.has(Feature::chunk))
-        at.count("ignored_chunk", s,
-                 {m.end > m.offset + at.raft.chunk || m.bytes > at.raft.chunk + overhead});
+        at.count(
+            "ignored_chunk", s,
+            {m.end > m.offset + at.raft.chunk || m.bytes > at.raft.chunk + chunk_overhead_bytes});
     if (m.has_details && m.end == m.offset) return;  // a heartbeat
     const bool is_same = is_same_snapshot(peer.chunk, m);
     if (!is_same) on_transfer_begun(at, event, peer);
@@ -70,7 +74,7 @@ void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
     if (m.has_details)
         at.count("repeated_chunks", s,
                  {at.now() - peer.resends[0] < at.raft.heartbeat / 3 && s.clock.is_accurate() &&
-                  std::max(s.disturbed, s.synced) < peer.resends[0]});
+                  std::max(s.disturbed_until, s.synced) < peer.resends[0]});
     peer.resends = {peer.resends[1], at.now()};
     peer.chunk = &m;
     peer.gets_snapshot = true;
@@ -78,11 +82,11 @@ void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
 
 void on_chunk_answered(Model& at, const Event& event, const Peer& peer) {
     const Message& m = *event.message;
-    if (!peer.gets_snapshot || peer.has_returned || m.request != peer.chunk) return;
+    if (!peer.gets_snapshot || peer.was_member_before || m.request != peer.chunk) return;
     if (m.end == peer.chunk->offset || m.end >= peer.chunk->size || m.term != peer.chunk->term ||
-        peer.may_match >= peer.chunk->index)
+        peer.max_match >= peer.chunk->index)
         return;
-    at.expect_in_role("late_chunks", event.server, at.at_once, [&peer, &m] {
+    at.expect_in_role("late_chunks", event.server, at.immediate_limit, [&peer, &m] {
         return !peer.gets_snapshot || peer.chunk->offset != m.request->offset ||
                peer.chunk->index != m.request->index;
     });
@@ -95,7 +99,7 @@ void on_chunk_reply_sent(Model& at, const Event& event) {
     const Message& m = *event.message;
     Download& own = s.download;
     if (own.chunk == nullptr || !m.has_details || m.term != own.chunk->term ||
-        event.record.cause != s.got_at || m.offset != own.chunk->offset) {
+        event.record.cause != s.received_seq || m.offset != own.chunk->offset) {
         own = {};
         return;
     }
@@ -105,9 +109,9 @@ void on_chunk_reply_sent(Model& at, const Event& event) {
         at.count("dropped_chunks", s,
                  {m.end < (m.offset == own.end && m.offset > 0 ? own.chunk->end : own.end)});
     if (m.end == own.chunk->size && s.committed < own.chunk->index)
-        at.expect_in_role("dropped_chunks", s, at.at_once,
+        at.expect_in_role("dropped_chunks", s, at.immediate_limit,
                           [&s, index = own.chunk->index] { return s.committed >= index; });
-    if (m.end != own.end) own.is_written = s.wrote_in == event.record.cause;
+    if (m.end != own.end) own.is_written = s.last_write_step == event.record.cause;
     own.end = m.end;
     own.has_restarted = false;
 }
@@ -115,20 +119,20 @@ void on_chunk_reply_sent(Model& at, const Event& event) {
 void watch_transfer(Model& at, const Event& event, Peer& peer) {
     const Message& m = *event.message;
     if (event.is(Trigger::gets)) {
-        if (event.is_prompt && m.kind == MessageKind::install_snapshot_reply && m.has_details)
+        if (event.can_handle_now && m.kind == MessageKind::install_snapshot_reply && m.has_details)
             on_chunk_answered(at, event, peer);
     } else if (m.kind == MessageKind::install_snapshot) {
         on_chunk_sent(at, event, peer);
     } else if (m.prev != 0 && m.index > m.prev && m.prev + 1 < event.server.compacted &&
-               at.has(Feature::keep) && at.is_free(event.server)) {
+               at.has(Feature::keep) && at.is_unblocked(event.server)) {
         at.count("uncompacted_logs", event.server, {true});
     }
 }
 
 void expect_snapshot(Model& at, const Server& s, Number committed) {
-    const Number due = s.saved_snapshot + at.raft.snapshot_every + own_threshold;
+    const Number due = s.saved_snapshot + at.raft.snapshot_every + max_snapshot_threshold;
     if (at.raft.snapshot_every == 0 || committed <= due || !at.has(Feature::snapshots)) return;
-    at.expect("late_snapshots", s, at.in_time,
+    at.expect("late_snapshots", s, at.heartbeat_limit,
               [&s, saved = s.saved_snapshot] { return s.saved_snapshot > saved; });
 }
 

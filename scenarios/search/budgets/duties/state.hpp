@@ -44,8 +44,8 @@ struct Message {
     Number size = 0;
     // For a rejection: the last index at which both logs match, and the highest `prev` that the
     // leader should retry after skipping the follower's gap or conflicting term.
-    Number common = 0;
-    Number highest_retry = 0;
+    Number last_common_index = 0;
+    Number highest_retry_prev = 0;
 
     bool asks_for_vote() const {
         return kind == MessageKind::request_vote || kind == MessageKind::pre_vote;
@@ -66,14 +66,14 @@ struct Message {
 struct Link {
     Time sent_at = long_ago;
     sim::Seq sent = 0;
-    sim::Seq answered = 0;    // the server's last message that may be a reply
-    sim::Seq agreed = 0;      // its last message that may grant a vote or accept entries
-    Number term = 0;          // the highest term in its replies
-    Number acknowledged = 0;  // the highest index that it has acknowledged in that term
-    sim::Seq newest = 0;      // the newest message that it has received
-    Time had_gap = long_ago;  // when a message to it was last lost, reordered, or late
-    Number led_in = 0;        // the term of its last message as a leader
-    int unanswered = 0;       // requests since its last reply
+    sim::Seq answered = 0;               // the server's last message that may be a reply
+    sim::Seq last_grant_or_ack = 0;      // its last message that may grant a vote or accept entries
+    Number term = 0;                     // the highest term in its replies
+    Number acknowledged = 0;             // the highest index that it has acknowledged in that term
+    sim::Seq newest_received = 0;        // the newest message that it has received
+    Time last_loss_or_delay = long_ago;  // when a message to it was last lost, reordered, or late
+    Number term_as_leader = 0;           // the term of its last message as a leader
+    int unanswered = 0;                  // requests since its last reply
 };
 
 // A leader's knowledge of one member, as far as the messages of its term show it.
@@ -81,19 +81,20 @@ struct Peer {
     // When the peer became a member, or the leader was elected.
     Time added;
     // When any message from the peer last arrived, even a damaged or outdated one.
-    Time may_have_heard = long_ago;
-    Time heard_before = long_ago;  // the previous value of `may_have_heard`
+    Time last_any_message = long_ago;
+    Time previous_any_message = long_ago;  // the previous value of `last_any_message`
     // When the leader last got an intact reply from the peer.
-    Time heard = long_ago;
+    Time last_reply = long_ago;
     // When the peer last acknowledged the leader's whole log.
     Time caught_up = long_ago;
-    Time confirmed = long_ago;  // the send time of the newest request that it has answered
+    Time answered_send_time = long_ago;  // the send time of the newest request that it has answered
     // The highest and the lowest match index that the leader can have, and the one in its status.
-    Number may_match = 0;
+    Number max_match = 0;
     Number match = 0;
     Number reported_match = 0;
-    sim::Seq advanced = 0;    // the event that last raised `may_match` and `match`
-    bool is_flowing = false;  // no append was rejected or resent since the match index last rose
+    sim::Seq match_rose_at = 0;  // the event that last raised `max_match` and `match`
+    bool is_replicating =
+        false;  // no append was rejected or resent since the match index last rose
 
     Number prev = 0;                // the prevLogIndex of the last append
     Number sent = 0;                // the last entry of the last append that had any
@@ -103,15 +104,15 @@ struct Peer {
     bool is_awaited = false;  // a leader that doesn't pipeline may be waiting for its answer
     sim::Seq last_data = 0;   // the last message with entries or a snapshot
     // The last message with which the leader retried from an earlier entry, or sent a snapshot.
-    sim::Seq went_back = 0;
+    sim::Seq last_backtrack = 0;
 
     const Message* chunk = nullptr;  // the last chunk of a snapshot that it was sent
     // The peer was silent when the leader took a snapshot after its last chunk.
-    bool was_given_up = false;
+    bool snapshot_abandoned = false;
     bool gets_snapshot = false;
 
     // The peer was a member before, so the leader may ignore answers to old requests.
-    bool has_returned = false;
+    bool was_member_before = false;
 };
 
 // The state of a leader during one term.
@@ -128,19 +129,19 @@ struct LeaderState {
     NodeSet ever_members;
     std::vector<Read> reads;  // the reads that it hasn't answered yet
     // When it last had a read open. Time::never(): that is unknown.
-    Time had_reads = long_ago;
+    Time last_open_read = long_ago;
     Time lease_end;
     // The leader has gone too long without a quorum, and that has been counted.
     bool is_stale = false;
 
     Time asked_to_transfer = long_ago;
-    NodeSet wanted;    // the servers that it was asked to transfer to
-    NodeId successor;  // the target of the last transfer that it was able to begin
+    NodeSet transfer_targets;  // the servers that it was asked to transfer to
+    NodeId successor;          // the target of the last transfer that it was able to begin
     Time transfer_began = long_ago;
     sim::Seq transfer_seq = 0;
     // The leader's last message that may be a TimeoutNow.
-    sim::Seq handed_over = 0;
-    NodeSet called;                             // the servers to which it has sent TimeoutNow
+    sim::Seq last_timeout_now = 0;
+    NodeSet got_timeout_now;                    // the servers to which it has sent TimeoutNow
     std::optional<raft::ChangeMembers> change;  // the last request that it could act on
     Time asked_to_change = long_ago;
 };
@@ -151,11 +152,12 @@ struct Candidacy {
     Duration pause;         // the time between its last two attempts
     int attempts = 0;       // since it last heard from a leader
     bool is_pre_vote = false;
-    NodeSet may_support;  // the servers that may have granted it a pre-vote
-    NodeSet support;
-    Number called_in = 0;  // the term of the last TimeoutNow
+    NodeSet possible_supporters;  // the servers that may have granted it a pre-vote
+    NodeSet supporters;
+    Number timeout_now_term = 0;  // the term of the last TimeoutNow
     Number transfer_term = 0;
-    bool blocks_another = false;  // it was asked for a vote by a candidate whose log may be worse
+    bool may_block_candidate =
+        false;  // it was asked for a vote by a candidate whose log may be worse
 };
 
 // The part of a snapshot that a follower has received.
@@ -170,7 +172,7 @@ struct Clock {
     Time changed;
     Duration offset;
     std::int64_t drift_ppm = 0;
-    Time hurried = long_ago;  // when it last jumped ahead or ran fast
+    Time last_ran_fast = long_ago;  // when it last jumped ahead or ran fast
 
     bool is_accurate() const { return drift_ppm >= -20'000 && drift_ppm <= 20'000; }
     // Returns the true time of a reading, or slightly less. If it is frozen, that is unknown.
@@ -182,11 +184,11 @@ struct VolatileState {
     bool is_up = false;
     Role role{};
     Time role_began;
-    bool has_stood = false;  // its status has ever shown an election
+    bool was_candidate = false;  // its status has ever shown an election
     Number term = 0;
     // The previous term; it may be far lower if terms also encode a candidate.
     Number term_before = 0;
-    Number started_in = 0;
+    Number term_at_start = 0;
     NodeId vote;
     NodeId leader;
     raft::Configuration members;
@@ -204,28 +206,28 @@ struct VolatileState {
     Time committed_at;
 
     Number snapshot = 0;
-    Number loaded = 0;     // the index of the last snapshot that replaced its log
-    Number compacted = 0;  // it had no reason to keep the entries up to here
+    Number installed_snapshot = 0;  // the index of the last snapshot that replaced its log
+    Number compacted = 0;           // it had no reason to keep the entries up to here
     Number saved_snapshot = 0;
     sim::Seq snapshot_step = 0;
 
     int syncs = 0;  // the number of disk syncs in progress
     Time sync_began;
     Time synced;
-    Time slow_sync_ended;   // the end of the last sync so long that a blocked server missed ticks
-    sim::Seq wrote_in = 0;  // the step of its last write
+    Time slow_sync_ended;  // the end of the last sync so long that a blocked server missed ticks
+    sim::Seq last_write_step = 0;  // the step of its last write
     std::array<bool, raft::file_count> is_dirty{};
 
     Time heard_leader = long_ago;
     // When it last answered its leader, which proves that it got a message.
-    Time heeded_leader = long_ago;
+    Time answered_leader = long_ago;
     NodeId heard_from;  // the leader that it has heard in this term
     Time may_have_heard_leader;
     Time quiet_since;  // nothing can have restarted its election timer since then
     Number highest_term_heard = 0;
-    const Message* got = nullptr;  // the last message, if it could handle that at once
-    sim::Seq got_at = 0;
-    NodeId got_from;
+    const Message* last_received = nullptr;  // the last message, if it could handle that at once
+    sim::Seq received_seq = 0;
+    NodeId received_from;
     std::vector<NodeId> readers;  // clients whose reads wait for an answer of its leader
     Candidacy candidacy;
     LeaderState leading;
@@ -234,14 +236,14 @@ struct VolatileState {
 struct Server : VolatileState {
     NodeId id;
     Clock clock;
-    Time disturbed;  // the end of the last start, pause, stall, slow apply, or clock change
+    Time disturbed_until;  // the end of the last start, pause, stall, slow apply, or clock change
     Time restarted = long_ago;
     bool is_paused = false;
-    bool is_replacement = false;  // it may abstain, because it has forgotten its votes
-    sim::Seq duties_began = 0;    // the event that last changed its role, term, or members
+    bool is_replacement = false;     // it may abstain, because it has forgotten its votes
+    sim::Seq last_state_change = 0;  // the event that last changed its role, term, or members
     sim::Seq sent = 0;
-    sim::Seq served = 0;      // its last successful answer to a client
-    std::vector<Link> links;  // by NodeId
+    sim::Seq last_client_success = 0;  // its last successful answer to a client
+    std::vector<Link> links;           // by NodeId
     Download download;
 
     bool leads() const { return role == Role::leader; }
@@ -258,7 +260,7 @@ struct Server : VolatileState {
     Peer& peer(NodeId other) { return leading.peers[other.value]; }
     // Returns the message that led to this event, or null.
     const Message* cause_of(const sim::Record& event) const {
-        return event.cause == got_at ? got : nullptr;
+        return event.cause == received_seq ? last_received : nullptr;
     }
     // Returns the highest value of `field` that a quorum has reached, with `own` for the leader
     // itself. REQUIRES: this server leads.

@@ -19,32 +19,33 @@ void on_vote_request(Model& at, const Event& event) {
     const Message& m = *event.message;
     const NodeId candidate = event.record.peer;
     const bool may_be_behind = is_behind(m, s).value_or(true);
-    if (may_be_behind || !at.is_free(s)) s.candidacy.blocks_another = true;
-    if (!event.is_prompt || m.term < s.term || s.is_replacement) return;
+    if (may_be_behind || !at.is_unblocked(s)) s.candidacy.may_block_candidate = true;
+    if (!event.can_handle_now || m.term < s.term || s.is_replacement) return;
     const bool is_pre_vote = m.kind == MessageKind::pre_vote;
     if (is_pre_vote && m.term > s.term) at.count("binding_pre_votes", s);
     if (!s.is_voter() || !s.members.voters().contains(candidate)) return;
 
     // §4.2.3: a server that hears from a leader may ignore candidates, except for a successor.
-    const Time heard = std::max(s.may_have_heard_leader, s.slow_sync_ended);
-    const bool is_free =
-        m.is_for_transfer || (!s.leads() && at.time_since(s, heard) > at.raft.election.min * 5 / 4);
+    const Time last_reply = std::max(s.may_have_heard_leader, s.slow_sync_ended);
+    const bool is_unblocked = m.is_for_transfer || (!s.leads() && at.time_since(s, last_reply) >
+                                                                      at.raft.election.min * 5 / 4);
     const bool must_listen = !is_pre_vote && !at.raft.check_quorum &&
                              at.has(Feature::no_check_quorum) && at.raft.reads != ReadMode::lease;
     const Link& link = s.links[candidate.value];
     const sim::Seq seq = at.seq();
-    if (is_free || must_listen)
-        at.expect("unanswered_votes", s, at.in_time, [&link, seq] { return link.answered > seq; });
+    if (is_unblocked || must_listen)
+        at.expect("unanswered_votes", s, at.heartbeat_limit,
+                  [&link, seq] { return link.answered > seq; });
     const bool has_vote = m.term > s.term || (!is_pre_vote && s.leader == nobody &&
                                               (s.vote == nobody || s.vote == candidate));
-    if (!is_free || !has_vote || may_be_behind) return;
+    if (!is_unblocked || !has_vote || may_be_behind) return;
     if (s.leader != nobody && !m.is_for_transfer) return;  // a voter with a leader may refuse
     // With priorities, a voter may prefer itself or a third server to this candidate.
     if (at.traits.has_priorities) return;
     // It may have handled another message first, so a newer term, log, or vote also excuses a
     // refusal.
-    at.expect("refused_votes", s, at.in_time, [&s, &link, &m, seq, candidate] {
-        return link.agreed > seq || s.term > m.term || *is_behind(m, s) ||
+    at.expect("refused_votes", s, at.heartbeat_limit, [&s, &link, &m, seq, candidate] {
+        return link.last_grant_or_ack > seq || s.term > m.term || *is_behind(m, s) ||
                (s.term == m.term && s.vote != nobody && s.vote != candidate);
     });
 }
@@ -55,7 +56,7 @@ void on_pre_vote_reply(Model& at, const Event& event) {
     const Server& s = event.server;
     const Message& request = *event.message->request;
     const bool follows = s.heard_from != nobody && s.heard_from != event.record.peer &&
-                         s.leader == s.heard_from && at.is_recent(s, s.heard_leader);
+                         s.leader == s.heard_from && at.is_within_timeout(s, s.heard_leader);
     const bool has_leader = (follows || s.leads()) && request.term > s.term &&
                             request.has_details && request.last_term <= s.term;
     const bool is_hopeless =
@@ -72,7 +73,7 @@ void on_other_term(Model& at, const Event& event) {
     if (!s.members.members().contains(event.record.peer)) return;
     const Link& link = s.links[event.record.peer.value];
     if (m.term < s.term && m.replicates())
-        at.expect("untold_terms", s, at.in_time, [&link, &m, seq = at.seq()] {
+        at.expect("untold_terms", s, at.heartbeat_limit, [&link, &m, seq = at.seq()] {
             return link.answered > seq && link.term > m.term;
         });
     const bool stands = s.role == Role::candidate || s.role == Role::pre_candidate;
@@ -82,8 +83,8 @@ void on_other_term(Model& at, const Event& event) {
     const bool is_echo = m.kind == MessageKind::pre_vote_reply && m.term != m.senders_term;
     if (m.term > s.term && !is_echo &&
         (m.replicates() || (is_awaited && at.now() - m.sent < at.raft.heartbeat &&
-                            at.now() - link.sent_at < at.in_time)))
-        at.expect("ignored_terms", s, at.at_once,
+                            at.now() - link.sent_at < at.heartbeat_limit)))
+        at.expect("ignored_terms", s, at.immediate_limit,
                   [&s, &m, led = s.leads()] { return s.term >= m.term || (led && !s.leads()); });
 }
 
@@ -94,7 +95,7 @@ void watch_voters(Model& at, const Event& event) {
     const Message* m = event.message;
     if (event.is(Trigger::gets)) {
         if (m->asks_for_vote()) on_vote_request(at, event);
-        if (event.is_prompt && m->term != s.term) on_other_term(at, event);
+        if (event.can_handle_now && m->term != s.term) on_other_term(at, event);
     } else if (event.is(Trigger::sends)) {
         if (m->kind == MessageKind::pre_vote_reply && m->request != nullptr)
             on_pre_vote_reply(at, event);
@@ -104,7 +105,7 @@ void watch_voters(Model& at, const Event& event) {
         if (cause != nullptr && cause->kind == MessageKind::pre_vote &&
             cause->term > cause->senders_term && cause->term == event.record.term &&
             s.highest_term_heard < cause->term && s.role == Role::follower &&
-            s.candidacy.called_in < s.term)
+            s.candidacy.timeout_now_term < s.term)
             at.count("binding_pre_votes", s, {true});
     }
 }

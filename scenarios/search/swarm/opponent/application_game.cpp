@@ -28,7 +28,7 @@ class ApplicationGame {
             load(fmt::format("c2..c{}", script_.setup().clients),
                  script_.timeout() / draws_["pace"].any_of({2, 8}), "");
         for (std::uint32_t left = draws_.between(4, 10); left > 0; --left) round();
-        work(nobody);
+        add_client_requests(nobody);
         if (is_busy) script_.add("stop load");
     }
 
@@ -40,14 +40,14 @@ class ApplicationGame {
     void round() {
         const NodeId victim =
             script_.one_of(script_.draw().one_in(4) ? script_.servers() : voters());
-        work(victim);
-        if (script_.tries("members", 4)) administer();
-        if (voters().size() > 2 && script_.tries("lag", 2))
+        add_client_requests(victim);
+        if (script_.uses_tactic("members", 4)) administer();
+        if (voters().size() > 2 && script_.uses_tactic("lag", 2))
             let_fall_behind(victim);
-        else if (!operations_.empty() && script_.tries("background work", 2))
+        else if (!operations_.empty() && script_.uses_tactic("background work", 2))
             interrupt_background_work(victim);
-        else if (script_.tries("no crash", 2))
-            work(victim);
+        else if (script_.uses_tactic("no crash", 2))
+            add_client_requests(victim);
         else
             interrupt(victim);
         script_.add("restart all just in case\nawait converged within {}", timeouts(3));
@@ -55,7 +55,7 @@ class ApplicationGame {
 
     // Adds a few client requests, with adapter operations before and after them, mostly on the
     // victim.
-    void work(NodeId victim) {
+    void add_client_requests(NodeId victim) {
         operate(victim, script_.draw().between(0, 2));
         request(script_.draw().any_of({1U, 2U, 5U, 12U}));
         operate(victim, script_.draw().between(0, 2));
@@ -101,18 +101,18 @@ class ApplicationGame {
         if (script_.may_use(Feature::snapshots)) script_.add("snapshot leader");
         script_.wait_up_to(script_.timeout() * script_.draw().any_of({1, 1, 8}));
         script_.add("heal\nresume {0} just in case\nrestart {0} just in case", name);
-        if (script_.tries("while catching up", 3)) aim_at(name);
-        work(victim);
+        if (script_.uses_tactic("while catching up", 3)) schedule_crash(name);
+        add_client_requests(victim);
     }
 
     void interrupt(NodeId victim) {
-        const std::string who = script_.tries("all at once", 3) ? "all" : name_of(victim);
+        const std::string who = script_.uses_tactic("all at once", 3) ? "all" : name_of(victim);
         if (script_.draw().one_in(5))
             return script_.add("{} {} just in case",
                                script_.draw().any_of({"crash", "kill", "stop"}), who);
         const bool begins_first = script_.draw().one_in(2);
         if (begins_first) operate(victim, 1);
-        aim_at(who);
+        schedule_crash(who);
         if (!begins_first) operate(victim, 1);
         if (operations_.empty() || script_.draw().one_in(2)) request(script_.draw().between(1, 3));
         script_.add("await {} is down within {}", name_of(victim),
@@ -134,7 +134,7 @@ class ApplicationGame {
 
     // Schedules a crash at a random write, sync, answer, or stall. If that doesn't occur in this
     // round, the crash happens in a later one.
-    void aim_at(const std::string& who) {
+    void schedule_crash(const std::string& who) {
         const Draws draws = script_.draw();
         std::string_view moment = draws.any_of({"after answer", "after answer", "before write",
                                                 "before sync", "before sync", "after sync"});

@@ -5,7 +5,7 @@
 namespace whitewater::scenarios {
 
 void write_to(NodeSet group, std::uint32_t count, Script& script) {
-    script.confine(group);
+    script.connect_only(group);
     for (; count > 0; --count) script.write(script.position.leader, Script::Answer::ignored);
     script.wait(script.round() + script.trip());
     script.position.replicate(group);
@@ -14,7 +14,7 @@ void write_to(NodeSet group, std::uint32_t count, Script& script) {
 namespace {
 
 void elect_among(NodeSet group, NodeId candidate, Script& script) {
-    script.confine(group | NodeSet::of(candidate));
+    script.connect_only(group | NodeSet::of(candidate));
     script.elect(candidate);
 }
 
@@ -26,13 +26,13 @@ void bring_leader_back(Script& script) {
     const NodeSet alone = NodeSet::of(first);
     const NodeSet voters = script.position[first].voters;
     const std::uint32_t minority = voters.size() - script.position.majority_for(first);
-    const NodeSet few = script.filled(alone, voters, minority);
+    const NodeSet few = script.random_superset(alone, voters, minority);
     const NodeSet others = voters - few;
     const NodeId rival = script.one_of(others);
     const bool holds_answers = few != alone && draws["late answers"].one_in(2);
     // A slow first leader is still writing the entries that get replaced.
     const bool is_slow = draws["slow disk"].one_in(3);
-    script.confine(few);
+    script.connect_only(few);
     if (is_slow) script.delay_syncs(first, script.timeout() * 2);
     if (holds_answers)
         script.add("hold append_entries_reply from {} to {}", names_of(few - alone),
@@ -53,13 +53,14 @@ void bring_leader_back(Script& script) {
         script.wait_up_to(script.trip() * 2);
         return elect_among(voters - alone, rival, script);
     }
-    const NodeSet group = script.filled(alone, others | alone, minority + (is_slow ? 1 : 0));
+    const NodeSet group =
+        script.random_superset(alone, others | alone, minority + (is_slow ? 1 : 0));
     if (is_slow) script.delay_syncs(first, script.timeout());
     write_to(group, 1, script);
     if (holds_answers) {
         script.add("cut {} -> {} for {}", name_of(first), names_of(few - alone),
                    to_text(script.trip()));
-        script.confine(group | few);
+        script.connect_only(group | few);
         script.add("release");
         script.wait(script.trip() / 2);
     }
@@ -75,7 +76,7 @@ void bring_leader_back_to_follow(Script& script) {
                name_of(first));
     script.write(first, Script::Answer::ignored);
     script.wait(script.trip());
-    script.confine(NodeSet::of(first));
+    script.connect_only(NodeSet::of(first));
     if (script.may_use(Feature::membership)) interrupt_change(script);
     write_to(NodeSet::of(first), draws["writes"].between(0, 3), script);
 
@@ -127,7 +128,7 @@ void restart_under_lease(Script& script) {
     script.add("hold request_vote from {} to {}", name_of(rival), all);
     script.add("cut {} -> {} for {}", name_of(old), name_of(rival), to_text(script.timeout() * 2));
     script.wait(script.timeout() + script.trip());
-    script.confine(followers | NodeSet::of(rival));
+    script.connect_only(followers | NodeSet::of(rival));
     script.reboot(followers - NodeSet::of(rival));
     script.add("release");
     script.elect(rival);
@@ -139,7 +140,7 @@ void leave_change_open(Script& script) {
     const NodeId first = script.position.leader;
     const NodeSet voters = script.position[first].voters;
     const NodeSet learners = script.servers() - voters;
-    script.confine(NodeSet::of(first));
+    script.connect_only(NodeSet::of(first));
     if (script.setup().learners > 0 && voters.size() % 2 == 1)
         script.add("add n{} for 1ms", script.setup().nodes + 1);
     else
@@ -152,8 +153,8 @@ void leave_change_open(Script& script) {
         return write_to(learners | NodeSet::of(rival), 1, script);
     script.position[rival].voters = others;
     const NodeSet group =
-        script.filled(NodeSet::of(rival), others, script.position.majority_for(rival));
-    script.confine(group);
+        script.random_superset(NodeSet::of(rival), others, script.position.majority_for(rival));
+    script.connect_only(group);
     script.add("remove {} for 1ms", name_of(first));
     write_to(group, 1, script);
     elect_among(script.servers() - group, first, script);
@@ -161,15 +162,17 @@ void leave_change_open(Script& script) {
 
 // With the voters n1 n2 n3, adding n4 and n5 allows two disjoint majorities: n2 n3 of the old
 // voters, and n1 n4 n5 of the new. With five voters, removing two allows n3 n4 n5 and n1 n2.
-void stand_with_old_members(Script& script) {
+void campaign_with_old_members(Script& script) {
     const NodeId first = script.position.leader;
     const NodeSet leader = NodeSet::of(first);
     const NodeSet before = script.position[first].voters;
     const NodeId slow = script.one_of(before - leader);
-    const NodeSet rivals = script.filled(NodeSet::of(slow), before - leader, before.size() / 2 + 1);
+    const NodeSet rivals =
+        script.random_superset(NodeSet::of(slow), before - leader, before.size() / 2 + 1);
     const std::uint32_t changes = rivals.size() - (before - rivals).size() + 1;
-    const NodeSet added = script.filled({}, script.servers() - before, changes);
-    const NodeSet removed = script.filled({}, rivals - NodeSet::of(slow), changes - added.size());
+    const NodeSet added = script.random_superset({}, script.servers() - before, changes);
+    const NodeSet removed =
+        script.random_superset({}, rivals - NodeSet::of(slow), changes - added.size());
     if ((before - removed).size() < script.fewest_voters()) return;
     const Duration change = two_digits(script.round() * 8);
     script.add("apply {} slow by {}", names_of(rivals),
@@ -199,7 +202,7 @@ void race_candidates(Script& script) {
     if (is_behind) write_to(script.servers() - NodeSet::of(slow), 1, script);
     script.repair();
     script.reboot(script.servers());
-    script.hurry(slow);
+    script.hasten_election(slow);
     script.add("await {0} is candidate within {1}\nhold request_vote from {0} to {2}",
                name_of(slow), timeout, all);
     if (is_behind)  // the loser must follow the winner, but get none of its entries
@@ -209,11 +212,11 @@ void race_candidates(Script& script) {
             name_of(fast), name_of(slow), timeout);
     else
         script.add("hold append_entries from {} to {} for {}", name_of(fast), all, timeout);
-    script.hurry(fast);
+    script.hasten_election(fast);
     script.add("await {} is leader within {}", name_of(fast), timeout);
     if (draws["restart"].one_in(3)) script.reboot(others);
     if (draws["timeout"].one_in(2))
-        for (const NodeId id : others) script.hurry(id);
+        for (const NodeId id : others) script.hasten_election(id);
     script.wait_up_to(script.trip() / 2);
     script.add("release request_vote from {0} to {0}", all);
     script.wait(script.trip());

@@ -10,15 +10,15 @@ NodeSet voting_followers(const Script& script) {
 }
 
 // Breaks off whatever the leader is doing with this server.
-void break_off(Script& script, NodeId peer) {
+void interrupt_exchange(Script& script, NodeId peer) {
     const NodeSet leader = NodeSet::of(script.position.leader);
     const Draws draws = script.draw();
     if (draws["on arrival"].one_in(2)) script.wait_up_to(script.trip());
     if (draws["by a crash"].one_in(2))
         script.reboot(draws["leader"].one_in(3) ? leader : NodeSet::of(peer));
     else
-        script.confine(draws["alone"].one_in(2) ? leader
-                                                : (script.reached() - NodeSet::of(peer)) | leader);
+        script.connect_only(
+            draws["alone"].one_in(2) ? leader : (script.reached() - NodeSet::of(peer)) | leader);
 }
 
 }  // namespace
@@ -35,16 +35,16 @@ void interrupt_change(Script& script) {
     std::string request;
     if (script.may_use(Feature::joint_consensus) && draws["joint"].one_in(3)) {
         const NodeSet from = draws["anybody"].one_in(3) ? script.servers() : script.reached();
-        next = script.filled({}, from, draws.between(1, from.size() + 1));
+        next = script.random_superset({}, from, draws.between(1, from.size() + 1));
         request = "members " + names_of(next);
         if (may_demote && !(voters - next).is_empty() && draws["demotes"].one_in(2))
             request += " learners " + names_of(voters - next);
     } else if (!newcomers.is_empty() && draws["grows"].one_in(2)) {
-        next = voters | script.filled({}, newcomers, draws.between(1, 2));
+        next = voters | script.random_superset({}, newcomers, draws.between(1, 2));
         request = "add " + names_of(next - voters);
     } else {
         const NodeSet from = absent.is_empty() || draws["anybody"].one_in(4) ? voters : absent;
-        next = voters - script.filled({}, from, draws.any_of({1U, 1U, 2U}));
+        next = voters - script.random_superset({}, from, draws.any_of({1U, 1U, 2U}));
         const bool demotes = may_demote && draws["demotes"].one_in(4);
         request = demotes ? fmt::format("add {} as learner", names_of(voters - next))
                           : "remove " + names_of(voters - next);
@@ -63,7 +63,7 @@ void read_during_demotions(Script& script) {
         if (!script.may_use(needed)) return;
     const NodeId leader = script.position.leader;
     const NodeSet voters = script.position[leader].voters;
-    const NodeSet few = script.filled(NodeSet::of(leader), voters, script.fewest_voters());
+    const NodeSet few = script.random_superset(NodeSet::of(leader), voters, script.fewest_voters());
     const Duration change = script.round() * 2;
     for (int round = 0; round < 3 && few != voters; ++round) {
         script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));
@@ -80,7 +80,7 @@ void interrupt_transfer(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeId heir = script.one_of(voting_followers(script));
     const bool is_late = draws["late"].one_in(3);
-    if (!draws["apart"].one_in(3)) script.confine(script.servers());
+    if (!draws["apart"].one_in(3)) script.connect_only(script.servers());
     if (is_late) script.add("hold timeout_now from {} to {}", name_of(leader), name_of(heir));
     script.add("transfer leadership to {} for 1ms", name_of(heir));
     if (is_late) {  // the leader has given up when the message arrives
@@ -91,8 +91,8 @@ void interrupt_transfer(Script& script) {
     const std::string_view phase = draws["phase"].any_of({"", "candidate", "candidate", "leader"});
     if (!phase.empty())
         script.add("await {} is {} within {}", name_of(heir), phase, to_text(script.timeout()));
-    if (draws["fails"].one_in(2)) return break_off(script, heir);
-    script.confine((script.servers() - NodeSet::of(leader)) | NodeSet::of(heir));
+    if (draws["fails"].one_in(2)) return interrupt_exchange(script, heir);
+    script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(heir));
     script.elect(heir);
     read_from_old_leader(script);
     script.position.replicate(script.reached());
@@ -103,7 +103,7 @@ void interrupt_snapshot(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeSet absent = script.servers() - script.reached();
     const NodeId behind = script.one_of(absent.is_empty() ? voting_followers(script) : absent);
-    script.confine((script.servers() - NodeSet::of(behind)) | NodeSet::of(leader));
+    script.connect_only((script.servers() - NodeSet::of(behind)) | NodeSet::of(leader));
     script.write(leader, Script::Answer::awaited);
     // A transfer in chunks has the most phases, so the kept entries must not make it needless.
     const RaftSettings& raft = script.setup().raft;
@@ -115,7 +115,7 @@ void interrupt_snapshot(Script& script) {
     if (draws["late"].one_in(3))
         script.add("hold install_snapshot #1 from {} to {} for {}", name_of(leader),
                    name_of(behind), to_text(script.timeout() * draws.between(1, 3)));
-    script.confine(script.servers());
+    script.connect_only(script.servers());
     script.await_message(draws.any_of({"install_snapshot", "install_snapshot_reply"}),
                          draws["chunk"].any_of({1U, 1U, 2U, 4U}));
     for (int restarts = draws["restarts"].any_of({1, 4, 8}); has_chunks && restarts > 0;
@@ -125,7 +125,7 @@ void interrupt_snapshot(Script& script) {
         script.reboot(NodeSet::of(behind));
         script.await_message("install_snapshot_reply", 2);
     }
-    break_off(script, behind);
+    interrupt_exchange(script, behind);
 }
 
 void interrupt_candidate(Script& script) {
@@ -133,15 +133,15 @@ void interrupt_candidate(Script& script) {
     const NodeId candidate = script.one_of(voting_followers(script));
     const std::string name = name_of(candidate);
     const auto stand = [&] {
-        script.hurry(candidate);
+        script.hasten_election(candidate);
         script.add("await {} is candidate within {}", name, to_text(script.timeout() * 2));
     };
-    script.confine(script.servers());
+    script.connect_only(script.servers());
     if (!script.draw().one_in(4))
         script.add("disk {} slow by {}", name, to_text(script.timeout() * 10));
     script.write(leader, Script::Answer::awaited);
     script.position.replicate(script.servers() - NodeSet::of(candidate));
-    script.confine((script.servers() - NodeSet::of(leader)) | NodeSet::of(candidate));
+    script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(candidate));
     stand();
     script.add("hold request_vote_reply from {} to {}", names_of(script.servers()), name);
     script.wait(script.trip());
@@ -159,7 +159,7 @@ void interrupt_voter(Script& script) {
     const Draws draws = script.draw();
     const NodeId stale = script.position.leader;
     const NodeSet followers = voting_followers(script);
-    const NodeSet voters = script.filled({}, followers, followers.size() / 2);
+    const NodeSet voters = script.random_superset({}, followers, followers.size() / 2);
     if (voters.is_empty()) return;
     const std::string names = names_of(voters);
     const std::string timeout = to_text(script.timeout() * 2);
@@ -177,7 +177,7 @@ void interrupt_voter(Script& script) {
                draws.between(1, 3));
     script.add("await {} is down within {}", names, timeout);
     script.add("restart {} just in case", name_of(stale));
-    script.hurry(stale);
+    script.hasten_election(stale);
     script.add("await {} is candidate within {}", name_of(stale), timeout);
     script.add("restart {} just in case", names);
     script.wait(script.trip() * 3);
@@ -185,9 +185,9 @@ void interrupt_voter(Script& script) {
 }
 
 void interrupt_follower(Script& script) {
-    script.confine(script.servers());
+    script.connect_only(script.servers());
     for (const NodeId id :
-         script.filled({}, voting_followers(script), script.draw().between(1, 3))) {
+         script.random_superset({}, voting_followers(script), script.draw().between(1, 3))) {
         const bool is_mute = script.draw().one_in(3);
         script.add("isolate {} for {}", name_of(id),
                    to_text(script.trip() + (is_mute ? Duration{} : script.timeout())));
@@ -203,7 +203,7 @@ void interrupt_follower(Script& script) {
 
 void interrupt_writes(Script& script) {
     const std::string followers = names_of(script.servers() - NodeSet::of(script.position.leader));
-    script.confine(script.servers());
+    script.connect_only(script.servers());
     for (std::uint32_t rounds = script.draw().between(1, 5); rounds > 0; --rounds) {
         script.add("crash {} after write #1 just in case", followers);
         script.write(script.position.leader, Script::Answer::ignored);
@@ -213,7 +213,7 @@ void interrupt_writes(Script& script) {
 }
 
 void set_clocks_back(Script& script) {
-    script.confine(script.servers());
+    script.connect_only(script.servers());
     script.wait(script.round());
     script.add("clock {} -{}", names_of(script.servers()), to_text(script.timeout() * 10));
     if (script.draw().one_in(3)) return script.wait(script.timeout());

@@ -58,7 +58,7 @@ void leave_change_open(Script& script);
 void race_candidates(Script& script);
 // The members change several times, but a majority of the old voters applies none of that. They
 // are then cut off from the leader, which keeps a majority of the new ones.
-void stand_with_old_members(Script& script);
+void campaign_with_old_members(Script& script);
 
 // Plays against a guest's own state machine, with the operations that its adapter declares.
 void play_against_application(Script& script, const std::vector<std::string>& operations);

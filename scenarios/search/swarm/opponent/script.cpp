@@ -7,18 +7,18 @@
 
 namespace whitewater::scenarios {
 
-Position::Position(const Setup& setup) {
+ExpectedCluster::ExpectedCluster(const Setup& setup) {
     for (Server& server : servers) server.voters = NodeSet::first(setup.nodes);
 }
 
-NodeSet Position::supporters_of(NodeId candidate) const {
+NodeSet ExpectedCluster::supporters_of(NodeId candidate) const {
     NodeSet supporters;
     for (const NodeId id : (*this)[candidate].voters)
         if ((*this)[id].log <= (*this)[candidate].log) supporters.insert(id);
     return supporters;
 }
 
-void Position::replicate(NodeSet to) {
+void ExpectedCluster::replicate(NodeSet to) {
     Server model = (*this)[leader];
     for (const Server& server : servers) model.log = std::max(model.log, server.log + 1);
     for (const NodeId id : to | NodeSet::of(leader)) (*this)[id] = model;
@@ -44,7 +44,7 @@ Draws Script::draw() {
     return draws_[std::to_string(++choices_)];
 }
 
-bool Script::tries(std::string_view tactic, std::uint64_t rarity) {
+bool Script::uses_tactic(std::string_view tactic, std::uint64_t rarity) {
     return draws_[tactic].one_in(rarity) && draw().one_in(2);
 }
 
@@ -55,7 +55,7 @@ NodeId Script::one_of(NodeSet some) {
     return some.lowest();
 }
 
-NodeSet Script::filled(NodeSet group, NodeSet from, std::uint32_t size) {
+NodeSet Script::random_superset(NodeSet group, NodeSet from, std::uint32_t size) {
     while ((group & from).size() < std::min(size, from.size())) group.insert(one_of(from - group));
     return group;
 }
@@ -75,7 +75,7 @@ void Script::await_message(std::string_view kind, std::uint32_t count) {
 
 // Each script keeps the others out in one way. Crashed or paused servers keep their terms, while
 // those behind a partition raise them, so the ways lead to different states.
-void Script::confine(NodeSet group) {
+void Script::connect_only(NodeSet group) {
     if (group.is_empty()) return;  // a cluster of one has no others
     const NodeSet before = std::exchange(reached_, group);
     const NodeSet others = servers() - group;
@@ -117,11 +117,11 @@ void Script::elect(NodeId candidate) {
 }
 
 // Does nothing if leases are on, because a frozen clock would break even a correct lease.
-void Script::freeze(NodeId leader) {
+void Script::freeze_clock(NodeId leader) {
     if (!has_leases()) add("clock {} freezes", name_of(leader));
 }
 
-void Script::hurry(NodeId id) {
+void Script::hasten_election(NodeId id) {
     if (!has_leases()) add("clock {} +{}", name_of(id), to_text(timeout() * 2));
 }
 

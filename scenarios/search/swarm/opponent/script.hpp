@@ -16,14 +16,14 @@
 namespace whitewater::scenarios {
 
 // The state that the opponent expects the cluster to be in after the steps so far.
-struct Position {
+struct ExpectedCluster {
     struct Server {
         std::uint64_t log = 0;  // a higher number is a more up-to-date log
         NodeSet voters;         // of the configuration that it uses
     };
 
     // Creates the position of a fresh cluster.
-    explicit Position(const Setup& setup);
+    explicit ExpectedCluster(const Setup& setup);
 
     Server& operator[](NodeId id) { return servers[id.value]; }
     const Server& operator[](NodeId id) const { return servers[id.value]; }
@@ -52,7 +52,7 @@ class Script {
     const std::string& text() const { return text_; }
     const Setup& setup() const { return setup_; }
     NodeSet servers() const { return NodeSet::first(setup_.machines()); }
-    NodeSet reached() const { return reached_; }  // the group of the last confine()
+    NodeSet reached() const { return reached_; }  // the group of the last connect_only()
     bool may_use(Feature feature) const { return !missing_.contains(feature); }
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
@@ -65,12 +65,12 @@ class Script {
     Draws draw();
     // Returns whether to use a tactic now. One in `rarity` scripts has the tactic, and uses it half
     // of the time.
-    bool tries(std::string_view tactic, std::uint64_t rarity);
+    bool uses_tactic(std::string_view tactic, std::uint64_t rarity);
     // Returns one of these servers, or of all if there are none.
     NodeId one_of(NodeSet some);
     // Returns `group` with random servers of `from` added, until it has `size` of those or there
     // are no more.
-    NodeSet filled(NodeSet group, NodeSet from, std::uint32_t size);
+    NodeSet random_superset(NodeSet group, NodeSet from, std::uint32_t size);
 
     // -- Steps ------------------------------------------------------------------------------------
     template <class... Values>
@@ -82,7 +82,7 @@ class Script {
     // Waits until the `count`-th message of this kind is on its way.
     void await_message(std::string_view kind, std::uint32_t count);
     // Lets only the servers in `group` communicate. The others are partitioned, crashed, or paused.
-    void confine(NodeSet group);
+    void connect_only(NodeSet group);
     // Ends all faults but those of clocks.
     void repair();
     void reboot(NodeSet who);
@@ -90,9 +90,9 @@ class Script {
     void delay_syncs(NodeId id, Duration by);
     void elect(NodeId candidate);
     // Stops the leader's clock, so it doesn't step down for lack of a quorum.
-    void freeze(NodeId leader);
+    void freeze_clock(NodeId leader);
     // Makes the election timeout of a server expire soon.
-    void hurry(NodeId id);
+    void hasten_election(NodeId id);
 
     // Whether the script waits for a client's answer. With `via` = nobody, the client asks the
     // latest leader.
@@ -101,7 +101,7 @@ class Script {
     void write(NodeId via, Answer answer, std::uint32_t size = 0);
     void read(NodeId via, Answer answer);
 
-    Position position;
+    ExpectedCluster position;
 
   private:
     enum class Exclusion : std::uint8_t { partition, isolation, crash, pause };

@@ -24,8 +24,8 @@ class ShortGame {
     void repeat_a_read() {
         const NodeId reader = script_.one_of(followers());
         const NodeSet prompt =
-            script_.filled(NodeSet::of(reader), followers(), voters().size() / 2);
-        script_.freeze(leader_);
+            script_.random_superset(NodeSet::of(reader), followers(), voters().size() / 2);
+        script_.freeze_clock(leader_);
         script_.add("hold append_entries_reply {}", to_leader(others_));
         script_.read(script_.may_use(Feature::follower_reads) ? reader : leader_, ignored);
         script_.wait(script_.trip() / 2);
@@ -51,7 +51,7 @@ class ShortGame {
 
     // The leader takes requests while it is deposed, and then leads again without a restart.
     void return_with_open_requests() {
-        script_.freeze(leader_);
+        script_.freeze_clock(leader_);
         script_.add("isolate {}", name_of(leader_));
         if (draws_["before"].one_in(2)) ask_leader();
         replace_leader();
@@ -65,7 +65,7 @@ class ShortGame {
     // A server misses changes of members, often its own, and may get them in a snapshot.
     void change_during_an_absence() {
         const NodeId absent = script_.one_of(others_);
-        script_.confine(script_.servers() - NodeSet::of(absent));
+        script_.connect_only(script_.servers() - NodeSet::of(absent));
         for (std::uint32_t changes = draws_.between(1, 3); changes > 0; --changes) {
             script_.wait(script_.round() * 2);
             interrupt_change(script_);
@@ -74,7 +74,8 @@ class ShortGame {
         }
         if (draws_["long"].one_in(2)) script_.wait(script_.timeout() * 2);
         script_.repair();
-        if (draws_["needed"].one_in(2)) lose(script_.one_of(voters() - NodeSet::of(absent)));
+        if (draws_["needed"].one_in(2))
+            crash_server(script_.one_of(voters() - NodeSet::of(absent)));
     }
 
     // Each change has time to end, unless the servers restart or lose their leader in its middle.
@@ -111,7 +112,7 @@ class ShortGame {
     }
 
     // The leader hands over to a server whose replies or requests for votes get lost or come late.
-    void hand_over_in_vain() {
+    void fail_a_transfer() {
         const NodeId heir = script_.one_of(followers());
         const char* kind = draws_.any_of({"any", "append_entries_reply", "request_vote"});
         script_.add("{} {} from {} to all", draws_["how"].any_of({"drop", "hold"}), kind,
@@ -124,10 +125,10 @@ class ShortGame {
     }
 
     // A server keeps asking for votes but hears no answer, while the others need a new leader.
-    void stand_without_hearing() {
+    void campaign_without_replies() {
         const NodeSet deaf = NodeSet::of(script_.one_of(followers()));
         script_.add("cut {} -> {}", names_of(script_.servers() - deaf), names_of(deaf));
-        lose(leader_);
+        crash_server(leader_);
         ask_everybody();
     }
 
@@ -155,7 +156,7 @@ class ShortGame {
         script_.write(nobody, awaited);
     }
 
-    void lose(NodeId id) {
+    void crash_server(NodeId id) {
         script_.add("crash {} just in case", name_of(id));
         script_.wait(script_.timeout() * 4);
     }
@@ -177,7 +178,8 @@ class ShortGame {
     }
 
     void ask_everybody() {
-        for (const NodeId id : script_.filled({}, script_.servers(), clients_of_opponent - 1))
+        for (const NodeId id :
+             script_.random_superset({}, script_.servers(), clients_of_opponent - 1))
             script_.read(id, ignored);
         script_.wait(script_.trip());
         script_.write(nobody, awaited);
@@ -204,9 +206,9 @@ void play_short_game(Script& script) {
         subjects.insert(subjects.end(), 2, &ShortGame::change_step_by_step);
     }
     if (script.setup().nodes >= 2 && script.may_use(Feature::transfers))
-        subjects.push_back(&ShortGame::hand_over_in_vain);
+        subjects.push_back(&ShortGame::fail_a_transfer);
     if (script.setup().nodes >= 3) {
-        subjects.push_back(&ShortGame::stand_without_hearing);
+        subjects.push_back(&ShortGame::campaign_without_replies);
         subjects.insert(subjects.end(), 2, &ShortGame::return_with_open_requests);
         if (script.setup().raft.reads != ReadMode::log)
             subjects.insert(subjects.end(), 3, &ShortGame::repeat_a_read);

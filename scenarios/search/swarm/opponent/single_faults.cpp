@@ -73,8 +73,8 @@ class SingleFault {
     // Leaves the leader with only the learners and a minority of the voters. Together, they must
     // neither confirm a read nor commit an entry.
     void strand_the_leader() {
-        const NodeSet others = script_.filled({}, followers(), voters().size() / 2 + 1);
-        if (!draws_["running clock"].one_in(3)) script_.freeze(leader_);
+        const NodeSet others = script_.random_superset({}, followers(), voters().size() / 2 + 1);
+        if (!draws_["running clock"].one_in(3)) script_.freeze_clock(leader_);
         script_.add("partition {0} | rest\nawait leader among {0} within {1}", names_of(others),
                     to_text(script_.timeout() * 4));
         script_.write(nobody, awaited);
@@ -114,12 +114,12 @@ class SingleFault {
         const bool has_led = voters().size() >= 3 && draws["has led"].one_in(2);
         const bool changes = script_.may_use(Feature::membership) && draws["change"].one_in(4);
         if (has_led) {
-            script_.confine(NodeSet::of(leader_));
+            script_.connect_only(NodeSet::of(leader_));
             if (changes) change_members();
             write_to(NodeSet::of(leader_), draws["own writes"].between(1, 4), script_);
             std::swap(leader_, peer_);
         }
-        script_.confine(script_.servers() - NodeSet::of(peer_));
+        script_.connect_only(script_.servers() - NodeSet::of(peer_));
         if (has_led) script_.elect(leader_);
         for (std::uint32_t writes = draws["writes"].between(1, 4); writes > 0; --writes)
             script_.write(leader_, awaited);
@@ -128,7 +128,7 @@ class SingleFault {
             script_.add("snapshot {}", name_of(leader_));
             kinds_ = {"install_snapshot", "install_snapshot_reply"};
         }
-        script_.confine(script_.servers());
+        script_.connect_only(script_.servers());
     }
 
     // Returns a random task, and sets `kinds_` to the kinds of messages that the task uses.

@@ -20,16 +20,16 @@ class StoreRound {
 
     void play() {
         script_.add("restart all just in case");
-        if (script_.tries("many entries", 3)) fill_log();
+        if (script_.uses_tactic("many entries", 3)) fill_log();
         work();
-        settle();
+        await_convergence();
         script_.add("disk {} mends", name_);
         restart();
         // Write more, so that the server acknowledges what it recovered, even if that was only in
         // the page cache.
         if (draws_["goes on"].one_in(3)) {
             write(nobody, draws_["goes on"].between(1, 3), awaited);
-            settle();
+            await_convergence();
         }
         if (has_lost_power_ && !draws_["again"].one_in(3)) return;
         end_process();
@@ -41,8 +41,8 @@ class StoreRound {
     enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
 
     NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
-    std::string patience() const { return to_text(two_digits(script_.timeout() * 2)); }
-    void settle() { script_.add("await converged within {}", patience()); }
+    std::string await_limit() const { return to_text(two_digits(script_.timeout() * 2)); }
+    void await_convergence() { script_.add("await converged within {}", await_limit()); }
 
     void work() {
         const bool is_dispensable = voters().size() >= 3;
@@ -81,7 +81,7 @@ class StoreRound {
 
     void compact() {
         write(nobody, draws_.between(1, 4), awaited);
-        settle();
+        await_convergence();
         disturb(8, [&] { script_.add("snapshot {}", name_); });
         script_.wait(script_.setup().disk.sync.max * 8);  // no condition can await its end
     }
@@ -100,7 +100,7 @@ class StoreRound {
         const bool is_unheard = draws_["unheard"].one_in(2);
         if (is_unheard) script_.add("drop append_entries from {} to all", name_);
         script_.elect(victim_);
-        if (!is_unheard) settle();
+        if (!is_unheard) await_convergence();
         script_.add("isolate {}", name_);
         write(victim_, draws_["old"].between(1, 4), ignored);
         script_.wait(script_.trip());
@@ -131,7 +131,7 @@ class StoreRound {
         using enum Disturbance;
         const Disturbance way = draws_["way"].any_of(
             {none, aimed_end, aimed_end, aimed_end, sudden_end, first_error, later_error});
-        if (way == aimed_end) aim_end(actions);
+        if (way == aimed_end) schedule_crash(actions);
         if (way == first_error) break_disk();
         begin();
         if (way == sudden_end || way == later_error)
@@ -144,7 +144,7 @@ class StoreRound {
     // Schedules a crash or a kill at a random write, sync, send, or rename. `after sync` means that
     // the sync has begun. If the moment doesn't come in this round, the crash happens in a later
     // one.
-    void aim_end(std::uint32_t actions) {
+    void schedule_crash(std::uint32_t actions) {
         const Draws draws = script_.draw();
         const std::string_view moment =
             actions > 2 && draws["rename"].one_in(5)
@@ -181,19 +181,19 @@ class StoreRound {
     // blocks at its first sync, so the crash can still hit the rest.
     void restart() {
         script_.add("restart all just in case");
-        if (script_.tries("in recovery", 3)) {
-            aim_end(2);
+        if (script_.uses_tactic("in recovery", 3)) {
+            schedule_crash(2);
             script_.add("await {0} is down within {1}\nrestart {0} just in case", name_,
                         to_text(two_digits(script_.setup().disk.sync.max * 4)));
         }
-        settle();
+        await_convergence();
     }
 
     // Adds `count` writes. Some have large values, which cross sectors and blocks, and soon fill a
     // segment.
     void write(NodeId via, std::uint32_t count, Script::Answer answer) {
         for (std::uint32_t i = 0; i < count; ++i) {
-            const bool is_large = script_.tries("large values", 2);
+            const bool is_large = script_.uses_tactic("large values", 2);
             const std::uint32_t most = script_.draw().any_of({1'000U, 5'000U});
             script_.write(via, answer, is_large ? script_.draw().between(300, most) : 0);
         }
@@ -204,7 +204,7 @@ class StoreRound {
         script_.add(
             "load c1..c{} put 100% on 3 keys every 1us..100us for {} operations just in case",
             script_.setup().clients, draws_["entries"].between(10, 60));
-        script_.add("await load done within {}\nstop load", patience());
+        script_.add("await load done within {}\nstop load", await_limit());
     }
 
     Script& script_;

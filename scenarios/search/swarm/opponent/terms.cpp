@@ -14,22 +14,22 @@ class TermOfGame {
         const NodeId candidate = choose_candidate();
         const NodeSet alone = NodeSet::of(candidate);
         // A correct Raft refuses a hopeless candidate, and a broken one may not.
-        const bool is_hopeless = script_.tries("hopeless candidates", 4);
+        const bool is_hopeless = script_.uses_tactic("hopeless candidates", 4);
         if (candidate == position_.leader) script_.reboot(alone);
         if (!is_hopeless && !can_win(candidate))  // let the candidate catch up first
             write_to(script_.reached() | leader() | alone, 0, script_);
         const std::uint32_t size =
-            position_.majority_for(candidate) - (script_.tries("too few voters", 8) ? 1 : 0);
+            position_.majority_for(candidate) - (script_.uses_tactic("too few voters", 8) ? 1 : 0);
         NodeSet voters = alone;
         if (!is_hopeless) {
             const NodeSet supporters = position_.supporters_of(candidate);
-            voters = script_.filled(voters, (supporters - leader()) | alone, size);
-            voters = script_.filled(voters, supporters, size);
+            voters = script_.random_superset(voters, (supporters - leader()) | alone, size);
+            voters = script_.random_superset(voters, supporters, size);
         }
-        voters = script_.filled(voters, position_[candidate].voters, size);
-        script_.confine(voters);
-        if (script_.tries("voters restart", 3)) script_.reboot(voters - alone);
-        if (script_.tries("late votes", 6))
+        voters = script_.random_superset(voters, position_[candidate].voters, size);
+        script_.connect_only(voters);
+        if (script_.uses_tactic("voters restart", 3)) script_.reboot(voters - alone);
+        if (script_.uses_tactic("late votes", 6))
             script_.add("hold request_vote_reply #{} from {} to {}", script_.draw().between(1, 2),
                         names_of(script_.servers()), name_of(candidate));
         script_.elect(candidate);
@@ -39,19 +39,20 @@ class TermOfGame {
     void lead() {
         const Draws draws = script_.draw();
         if (draws["settles"].one_in(3)) settle(group_of(majority()));
-        script_.confine(audience());
+        script_.connect_only(draw_reachable_group());
         if (draws["at once"].one_in(5)) return;
         work();
         if (draws["again"].one_in(4)) {
-            script_.confine(audience());
+            script_.connect_only(draw_reachable_group());
             work();
         }
-        if (script_.tries("power cuts", 4))
-            script_.reboot(script_.filled({}, script_.reached(), draws.between(1, majority())));
+        if (script_.uses_tactic("power cuts", 4))
+            script_.reboot(
+                script_.random_superset({}, script_.reached(), draws.between(1, majority())));
     }
 
     void settle(NodeSet group) {
-        script_.confine(group);
+        script_.connect_only(group);
         script_.write(position_.leader, Script::Answer::awaited);
         script_.wait(script_.round());
         position_.replicate(group);
@@ -61,7 +62,9 @@ class TermOfGame {
     NodeSet leader() const { return NodeSet::of(position_.leader); }
     NodeSet voters() const { return position_[position_.leader].voters; }
     std::uint32_t majority() const { return position_.majority_for(position_.leader); }
-    NodeSet group_of(std::uint32_t size) { return script_.filled(leader(), voters(), size); }
+    NodeSet group_of(std::uint32_t size) {
+        return script_.random_superset(leader(), voters(), size);
+    }
     bool can_win(NodeId id) const {
         return position_.supporters_of(id).size() >= position_.majority_for(id);
     }
@@ -82,24 +85,24 @@ class TermOfGame {
         return script_.one_of(rivals.is_empty() || draws["any"].one_in(5) ? others : rivals);
     }
 
-    NodeSet audience() {
+    NodeSet draw_reachable_group() {
         const Draws draws = script_.draw();
         const NodeSet learners = script_.servers() - voters();
         const std::uint32_t size = draws.any_of(
             {1U, majority() - 1, majority() - 1, majority(), majority(), voters().size()});
         NodeSet group = leader();
         if (size > 1 && draws["previous"].one_in(3)) group.insert(position_.previous);
-        group = script_.filled(group, voters(), size);
+        group = script_.random_superset(group, voters(), size);
         return draws["learners"].one_in(3) ? group : group | learners;
     }
 
     void work() {
         const Draws draws = script_.draw();
         const NodeId at = position_.leader;
-        hinder();
-        if (script_.may_use(Feature::membership) && script_.tries("changes", 1))
+        delay_messages_or_disk();
+        if (script_.may_use(Feature::membership) && script_.uses_tactic("changes", 1))
             interrupt_change(script_);
-        if (script_.tries("early reads", 2)) script_.read(at, Script::Answer::ignored);
+        if (script_.uses_tactic("early reads", 2)) script_.read(at, Script::Answer::ignored);
         if (script_.setup().raft.follower_reads)
             script_.read(script_.one_of(script_.servers() - leader()), Script::Answer::ignored);
         for (int writes = draws["writes"].any_of({0, 1, 1, 2, 4}); writes > 0; --writes)
@@ -108,28 +111,28 @@ class TermOfGame {
             script_.wait_up_to(script_.trip() * 2);
         else
             script_.wait(script_.round() + script_.trip());
-        if (script_.tries("late answers", 2)) {
+        if (script_.uses_tactic("late answers", 2)) {
             script_.add("release any from {} to {}", names_of(script_.servers()), name_of(at));
             script_.wait(script_.trip());
         }
         position_.replicate(script_.reached());
-        if (script_.tries("stale reads", script_.has_leases() ? 1 : 2))
+        if (script_.uses_tactic("stale reads", script_.has_leases() ? 1 : 2))
             read_from_old_leader(script_);
     }
 
     // May hold back messages of the leader or slow a disk. Held replies can arrive in a later term,
     // in which their receiver leads again.
-    void hinder() {
+    void delay_messages_or_disk() {
         const Draws draws = script_.draw();
         const std::string at = name_of(position_.leader);
         const std::string peer = name_of(script_.one_of(script_.reached() - leader()));
-        if (script_.tries("late answers", 2))
+        if (script_.uses_tactic("late answers", 2))
             script_.add("hold append_entries_reply from {} to {}",
                         draws["all"].one_in(3) ? names_of(script_.servers()) : peer, at);
-        if (script_.tries("late requests", 4))
+        if (script_.uses_tactic("late requests", 4))
             script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2), at,
                         peer, to_text(draws.any_of({script_.trip() * 2, script_.timeout() * 2})));
-        if (script_.tries("slow disks", 3)) {
+        if (script_.uses_tactic("slow disks", 3)) {
             const Duration by = draws["by"].any_of({script_.trip() * 3, script_.timeout() * 2});
             script_.add("disk {} slow by {} for {}", draws["own"].one_in(2) ? at : peer,
                         to_text(by), to_text(by * 2));
@@ -137,19 +140,19 @@ class TermOfGame {
     }
 
     Script& script_;
-    Position& position_;
+    ExpectedCluster& position_;
 };
 
 void interrupt_something(Script& script) {
     if (script.servers().size() < 2) return;
-    if (script.may_use(Feature::transfers) && script.tries("transfers", 1))
+    if (script.may_use(Feature::transfers) && script.uses_tactic("transfers", 1))
         interrupt_transfer(script);
-    if (script.may_use(Feature::snapshots) && script.tries("snapshots", 1))
+    if (script.may_use(Feature::snapshots) && script.uses_tactic("snapshots", 1))
         interrupt_snapshot(script);
-    if (script.tries("candidates", 5)) interrupt_candidate(script);
-    if (script.tries("voters", 8)) interrupt_voter(script);
-    if (script.tries("followers", 6)) interrupt_follower(script);
-    if (script.tries("writes", 4)) interrupt_writes(script);
+    if (script.uses_tactic("candidates", 5)) interrupt_candidate(script);
+    if (script.uses_tactic("voters", 8)) interrupt_voter(script);
+    if (script.uses_tactic("followers", 6)) interrupt_follower(script);
+    if (script.uses_tactic("writes", 4)) interrupt_writes(script);
 }
 
 }  // namespace
@@ -208,12 +211,12 @@ void play_game(Script& script) {
     } else if (draws["voter"].one_in(2)) {
         interrupt_voter(script);
     }
-    if (script.tries("candidates", 5)) interrupt_candidate(script);
+    if (script.uses_tactic("candidates", 5)) interrupt_candidate(script);
     TermOfGame(script).lead();
     interrupt_something(script);
     play_terms(script, draws["terms"].between(1, 5));
-    if (!script.has_leases() && script.tries("clocks", 4)) set_clocks_back(script);
-    if (may_change && script.may_use(Feature::replacement) && script.tries("lives", 2))
+    if (!script.has_leases() && script.uses_tactic("clocks", 4)) set_clocks_back(script);
+    if (may_change && script.may_use(Feature::replacement) && script.uses_tactic("lives", 2))
         interrupt_replacement(script);
 }
 

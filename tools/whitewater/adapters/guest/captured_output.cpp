@@ -14,7 +14,7 @@ namespace whitewater::tools {
 
 namespace {
 
-CapturedOutput* capturing = nullptr;
+CapturedOutput* active_capture = nullptr;
 
 std::string part_of(int file, off_t begin, off_t size) {
     std::string text(static_cast<std::size_t>(std::max<off_t>(size, 0)), '\0');
@@ -37,11 +37,11 @@ CapturedOutput::~CapturedOutput() {
 void CapturedOutput::capture() {
     ::dup2(file_, STDOUT_FILENO);
     ::dup2(file_, STDERR_FILENO);
-    capturing = this;
+    active_capture = this;
 }
 
 CapturedOutput* CapturedOutput::of_this_process() {
-    return capturing;
+    return active_capture;
 }
 
 std::string CapturedOutput::text(std::int64_t end) const {
@@ -60,9 +60,10 @@ std::string CapturedOutput::take(std::int64_t end) const {
 }
 
 void CapturedOutput::trim() const {
-    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * bytes_per_end;
+    const off_t middle = ::lseek(file_, 0, SEEK_END) - 2 * bytes_kept_at_each_end;
     if (middle > 0)
-        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, bytes_per_end, middle);
+        ::fallocate(file_, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, bytes_kept_at_each_end,
+                    middle);
 }
 
 }  // namespace whitewater::tools

@@ -9,7 +9,7 @@ namespace whitewater::tools {
 class CapturedOutput {
   public:
     // The default for how much of a long output is kept, at its beginning and again at its end.
-    static constexpr std::int64_t bytes_per_end = 4 << 20;
+    static constexpr std::int64_t bytes_kept_at_each_end = 4 << 20;
 
     // Creates the file. Throws std::system_error if the system refuses.
     CapturedOutput();
@@ -24,9 +24,9 @@ class CapturedOutput {
 
     // Returns the output so far. If it is longer than 2 * `end` bytes, a line that counts the
     // missing bytes replaces its middle.
-    std::string text(std::int64_t end = bytes_per_end) const;
+    std::string text(std::int64_t end = bytes_kept_at_each_end) const;
     // Returns what text() would, and empties the file.
-    std::string take(std::int64_t end = bytes_per_end) const;
+    std::string take(std::int64_t end = bytes_kept_at_each_end) const;
     // Frees the middle of a long output, so that printing in an endless loop can't fill the memory.
     void trim() const;
 

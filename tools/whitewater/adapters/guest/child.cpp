@@ -18,7 +18,7 @@ namespace whitewater::tools {
 
 namespace {
 
-constexpr int usual_start_s = 5;
+constexpr int usual_startup_s = 5;
 constexpr std::size_t longest_quote = 300;
 
 // Returns true if the end of a program's standard error says why this signal has ended it.
@@ -57,11 +57,11 @@ void Child::receive() {
 
 // Waits second by second, so that the time in which both processes are stopped doesn't count.
 void Child::await_start() const {
-    for (int waited = 1; !transport_->answers_soon(); ++waited) {
+    for (int waited = 1; !transport_->wait_for_output(); ++waited) {
         errors_->trim();
-        if (waited == usual_start_s && own_errors_)
+        if (waited == usual_startup_s && own_errors_)
             print_err("waiting for the hello of '{}'; does it flush its output?\n", name_);
-        if (waited == longest_start_s)
+        if (waited == startup_timeout_s)
             throw raft::ConsensusFailure{
                 "hang", fmt::format("'{}' gave no answer for {} s", name_, waited), "", "program"};
     }
@@ -75,7 +75,8 @@ void Child::report_end() {
     if (signal != 0 && !explains_signal(words, signal))
         words += fmt::format("\n{}", strsignal(signal));
     const std::optional<scenarios::CrashReport> printed = scenarios::crash_at_end_of(words);
-    std::string reason = printed ? printed->reason : std::string(scenarios::last_words_in(words));
+    std::string reason =
+        printed ? printed->reason : std::string(scenarios::last_own_line_in(words));
     if (reported_crash_) {
         const std::string& message = reported_crash_->message;
         words.insert(0, message.substr(0, message.find('\n')) + "\n");

@@ -46,7 +46,7 @@ constexpr std::string_view saves_first_mark = ", with --saves-first";
 ww_raft with_terms(const ww_raft& raft, Guest::Terms terms) {
     ww_raft changed = raft::guest::complete(raft);
     if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
-    if (!terms.is_beyond_needs) return changed;
+    if (!terms.ignores_declared_needs) return changed;
     changed.needs &= WW_NEEDS_SAVES_FIRST;
     // Version 1 of whitewater.h implies WW_NEEDS_NEW_IDS, so claim version 2 to clear that need.
     if (changed.header_version == 1) changed.header_version = 2;
@@ -93,14 +93,14 @@ std::string version_to_save(const Manifest& manifest, const BuildRequest& reques
 
 Words Guest::Terms::flags() const {
     Words flags;
-    if (is_beyond_needs) flags.emplace_back("--beyond-needs");
+    if (ignores_declared_needs) flags.emplace_back("--beyond-needs");
     if (saves_first) flags.emplace_back("--saves-first");
     return flags;
 }
 
 void Guest::Terms::add(const Words& flags) {
     for (const std::string& flag : flags) {
-        is_beyond_needs |= flag == "--beyond-needs";
+        ignores_declared_needs |= flag == "--beyond-needs";
         saves_first |= flag == "--saves-first";
     }
 }

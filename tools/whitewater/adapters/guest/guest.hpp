@@ -20,8 +20,9 @@ class Guest {
   public:
     // The flags --beyond-needs and --saves-first, which override what the adapter declares.
     struct Terms {
-        bool is_beyond_needs = false;  // also inject faults that it rules out, such as reordering
-        bool saves_first = false;      // treat the adapter as if it declared WW_NEEDS_SAVES_FIRST
+        bool ignores_declared_needs =
+            false;                 // also inject faults that it rules out, such as reordering
+        bool saves_first = false;  // treat the adapter as if it declared WW_NEEDS_SAVES_FIRST
 
         // Returns the flags that are set, as on a command line. Saved results store them so.
         Words flags() const;

@@ -23,11 +23,11 @@ namespace {
 // An open program and its adapter. ww_raft::start is a plain function pointer without a context, so
 // each slot has its own instance of that function. There are two slots, because --base compares two
 // versions.
-struct Slot {
+struct ProgramSlot {
     std::shared_ptr<Program> program;
     ww_raft raft{};
 };
-std::array<Slot, 2> slots;
+std::array<ProgramSlot, 2> slots;
 std::size_t latest_slot = 1;
 std::uint64_t servers_started = 0;
 std::string counters_folder;  // for coverage counters; empty: don't save them

@@ -143,7 +143,7 @@ void change_file(Program& program, FrameReader& frame, ww_harness& harness) {
 }
 
 // Reads the result of a store's write ('K') or read ('U').
-void end_call_of_store(Program& program, FrameReader& frame, ww_harness& harness) {
+void read_store_result(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::uint64_t number = frame.number();
     const std::string text = frame.text();
     const char* error = text.empty() ? nullptr : text.c_str();
@@ -184,7 +184,7 @@ void execute_storage_frame(Program& program, FrameReader& frame, ww_harness& har
             return save(program, frame, harness, harness.intend);
         case 'K':
         case 'U':
-            return end_call_of_store(program, frame, harness);
+            return read_store_result(program, frame, harness);
         case 'B':
             return harness.halt(&harness, frame.text().c_str());
         case 'E':

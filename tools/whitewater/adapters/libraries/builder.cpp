@@ -86,7 +86,7 @@ bool is_exact_version(const std::string& version) {
            numbers.find_first_not_of("0123456789.") == std::string_view::npos;
 }
 
-std::string variables_of_builds() {
+std::string build_environment() {
     const fs::path guests = installed_folder("guests");
     const fs::path header = (guests / "../../../include").lexically_normal();
     return fmt::format("WHITEWATER_INCLUDE={} WHITEWATER_GUESTS={}", shell_word(header),
@@ -96,18 +96,18 @@ std::string variables_of_builds() {
 // Standard output may be JSON, so the build prints to standard error. system() would keep Ctrl-C
 // from this process, and a tool such as Maven answers it with an ordinary exit code.
 bool run_build(const std::string& script, const fs::path& folder) {
-    return output_in(folder,
-                     fmt::format("(export {}; set -e\n{}\n) >&2", variables_of_builds(), script))
+    return command_output_in(
+               folder, fmt::format("(export {}; set -e\n{}\n) >&2", build_environment(), script))
         .has_value();
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
     std::error_code none;
     const fs::path program = fs::read_symlink("/proc/self/exe", none);
-    std::string command = fmt::format("{} WHITEWATER={} {}", variables_of_builds(),
+    std::string command = fmt::format("{} WHITEWATER={} {}", build_environment(),
                                       shell_word(program), shell_word(manifest.builder));
     for (const std::string& argument : arguments) command += " " + shell_word(argument);
-    return output_in(manifest.folder, command);
+    return command_output_in(manifest.folder, command);
 }
 
 Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request) {
@@ -117,7 +117,7 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
     const std::optional<std::uint64_t> sources = hash_of_sources(manifest, request);
     // Ignore a missing toolchain here, because the builder will say what to install.
     const std::string toolchain =
-        output_in(manifest.folder, manifest.toolchain + " 2>&1").value_or("");
+        command_output_in(manifest.folder, manifest.version_command + " 2>&1").value_or("");
     const auto entry_for = [&](std::uint64_t hash) {
         return fmt::format("{}-{:016x}{}", manifest.folder.filename().string(),
                            hash_text(toolchain, hash), request.has_coverage ? "-coverage" : "");

@@ -31,7 +31,7 @@ Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest reques
 bool is_exact_version(const std::string& version);
 
 // Returns assignments for a shell, which tell a build where whitewater.h and the kits are.
-std::string variables_of_builds();
+std::string build_environment();
 
 // Runs the `build` script of whitewater.toml in the folder. Returns false if it fails.
 bool run_build(const std::string& script, const std::filesystem::path& folder);

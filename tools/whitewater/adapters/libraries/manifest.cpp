@@ -89,7 +89,7 @@ Result<Manifest> manifest_of(const std::string& raft) {
         manifest.builder = builder_named(field("builder"), manifest.folder);
         field("library").get_to(manifest.library);
         field("version").get_to(manifest.version);
-        if (json.contains("toolchain")) field("toolchain").get_to(manifest.toolchain);
+        if (json.contains("toolchain")) field("toolchain").get_to(manifest.version_command);
         if (json.contains("replaced")) field("replaced").get_to(manifest.replaced);
         if (json.contains("checkout")) field("checkout").get_to(manifest.checkout);
         if (json.contains("preparation")) field("preparation").get_to(manifest.preparation);

@@ -19,7 +19,7 @@ struct Manifest {
     std::filesystem::path builder;  // the program that builds the adapter
     std::string library{};          // its package, such as "go.etcd.io/raft/v3"
     std::string version{};          // built unless --raft-version names another
-    std::string toolchain{};        // a command that prints what else a build depends on
+    std::string version_command{};  // a command that prints what else a build depends on
     Words replaced{};               // patterns of the library's files that the adapter replaces
     Words checkout{};               // files by which `init` recognizes a checkout or a fork
     std::string preparation{};  // a shell command that makes a fresh checkout ready for the builder

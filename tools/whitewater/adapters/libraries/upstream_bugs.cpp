@@ -21,7 +21,7 @@ std::string adapter_named(const std::string& raft) {
     return others.contains(raft) ? others.at(raft) : raft;
 }
 
-bool is_named_by(const std::string& id, const std::string& patterns) {
+bool matches_id_patterns(const std::string& id, const std::string& patterns) {
     std::istringstream words(patterns);
     for (std::string word; words >> word;)
         if (word.ends_with('*') ? id.starts_with(word.substr(0, word.size() - 1)) : id == word)
@@ -31,7 +31,8 @@ bool is_named_by(const std::string& id, const std::string& patterns) {
 
 }  // namespace
 
-Words resemblances(const std::string& raft, const std::string& id, const Words& other_ids) {
+Words similar_upstream_bugs(const std::string& raft, const std::string& id,
+                            const Words& other_ids) {
     constexpr std::size_t most_bugs = 2;
     const auto files =
         find_scenarios({fmt::format("@{}/{}", upstream_folder, adapter_named(raft))});
@@ -42,10 +43,10 @@ Words resemblances(const std::string& raft, const std::string& id, const Words& 
         const Result<std::string> text = read_scenario_text(file);
         if (!text) continue;
         const std::string ids = field_of_comment(text.value(), "IDs");
-        if (!is_named_by(id, ids)) continue;
+        if (!matches_id_patterns(id, ids)) continue;
         const auto in_common =
             std::count_if(other_ids.begin(), other_ids.end(),
-                          [&ids](const auto& each) { return is_named_by(each, ids); });
+                          [&ids](const auto& each) { return matches_id_patterns(each, ids); });
         if (in_common < most_in_common) continue;
         if (in_common > std::exchange(most_in_common, in_common)) closest.clear();
         const std::string title = field_of_comment(text.value(), "Bug");

@@ -196,7 +196,7 @@ class BaseOpener {
 
 }  // namespace
 
-Project project_with(const RaftSource& raft) {
+Project project_for_raft(const RaftSource& raft) {
     Project project;
     project.file = scenarios::project_file;
     project.raft = {raft.file};

@@ -19,7 +19,7 @@ struct Base {
 
 // Returns a project that names this Raft and has no `build`, as if ./whitewater.toml said only
 // that.
-scenarios::Project project_with(const scenarios::RaftSource& raft);
+scenarios::Project project_for_raft(const scenarios::RaftSource& raft);
 
 // Opens the Raft that the project names, without running the project's `build`.
 Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);

@@ -23,7 +23,7 @@ namespace {
 
 // Returns the items that git lists for these arguments, which include -z; none if it fails.
 Words git_list(const fs::path& folder, const std::string& arguments) {
-    return pieces_of(git_output(folder, arguments).value_or(""), '\0');
+    return split_at_each(git_output(folder, arguments).value_or(""), '\0');
 }
 
 // Writes the files of a commit and its submodules to `target`, through a temporary index. `git
@@ -36,9 +36,9 @@ std::optional<Diagnostic> export_commit(const fs::path& repository, const std::s
         "-c core.fsmonitor=false -c core.hooksPath=/dev/null",
         unset_git_variables, shell_word(index));
     fs::create_directories(target);
-    if (!output_in(repository,
-                   fmt::format("{0} read-tree {1} && {0} checkout-index -a --prefix={2}", git,
-                               commit, shell_word(target / ""))))
+    if (!command_output_in(
+            repository, fmt::format("{0} read-tree {1} && {0} checkout-index -a --prefix={2}", git,
+                                    commit, shell_word(target / ""))))
         return about("--base", fmt::format("cannot read the commit {} of {}; fetch it there",
                                            commit, repository.string()));
     fs::remove(index);
@@ -105,7 +105,7 @@ std::string content_of(const fs::path& file) {
 // Adds the adapter's files from `adapter_source` to the files to copy, unless those have them. It
 // takes only paths that look like an adapter's, because any other file may be part of the changed
 // Raft. It skips binary files, which the build would mistake for up-to-date results.
-void add_lacking_adapter(const fs::path& adapter_source, const fs::path& prefix, CopyPlan& plan) {
+void add_missing_adapter(const fs::path& adapter_source, const fs::path& prefix, CopyPlan& plan) {
     for (const auto& [name, file] : sources_in(adapter_source)) {
         const bool is_ours = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
         if (!is_ours || plan.contains(prefix / name)) continue;
@@ -157,9 +157,9 @@ Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
         plan = sources_in(base.top);
     else
         add_all_files(base.top, "", plan);
-    if (!adapter_source.empty()) add_lacking_adapter(adapter_source, base.below, plan);
+    if (!adapter_source.empty()) add_missing_adapter(adapter_source, base.below, plan);
     std::uint64_t hash = hash_text(fmt::format("{} {} {} {}", build, base.below.string(),
-                                               variables_of_builds(), hash_of_sources()));
+                                               build_environment(), hash_of_sources()));
     for (const auto& [name, file] : plan)
         hash = hash_text(content_of(file), hash_text(name.string(), hash));
 

@@ -19,7 +19,7 @@ constexpr std::size_t pairs_of_a_round = 24;
 // The cost of starting and ending a run, in events.
 constexpr std::uint64_t overhead_of_a_run = 2'000;
 // A failure that looks new may be repeated until this many times the budget of events is spent.
-constexpr std::uint64_t budgets_if_likely_new = 3;
+constexpr std::uint64_t budget_factor_if_likely_new = 3;
 // A failure gets at most one pair of runs (old and changed version) for this many events of the
 // budget. Otherwise, the test of a tiny Raft would spend all its time on a failure that doesn't
 // repeat.
@@ -27,7 +27,7 @@ constexpr std::uint64_t budget_per_pair = 30'000;
 
 // Returns the limit of events for repeating a run that had `events`. Another seed may make it
 // longer, but a run that never ends must not use up the budget.
-std::uint64_t limit_after(std::uint64_t events) {
+std::uint64_t event_limit_for_rerun(std::uint64_t events) {
     return 4 * events + 50'000;
 }
 
@@ -41,10 +41,10 @@ struct VersionComparison::OpenSuspect {
     std::uint64_t pairs = 0;        // the pairs that were started so far
     std::uint64_t spent = 0;
 
-    // Returns the next run. With Seeding::close, the faults stay the same, so the failure comes at
-    // about the same event or not at all. Such a run can stop early.
-    Trial trial(Seeding seeding) const {
-        const bool ends_early = seeding == Seeding::close && suspect->event != 0;
+    // Returns the next run. With SeedChoice::close, the faults stay the same, so the failure comes
+    // at about the same event or not at all. Such a run can stop early.
+    Trial trial(SeedChoice seeding) const {
+        const bool ends_early = seeding == SeedChoice::close && suspect->event != 0;
         const std::uint64_t limit = ends_early ? 2 * suspect->event + 2'000 : most_events;
         return {suspect->run, suspect->known, std::min(limit, most_events), seeding, pairs};
     }
@@ -55,14 +55,14 @@ std::vector<VersionComparison::OpenSuspect> VersionComparison::repeat_with_base(
     std::vector<Trial> trials;
     trials.reserve(suspects.size());
     for (const Suspect* each : suspects)
-        trials.push_back({each->run, each->known, limit_after(each->events)});
+        trials.push_back({each->run, each->known, event_limit_for_rerun(each->events)});
     const std::vector<RunResult> results = base_.run(trials, [this] { report_(0); });
     std::vector<OpenSuspect> undecided;
     for (std::size_t i = 0; i < results.size(); ++i) {
         Suspect& suspect = *suspects[i];
         board.add_original(suspect, results[i]);
-        if (suspect.is_in_same_run) continue;
-        suspect.obstacle = obstacle_for(*options_.base, original_of_(suspect.run).scenario);
+        if (suspect.base_fails_with_same_seed) continue;
+        suspect.obstacle = why_cannot_run(*options_.base, original_of_(suspect.run).scenario);
         const std::uint64_t of_base = results[i].figures.records;
         if (of_base == 0 && !suspect.obstacle.empty()) continue;
         // A stalled run has many times the events of a healthy one, but a limit based on the old
@@ -71,7 +71,7 @@ std::vector<VersionComparison::OpenSuspect> VersionComparison::repeat_with_base(
         const bool is_cut_early =
             suspect.id == too_many_events || (is_stall(suspect.id) && results[i].findings.empty());
         const std::uint64_t most_events =
-            limit_after(is_cut_early ? of_base : std::max(suspect.events, of_base));
+            event_limit_for_rerun(is_cut_early ? of_base : std::max(suspect.events, of_base));
         const std::uint64_t cost = std::min(suspect.events, most_events) + of_base;
         undecided.push_back({&suspect, most_events, cost + 2 * overhead_of_a_run});
     }
@@ -82,7 +82,7 @@ std::vector<std::pair<VersionComparison::OpenSuspect*, Trial>> VersionComparison
     std::vector<OpenSuspect>& undecided, const Scoreboard& board, std::uint64_t budget) {
     std::multimap<double, OpenSuspect*> queue;
     const auto budget_for = [&](const OpenSuspect& each) {
-        return budget * (board.is_leading(*each.suspect) ? budgets_if_likely_new : 1);
+        return budget * (board.looks_new(*each.suspect) ? budget_factor_if_likely_new : 1);
     };
     const auto enqueue = [&](OpenSuspect& each) {
         if (board.is_open(*each.suspect) && each.pairs < budget_for(each) / budget_per_pair)
@@ -98,7 +98,7 @@ std::vector<std::pair<VersionComparison::OpenSuspect*, Trial>> VersionComparison
         ++next.pairs;
         next.spent += next.cost;
         spent_ += next.cost;
-        round.emplace_back(&next, next.trial(board.seeding_for(*next.suspect, next.pairs)));
+        round.emplace_back(&next, next.trial(board.seed_choice_for(*next.suspect, next.pairs)));
         enqueue(next);
     }
     return round;
@@ -115,7 +115,7 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
         std::vector<Trial> pairs;
         for (const auto& [open, trial] : round) {
             trials.push_back(trial);
-            if (trial.seeding != Seeding::close) pairs.push_back(trial);
+            if (trial.seeding != SeedChoice::close) pairs.push_back(trial);
         }
         const std::vector<RunResult> of_change = change_.run(pairs, report);
         const std::vector<RunResult> of_base = base_.run(trials, report);
@@ -124,8 +124,8 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
         for (std::size_t i = 0; i < trials.size(); ++i) {
             OpenSuspect& open = *round[i].first;
             std::uint64_t cost = of_base[i].figures.records + overhead_of_a_run;
-            if (trials[i].seeding == Seeding::close) {
-                board.add_close(*open.suspect, of_base[i]);
+            if (trials[i].seeding == SeedChoice::close) {
+                board.add_close_run(*open.suspect, of_base[i]);
             } else {
                 cost += change->figures.records + overhead_of_a_run;
                 board.add(*open.suspect, trials[i].seeding, *change++, of_base[i]);
@@ -140,14 +140,14 @@ void VersionComparison::attribute(const std::vector<Suspect*>& suspects, std::ui
 // Repeats the runs with the old version, in a shuffled order. It stops once those that differ add
 // up to 1/16 of the budget of events, because more would tell nothing new. It also stops once half
 // of the budget is spent, including what attribute() has used.
-AlteredRuns VersionComparison::count_altered(std::vector<PassedRun> runs) {
+ChangedRunCount VersionComparison::count_changed_runs(std::vector<PassedRun> runs) {
     constexpr std::size_t at_once = 32;
     const std::uint64_t budget = events_to_compare(*options_.guest);
     const auto place = [](const PassedRun& each) {
         return std::pair(combine(each.run.seed, each.run.scenario), each.run);
     };
     std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
-    AlteredRuns sum;
+    ChangedRunCount sum;
     std::uint64_t altered_events = 0;
     while (sum.repeated < runs.size() && altered_events < budget / 16 &&
            (sum.repeated == 0 || spent_ < budget / 2) && !options_.is_interrupted()) {

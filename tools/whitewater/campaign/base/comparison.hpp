@@ -24,7 +24,7 @@ struct PassedRun {
 };
 
 // How many runs the version before the change has repeated, and how many went differently.
-struct AlteredRuns {
+struct ChangedRunCount {
     std::uint64_t repeated = 0;  // runs
     std::uint64_t altered = 0;
 };
@@ -36,7 +36,7 @@ class VersionComparison {
 
     // Compares `options.guest`, the change, with `options.base`. REQUIRES: both are set, and
     // `options` outlives this object.
-    VersionComparison(const SimulationOptions& options, const OriginalOf& original_of,
+    VersionComparison(const SimulationOptions& options, const OriginalRunLookup& original_of,
                       Report report)
         : options_(options),
           original_of_(original_of),
@@ -50,7 +50,7 @@ class VersionComparison {
 
     // Repeats the runs with the version before the change, and counts those that go differently. If
     // many do, it repeats only a sample.
-    AlteredRuns count_altered(std::vector<PassedRun> runs);
+    ChangedRunCount count_changed_runs(std::vector<PassedRun> runs);
 
   private:
     struct OpenSuspect;
@@ -62,7 +62,7 @@ class VersionComparison {
                                                            std::uint64_t budget);
 
     const SimulationOptions& options_;
-    OriginalOf original_of_;
+    OriginalRunLookup original_of_;
     Report report_;
     Trials change_;
     Trials base_;

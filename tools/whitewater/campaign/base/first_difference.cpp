@@ -39,7 +39,7 @@ std::string with_label(std::string_view label, const Words& lines) {
     return text;
 }
 
-FirstDifference in_words(TwinCall call, const sim::Record& event) {
+FirstDifference describe_difference(ComparedCall call, const sim::Record& event) {
     for (CallAnswer* each : {&call.change, &call.base})
         if (!each->status.empty()) each->actions.push_back(each->status);
     Words only_change = without_lines(call.change.actions, call.base.actions);
@@ -48,8 +48,8 @@ FirstDifference in_words(TwinCall call, const sim::Record& event) {
     for (Words* each : {&only_change, &only_base})
         if (each->empty()) each->emplace_back("nothing else");
     const std::string input =
-        fmt::format("at {}, {} {}", scenarios::full_time(event.time), name_of(call.server),
-                    call.is_tick ? "gets a tick" : call.input);
+        fmt::format("at {}, {} {}", scenarios::time_with_six_decimals(event.time),
+                    name_of(call.server), call.is_tick ? "gets a tick" : call.input);
     const auto in_one_line = [](const Words& actions) {
         return scenarios::cut_to(fmt::format("{}", fmt::join(actions, "; ")), 2 * longest_line);
     };
@@ -76,9 +76,9 @@ class CallCounter {
     CapturedOutput file_;
 };
 
-class TwinRun {
+class SideBySideRun {
   public:
-    TwinRun(const scenarios::Scenario& scenario, const SimulationOptions& options)
+    SideBySideRun(const scenarios::Scenario& scenario, const SimulationOptions& options)
         : scenario_(scenario), options_(options) {}
 
     struct DifferingCall {
@@ -114,21 +114,22 @@ class TwinRun {
         const auto turn = [&] {
             // With `raft audit on`, a scenario is simulated twice, and only the second pass has a
             // trace. Compare only in that one. Its trace has an event before the first call.
-            if (trace.records.empty()) return TwinAdapter::Turn::only_change;
+            if (trace.records.empty()) return SideBySideAdapter::Turn::only_change;
             event = trace.records.back();
             counter_.set(++calls);
-            if (calls == fatal_call_) return TwinAdapter::Turn::only_base;
-            return calls < lenient_from ? TwinAdapter::Turn::both
-                                        : TwinAdapter::Turn::both_ignoring_timing;
+            if (calls == fatal_call_) return SideBySideAdapter::Turn::only_base;
+            return calls < lenient_from ? SideBySideAdapter::Turn::both
+                                        : SideBySideAdapter::Turn::both_ignoring_timing;
         };
-        TwinAdapter twins(options_.guest->raft(), options_.base->raft(), turn);
+        SideBySideAdapter twins(options_.guest->raft(), options_.base->raft(), turn);
         scenarios::RunOptions how = run_options(options_);
         how.seed = scenario_.setup.seed;
         how.trace = &trace;
         how.consensus = twins.factory();
         scenarios::run(scenario_, how);
         if (!twins.difference()) return {};
-        return serialized(in_words(*twins.difference(), event), twins.difference()->is_tick);
+        return serialized(describe_difference(*twins.difference(), event),
+                          twins.difference()->is_tick);
     }
 
     const scenarios::Scenario& scenario_;
@@ -144,7 +145,7 @@ class TwinRun {
 std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
                                                    const SimulationOptions& options) {
     if (!options.base->raft().obstacle(scenario).empty()) return std::nullopt;
-    TwinRun run(scenario, options);
+    SideBySideRun run(scenario, options);
     const auto exact = run.find(UINT64_MAX);
     if (!exact) return std::nullopt;
     return (exact->is_tick ? run.find(exact->call) : exact).value_or(*exact).difference;

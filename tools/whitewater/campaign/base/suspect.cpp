@@ -18,7 +18,7 @@ namespace {
 constexpr std::int64_t score_of_new = 12;
 constexpr std::int64_t score_of_old = -6;
 // Give up on a failure after this many runs of the old version have ended before its time.
-constexpr std::int64_t enough_cut_short = 48;
+constexpr std::int64_t max_runs_cut_short = 48;
 
 bool is_crash(const std::string& id) {
     const std::string_view check = raft::check_in(id);
@@ -53,7 +53,7 @@ bool has_ended_before(const RunResult& run, const Finding& finding) {
 
 // Returns true if the changed Raft repeats the failure with fewer than one of eight seeds.
 // Unrelated seeds alone would take too long to show whether it is new.
-bool is_rare(const Pairs& pairs) {
+bool is_rare(const PairedRunCounts& pairs) {
     return pairs.count >= 4 && 8 * pairs.with_change < pairs.count;
 }
 
@@ -89,9 +89,9 @@ const Finding* Scoreboard::match_in_base(const RunResult& base, const std::strin
     if (const Finding* same = match_in(base, id); same != nullptr || !is_crash(id)) return same;
     for (const Finding& each : base.findings) {
         if (!is_crash(each.id) || ids_of_change_.contains(each.id)) continue;
-        if (event != 0 && each.event == event) same_crashes_.emplace(id, each.id);
+        if (event != 0 && each.event == event) equivalent_crash_ids_.emplace(id, each.id);
         const std::string place = place_of_crash(id);
-        if (same_crashes_.contains({id, each.id}) ||
+        if (equivalent_crash_ids_.contains({id, each.id}) ||
             (!place.empty() && place == place_of_crash(each.id)))
             return &each;
     }
@@ -106,29 +106,29 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
     }
     groups_.at(group_id_of(suspect.id)).is_in_base = true;
     suspect.attribution = Attribution::old;
-    suspect.is_in_same_run = true;
-    suspect.is_moved = suspect.event != 0 && same->event != suspect.event;
+    suspect.base_fails_with_same_seed = true;
+    suspect.base_fails_at_other_event = suspect.event != 0 && same->event != suspect.event;
 }
 
-// A rare failure mostly gets seeds that resemble the original one. Seeding::related can only show
-// that it is new, and only while the old version has never had its ID. Seeding::close can only show
-// that it is old.
-Seeding Scoreboard::seeding_for(const Suspect& suspect, std::uint64_t round) const {
+// A rare failure mostly gets seeds that resemble the original one. SeedChoice::related can only
+// show that it is new, and only while the old version has never had its ID. SeedChoice::close can
+// only show that it is old.
+SeedChoice Scoreboard::seed_choice_for(const Suspect& suspect, std::uint64_t round) const {
     const Group& group = groups_.at(group_id_of(suspect.id));
-    if (!is_rare(suspect.pairs) || round % 8 == 0) return Seeding::fresh;
+    if (!is_rare(suspect.pairs) || round % 8 == 0) return SeedChoice::fresh;
     if (group.pairs.with_change >= 2 && group.pairs.with_base == 0)
-        return group.is_in_base ? Seeding::fresh : Seeding::related;
-    return !group.is_in_base && round % 8 == 4 ? Seeding::related : Seeding::close;
+        return group.is_in_base ? SeedChoice::fresh : SeedChoice::related;
+    return !group.is_in_base && round % 8 == 4 ? SeedChoice::related : SeedChoice::close;
 }
 
-void Scoreboard::add_close(Suspect& suspect, const RunResult& base) {
+void Scoreboard::add_close_run(Suspect& suspect, const RunResult& base) {
     if (!is_open(suspect) || match_in_base(base, suspect.id, 0) == nullptr) return;
     groups_.at(group_id_of(suspect.id)).is_in_base = true;
     suspect.attribution = Attribution::old;
-    suspect.is_in_close_run = true;
+    suspect.base_fails_with_longer_delays = true;
 }
 
-void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
+void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& change,
                      const RunResult& base) {
     if (!is_open(suspect)) return;
     Group& group = groups_.at(group_id_of(suspect.id));
@@ -143,11 +143,11 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
     // A related seed keeps the faults with which the change has failed, so it is biased against the
     // change. Once the old version has shown this ID, only fresh seeds count against the change.
     const bool is_fair =
-        suspect.obstacle.empty() && (seeding == Seeding::fresh || !group.is_in_base);
+        suspect.obstacle.empty() && (seeding == SeedChoice::fresh || !group.is_in_base);
     const bool is_cut_short = found != nullptr && !is_in_base && has_ended_before(base, *found);
     const bool is_in_change = found != nullptr && (is_in_base || is_fair) && !is_cut_short;
-    if (is_cut_short) ++suspect.cut_short;
-    for (Pairs* each : {&suspect.pairs, &group.pairs})
+    if (is_cut_short) ++suspect.base_runs_cut_short;
+    for (PairedRunCounts* each : {&suspect.pairs, &group.pairs})
         *each = {each->count + 1, each->with_change + (is_in_change ? 1 : 0),
                  each->with_base + (is_in_base ? 1 : 0)};
 
@@ -164,7 +164,7 @@ void Scoreboard::add(Suspect& suspect, Seeding seeding, const RunResult& change,
 
 bool Scoreboard::is_open(const Suspect& suspect) const {
     const bool is_hopeless =
-        (suspect.cut_short >= enough_cut_short && suspect.pairs.with_change == 0) ||
+        (suspect.base_runs_cut_short >= max_runs_cut_short && suspect.pairs.with_change == 0) ||
         (suspect.is_consequence && suspect.pairs.count >= 8 && is_rare(suspect.pairs));
     return suspect.attribution == Attribution::unattributed && !is_hopeless &&
            !groups_.at(group_id_of(suspect.id)).is_new;
@@ -179,8 +179,8 @@ double Scoreboard::weight_of(const Suspect& suspect) const {
     return static_cast<double>(std::int64_t{1} << points) / static_cast<double>(open);
 }
 
-bool Scoreboard::is_leading(const Suspect& suspect) const {
-    const Pairs& of_group = groups_.at(group_id_of(suspect.id)).pairs;
+bool Scoreboard::looks_new(const Suspect& suspect) const {
+    const PairedRunCounts& of_group = groups_.at(group_id_of(suspect.id)).pairs;
     return (suspect.pairs.with_base == 0 && suspect.pairs.with_change >= 2) ||
            (of_group.with_base == 0 && of_group.with_change >= 4);
 }
@@ -199,13 +199,15 @@ void Scoreboard::close() {
 }
 
 std::string evidence_for(const Suspect& suspect, const char* change, const char* base) {
-    if (suspect.is_in_same_run) return fmt::format("In the same run, {} has it, too.", base);
-    if (suspect.is_in_close_run)
+    if (suspect.base_fails_with_same_seed)
+        return fmt::format("In the same run, {} has it, too.", base);
+    if (suspect.base_fails_with_longer_delays)
         return fmt::format("With the same seed and other delays, {} has it, too.", base);
     if (!suspect.obstacle.empty() && suspect.attribution != Attribution::old)
         return fmt::format("Its scenario doesn't fit {}: {}.", base, suspect.obstacle);
-    const Pairs& pairs = suspect.pairs;
-    if (suspect.attribution == Attribution::unattributed && suspect.cut_short > pairs.with_change)
+    const PairedRunCounts& pairs = suspect.pairs;
+    if (suspect.attribution == Attribution::unattributed &&
+        suspect.base_runs_cut_short > pairs.with_change)
         return fmt::format(
             "With most seeds that repeat it, {} has ended earlier in another failure.", base);
     if (pairs.count == 0) return "The comparison ended before it got to other seeds.";

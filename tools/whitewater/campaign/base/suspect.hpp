@@ -25,7 +25,7 @@ namespace whitewater::tools {
 enum class Attribution : std::uint8_t { unattributed, is_new, old };
 
 // Pairs of runs with the same seed, one of each version.
-struct Pairs {
+struct PairedRunCounts {
     std::int64_t count = 0;
     std::int64_t with_change = 0;  // the pairs in which the changed version had the failure
     std::int64_t with_base = 0;
@@ -44,14 +44,15 @@ struct Suspect {
     bool is_consequence = false;    // it follows from another failure; reported only if it is new
 
     Attribution attribution{};
-    bool is_in_same_run = false;   // the old version fails alike with the original seed
-    bool is_moved = false;         // it fails with that seed, but at another event
-    bool is_in_close_run = false;  // it fails alike with that seed and longer delays
+    bool base_fails_with_same_seed = false;  // the old version fails alike with the original seed
+    bool base_fails_at_other_event = false;  // it fails with that seed, but at another event
+    bool base_fails_with_longer_delays = false;  // it fails alike with that seed and longer delays
     // Why the old version can't run the scenario as it is; empty if it can. Then a seed with which
     // only the changed version fails doesn't count.
     std::string obstacle{};
-    Pairs pairs{};
-    std::int64_t cut_short = 0;  // seeds with which the old version ended before the failure
+    PairedRunCounts pairs{};
+    std::int64_t base_runs_cut_short =
+        0;  // seeds with which the old version ended before the failure
 };
 
 inline constexpr const char* too_many_events = "events.too_many";
@@ -65,7 +66,7 @@ bool is_stall(const std::string& id);
 const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::string& id);
 
 // How the seed for comparing two versions relates to that of the run that failed.
-enum class Seeding : std::uint8_t {
+enum class SeedChoice : std::uint8_t {
     original,
     fresh,
     // The faults, the clients, and which messages are lost stay the same. Delays and the Raft's own
@@ -84,12 +85,12 @@ class Scoreboard {
     // Scores the old version's run with the seed that first failed. Call it before any add().
     void add_original(Suspect& suspect, const scenarios::RunResult& base);
     // Returns how to seed the next runs that compare the two versions for this failure.
-    Seeding seeding_for(const Suspect& suspect, std::uint64_t round) const;
-    // Scores the old version's run with Seeding::close. If it has the failure, that isn't new.
-    void add_close(Suspect& suspect, const scenarios::RunResult& base);
+    SeedChoice seed_choice_for(const Suspect& suspect, std::uint64_t round) const;
+    // Scores the old version's run with SeedChoice::close. If it has the failure, that isn't new.
+    void add_close_run(Suspect& suspect, const scenarios::RunResult& base);
     // Scores a run of each version with the same seed. That may decide whether this failure is new,
     // and others with the same ID.
-    void add(Suspect& suspect, Seeding seeding, const scenarios::RunResult& change,
+    void add(Suspect& suspect, SeedChoice seeding, const scenarios::RunResult& change,
              const scenarios::RunResult& base);
 
     // Returns false if further runs couldn't change the verdict on this failure.
@@ -99,7 +100,7 @@ class Scoreboard {
     double weight_of(const Suspect& suspect) const;
     // Returns true if the failure looks new: the changed version has had it with several seeds, and
     // the old one with none.
-    bool is_leading(const Suspect& suspect) const;
+    bool looks_new(const Suspect& suspect) const;
     // Marks undecided failures as new or old where the scores so far allow it. Call it last.
     void close();
 
@@ -107,7 +108,8 @@ class Scoreboard {
     // The compared failures with the same ID. All failures to make progress form one group.
     struct Group {
         std::vector<Suspect*> suspects;
-        Pairs pairs;  // their sum, which can prove a bug that no single scenario repeats often
+        PairedRunCounts
+            pairs;  // their sum, which can prove a bug that no single scenario repeats often
         bool is_in_base = false;
         bool is_new = false;
     };
@@ -119,7 +121,7 @@ class Scoreboard {
     std::size_t compared_ = 0;  // failures that the old version lacks with the original seed
     std::set<std::string> ids_of_change_;
     // Pairs of IDs that name the same crash, in the changed version and in the old one.
-    std::set<std::pair<std::string, std::string>> same_crashes_;
+    std::set<std::pair<std::string, std::string>> equivalent_crash_ids_;
 };
 
 // Returns a sentence on how often each version had the failure, with these names for the two.

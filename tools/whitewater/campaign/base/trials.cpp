@@ -37,13 +37,13 @@ void drop_unknown_options(Scenario& scenario, const Guest& guest) {
 
 }  // namespace
 
-std::string obstacle_for(const Guest& guest, const Scenario& scenario) {
+std::string why_cannot_run(const Guest& guest, const Scenario& scenario) {
     if (std::string obstacle = guest.raft().obstacle(scenario); !obstacle.empty()) return obstacle;
     const std::vector<Diagnostic> mistakes = option_mistakes(&guest.raft().adapter(), scenario);
     return mistakes.empty() ? "" : mistakes[0].message.substr(0, mistakes[0].message.find(';'));
 }
 
-Trials::Trials(std::shared_ptr<Guest> version, OriginalOf original_of,
+Trials::Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
                const SimulationOptions& options)
     : version_(std::move(version)), original_of_(std::move(original_of)), options_(options) {
     persistent_.set_task(task());
@@ -53,15 +53,15 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
     auto [scenario, options] = original_of_(trial.run);
     options.guest = version_;
     drop_unknown_options(scenario, *version_);
-    scenarios::RunOptions how = scenarios::knowing(run_options(options), trial.known);
+    scenarios::RunOptions how = scenarios::with_known_ids(run_options(options), trial.known);
     how.max_events = std::min(how.max_events, trial.most_events);
     const std::uint64_t draw = combine(scenario.setup.seed, trial.number);
-    if (trial.seeding == Seeding::fresh) scenario.setup.seed = draw;
-    if (trial.seeding == Seeding::related || trial.seeding == Seeding::close) {
+    if (trial.seeding == SeedChoice::fresh) scenario.setup.seed = draw;
+    if (trial.seeding == SeedChoice::related || trial.seeding == SeedChoice::close) {
         lengthen_delays(scenario.setup.network.latency, draw);
         lengthen_delays(scenario.setup.disk.sync, draw >> 16U);
     }
-    if (trial.seeding == Seeding::related)
+    if (trial.seeding == SeedChoice::related)
         how.consensus = [create = how.consensus, draw](raft::Settings settings) {
             settings.seed = draw;
             return create(settings);
@@ -73,7 +73,7 @@ Task Trials::task() const {
     return [this](const Assignment& assignment) {
         Reader from(assignment.input);
         const auto [scenario, options] = prepare(read_value<Trial>(from));
-        if (!obstacle_for(*version_, scenario).empty()) return to_bytes(ScenarioAnswer());
+        if (!why_cannot_run(*version_, scenario).empty()) return to_bytes(ScenarioAnswer());
         return to_bytes(
             simulate(scenario, {options}, {0, scenario.setup.seed, assignment.should_stop}));
     };
@@ -94,8 +94,8 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials,
         if (was_interrupted(result) || options_.is_interrupted()) break;
         if (outcome->death) {
             const auto [scenario, options] = prepare(trials[outcome->seed]);
-            judge_death(scenario, options, {0, scenario.setup.seed, options_.is_interrupted},
-                        result);
+            recover_lost_findings(scenario, options,
+                                  {0, scenario.setup.seed, options_.is_interrupted}, result);
             judge_for(options).conclude(result);
         }
         result.standard_error.clear();

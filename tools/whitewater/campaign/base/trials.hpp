@@ -17,25 +17,25 @@ struct OriginalRun {
 };
 // Looks up a run's scenario and options. Forked workers call it, so it must know all runs before
 // the first trial starts.
-using OriginalOf = std::function<OriginalRun(const scenarios::RunId&)>;
+using OriginalRunLookup = std::function<OriginalRun(const scenarios::RunId&)>;
 
 // One repetition of a run of the change, with either version.
 struct Trial {
     scenarios::RunId run{};
     std::set<std::string> known{};  // further words for --known
     std::uint64_t most_events = 0;
-    Seeding seeding{};
+    SeedChoice seeding{};
     std::uint64_t number = 0;  // makes the seed or the delays differ from trial to trial
 };
 
 // Returns why this Raft can't run the scenario as it is, such as a missing feature or option.
 // Returns an empty string if it can.
-std::string obstacle_for(const Guest& guest, const scenarios::Scenario& scenario);
+std::string why_cannot_run(const Guest& guest, const scenarios::Scenario& scenario);
 
 class Trials {
   public:
     // `options` gives the number of workers, and says if the user has interrupted.
-    Trials(std::shared_ptr<Guest> version, OriginalOf original_of,
+    Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
            const SimulationOptions& options);
 
     // Returns the results in order. After Ctrl-C, the last ones are missing. A scenario that this
@@ -53,7 +53,7 @@ class Trials {
     Task task() const;
 
     std::shared_ptr<Guest> version_;
-    OriginalOf original_of_;
+    OriginalRunLookup original_of_;
     const SimulationOptions& options_;
     PersistentWorkers persistent_;  // used only if the version is a separate program
 };

@@ -16,8 +16,8 @@ using scenarios::CallPart;
 namespace {
 
 // The functions of ww_raft are plain pointers without a context, so they need these globals.
-TwinAdapter* current_twins = nullptr;
-const scenarios::TappedAdapter* current_change = nullptr;
+SideBySideAdapter* current_side_by_side = nullptr;
+const scenarios::TappedAdapter* current_changed_adapter = nullptr;
 
 template <class... Arguments>
 void ignore_action(ww_harness* /*harness*/, Arguments... /*arguments*/) {}
@@ -31,7 +31,7 @@ ww_harness harness_without_effects() {
          h.intend, h.settle, h.loaded, h.halt, h.unobservable, h.warn, h.answer, h.observe);
     // The old version gets the state that the changed one got in this call. If the changed one
     // didn't ask for a state, the versions differ anyway.
-    h.state = [](ww_harness*, std::uint64_t) { return current_change->state_of_call(); };
+    h.state = [](ww_harness*, std::uint64_t) { return current_changed_adapter->state_of_call(); };
     return h;
 }
 
@@ -45,7 +45,7 @@ ww_status status_of(const scenarios::TappedAdapter& adapter, void* server) {
 
 // Makes the call. If the adapter's program dies in it, adds a crash to `answer`, and returns the
 // exception. Otherwise returns null.
-std::exception_ptr failure_of(const std::function<void()>& call, CallAnswer& answer) {
+std::exception_ptr call_catching_crash(const std::function<void()>& call, CallAnswer& answer) {
     try {
         call();
         return nullptr;
@@ -59,7 +59,7 @@ std::exception_ptr failure_of(const std::function<void()>& call, CallAnswer& ans
 
 }  // namespace
 
-struct TwinAdapter::Server {
+struct SideBySideAdapter::Server {
     void* change = nullptr;
     void* base = nullptr;
     ww_harness harness = harness_without_effects();  // of the old version
@@ -68,17 +68,18 @@ struct TwinAdapter::Server {
     std::array<std::string, 2> statuses{};  // the latest of the changed and the old version
 };
 
-TwinAdapter::TwinAdapter(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
-                         std::function<Turn()> turn)
+SideBySideAdapter::SideBySideAdapter(const scenarios::GuestRaft& change,
+                                     const scenarios::GuestRaft& base, std::function<Turn()> turn)
     : turn_(std::move(turn)),
       change_(side_of(change, call_.change)),
       base_(side_of(base, call_.base)),
       raft_(functions()) {
-    current_twins = this;
-    current_change = &change_.tapped;
+    current_side_by_side = this;
+    current_changed_adapter = &change_.tapped;
 }
 
-TwinAdapter::Side TwinAdapter::side_of(const scenarios::GuestRaft& raft, CallAnswer& answer) {
+SideBySideAdapter::Side SideBySideAdapter::side_of(const scenarios::GuestRaft& raft,
+                                                   CallAnswer& answer) {
     const auto note = [this, &answer](const CallPart& part) {
         if (part.kind == CallPart::Kind::call) {
             // Only the changed version knows the message.
@@ -95,21 +96,22 @@ TwinAdapter::Side TwinAdapter::side_of(const scenarios::GuestRaft& raft, CallAns
     return {raft.adapter(), scenarios::tap_adapter(raft.adapter().functions(), note)};
 }
 
-ww_raft TwinAdapter::functions() const {
+ww_raft SideBySideAdapter::functions() const {
     ww_raft both = change_.tapped.functions;
     both.start = [](ww_harness* harness, const ww_start* from) {
-        return current_twins->start(harness, *from);
+        return current_side_by_side->start(harness, *from);
     };
     both.step = [](void* server, const ww_event* event) {
-        current_twins->step(*static_cast<Server*>(server), *event);
+        current_side_by_side->step(*static_cast<Server*>(server), *event);
     };
     both.status = [](void* server, ww_status* status) {
-        current_change->functions.status(static_cast<Server*>(server)->change, status);
+        current_changed_adapter->functions.status(static_cast<Server*>(server)->change, status);
     };
     both.crash = [](void* given) {
         const std::unique_ptr<Server> server(static_cast<Server*>(given));
-        current_change->functions.crash(server->change);
-        if (server->base != nullptr) current_twins->base_.tapped.functions.crash(server->base);
+        current_changed_adapter->functions.crash(server->change);
+        if (server->base != nullptr)
+            current_side_by_side->base_.tapped.functions.crash(server->base);
         std::error_code none;
         if (!server->folder.empty()) std::filesystem::remove_all(server->folder, none);
     };
@@ -117,7 +119,7 @@ ww_raft TwinAdapter::functions() const {
     return both;
 }
 
-void* TwinAdapter::start(ww_harness* harness, const ww_start& from) {
+void* SideBySideAdapter::start(ww_harness* harness, const ww_start& from) {
     auto server = std::make_unique<Server>();
     if (from.folder != nullptr && *from.folder != '\0') {
         server->folder = std::string(from.folder) + "-base";
@@ -132,7 +134,7 @@ void* TwinAdapter::start(ww_harness* harness, const ww_start& from) {
 
 // Starts the old version's server. Options are passed by position, and that version may declare
 // other ones, so this maps them by name.
-void TwinAdapter::start_base(Server& server, ww_start from) {
+void SideBySideAdapter::start_base(Server& server, ww_start from) {
     Words chosen;
     const std::vector<raft::guest::Option> declared = change_.adapter.options();
     for (std::size_t i = 0; i < declared.size(); ++i)
@@ -147,17 +149,17 @@ void TwinAdapter::start_base(Server& server, ww_start from) {
     server.base = base_.tapped.start(&server.harness, &from);
 }
 
-void TwinAdapter::step(Server& server, const ww_event& event) {
+void SideBySideAdapter::step(Server& server, const ww_event& event) {
     const auto step_change = [&] { change_.tapped.functions.step(server.change, &event); };
     if (server.base == nullptr) return step_change();
     call(server, step_change, [&] { step_base(server, event); });
 }
 
-void TwinAdapter::step_base(Server& server, ww_event event) {
+void SideBySideAdapter::step_base(Server& server, ww_event event) {
     // Enough for a library that counts ticks of 10 ms to reach any election timeout.
     constexpr int most_ticks = 1'000;
     call_.is_tick = event.kind == WW_TICK;
-    const bool is_forgiven = present_turn_ == Turn::both_ignoring_timing && call_.is_tick;
+    const bool is_forgiven = current_turn_ == Turn::both_ignoring_timing && call_.is_tick;
     if (is_forgiven && call_.change.is_empty()) return;
     server.clock_us = std::max(server.clock_us, event.now_us);
     for (int ticks = 0; ticks < most_ticks; ++ticks) {
@@ -169,18 +171,18 @@ void TwinAdapter::step_base(Server& server, ww_event event) {
     }
 }
 
-void TwinAdapter::call(Server& server, const std::function<void()>& change,
-                       const std::function<void()>& base) {
-    const Turn turn = present_turn_ = turn_();
+void SideBySideAdapter::call(Server& server, const std::function<void()>& change,
+                             const std::function<void()>& base) {
+    const Turn turn = current_turn_ = turn_();
     if (turn == Turn::only_change) return change();
     call_ = {};
     std::exception_ptr end_of_change;
     if (turn == Turn::only_base)
         call_.change.actions = {"crash: the process ends"};
     else
-        end_of_change = failure_of(change, call_.change);
+        end_of_change = call_catching_crash(change, call_.change);
     if (turn != Turn::only_base && !end_of_change) status_of(change_.tapped, server.change);
-    if (!failure_of(base, call_.base)) status_of(base_.tapped, server.base);
+    if (!call_catching_crash(base, call_.base)) status_of(base_.tapped, server.base);
 
     if (!call_.change.status.empty()) server.statuses[0] = call_.change.status;
     if (!call_.base.status.empty()) server.statuses[1] = call_.base.status;

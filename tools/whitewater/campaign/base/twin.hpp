@@ -22,7 +22,7 @@ struct CallAnswer {
 };
 
 // One input to a server, and what each version did with it.
-struct TwinCall {
+struct ComparedCall {
     NodeId server;
     std::string input;
     bool is_tick = false;
@@ -30,7 +30,7 @@ struct TwinCall {
     CallAnswer base{};
 };
 
-class TwinAdapter {
+class SideBySideAdapter {
   public:
     // Which of the two versions get the next call.
     enum class Turn : std::uint8_t {
@@ -45,14 +45,14 @@ class TwinAdapter {
 
     // `turn` is asked before each call. Only one object may exist at a time. The Rafts must outlive
     // it.
-    TwinAdapter(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
-                std::function<Turn()> turn);
-    TwinAdapter(const TwinAdapter&) = delete;
+    SideBySideAdapter(const scenarios::GuestRaft& change, const scenarios::GuestRaft& base,
+                      std::function<Turn()> turn);
+    SideBySideAdapter(const SideBySideAdapter&) = delete;
 
     // Returns the function that creates servers. They act as the changed version does, and throw
     // raft::ConsensusFailure at the first call that the old version answers differently.
     kv::ConsensusFactory factory() { return raft_.factory(); }
-    const std::optional<TwinCall>& difference() const { return difference_; }
+    const std::optional<ComparedCall>& difference() const { return difference_; }
 
   private:
     struct Server;
@@ -71,12 +71,12 @@ class TwinAdapter {
               const std::function<void()>& base);
 
     std::function<Turn()> turn_;
-    Turn present_turn_{};
-    TwinCall call_;  // the call in progress
+    Turn current_turn_{};
+    ComparedCall call_;  // the call in progress
     Side change_;
     Side base_;
     scenarios::GuestRaft raft_;
-    std::optional<TwinCall> difference_;
+    std::optional<ComparedCall> difference_;
 };
 
 }  // namespace whitewater::tools

@@ -37,11 +37,12 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
 
 }  // namespace
 
-std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of, Prefer prefer) {
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
+                                  ExamplePreference prefer) {
     scenarios::RunList runs = summary.failed_runs();
     const auto rank = [&](const FailedRun* run) {
-        const bool is_saved =
-            prefer == Prefer::saved && !run->folder.empty() && FailureFolder(run->folder).has(".");
+        const bool is_saved = prefer == ExamplePreference::saved && !run->folder.empty() &&
+                              FailureFolder(run->folder).has(".");
         // Each shard has saved its own first run with this ID. Prefer the first of all, so that
         // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
@@ -71,8 +72,8 @@ void save_cause(const FoundCause& found) {
         write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
 }
 
-void add_others(std::set<std::string> ids, const std::set<std::size_t>& scenarios, const Plan& plan,
-                ListedFailure& entry) {
+void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
+                                 const Plan& plan, ListedFailure& entry) {
     ids.insert(entry.other_ids.begin(), entry.other_ids.end());
     ids.erase(entry.finding.id);
     entry.other_ids.assign(ids.begin(), ids.end());
@@ -94,14 +95,14 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         // no shard has chosen as one.
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
-        if (found.shrunk) entry.needs = scenarios::telling_words(found.cause.needs);
+        if (found.shrunk) entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
         std::set<std::string> ids;
         std::set<std::size_t> scenarios;
         for (const FailedRun* each : found.runs) {
             ids.merge(ids_of(*each));
             if (each->run.scenario != run.scenario) scenarios.insert(each->run.scenario);
         }
-        add_others(ids, scenarios, summary.plan(), entry);
+        add_other_ids_and_scenarios(ids, scenarios, summary.plan(), entry);
         entries.push_back(std::move(entry));
     }
     return entries;

@@ -18,11 +18,13 @@ using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
 
 // Which run becomes the example of a cause. `saved` prefers one that already has a folder, for
 // callers that can't save another, such as `merge`.
-enum class Prefer : std::uint8_t { saved, short_runs };
+enum class ExamplePreference : std::uint8_t { saved, short_runs };
 
 // Groups the summary's failed runs by cause. Each cause's example is its gravest run and, among
-// equally grave ones, the shortest. With Prefer::saved, a run that has a folder goes first.
-std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of, Prefer prefer);
+// equally grave ones, the shortest. With ExamplePreference::saved, a run that has a folder goes
+// first.
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
+                                  ExamplePreference prefer);
 
 // Writes the cause into its example's folder, where `whitewater keep` reads it.
 void save_cause(const FoundCause& found);
@@ -32,7 +34,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary);
 // Adds `ids` to the entry's `other_ids`, except the entry's own ID. Adds the names of `scenarios`
 // to its `other_scenarios`.
-void add_others(std::set<std::string> ids, const std::set<std::size_t>& scenarios, const Plan& plan,
-                ListedFailure& entry);
+void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
+                                 const Plan& plan, ListedFailure& entry);
 
 }  // namespace whitewater::tools

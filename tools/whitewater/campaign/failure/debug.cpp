@@ -84,7 +84,7 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
-    RecordedRun first{scenario, result_alone(scenario, options)};
+    RecordedRun first{scenario, result_in_new_process(scenario, options)};
     if (!record_with_calls(first, run_options(options)).empty())
         first.explanation = explanation_of(first.trace);
     if (event && (*event == 0 || *event > first.trace.records.size()))
@@ -115,8 +115,8 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     if (result.findings.empty())
         print_wrapped(headline(scenario, result) + "\n");
     else
-        RunFiles(options).print_failure(0, options.verbose ? result : without_bookkeeping(result),
-                                        command);
+        RunFiles(options).print_failure(
+            0, options.verbose ? result : without_verbose_details(result), command);
     return exit_code(result.verdict);
 }
 

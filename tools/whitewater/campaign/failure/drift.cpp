@@ -22,15 +22,15 @@ using sim::Kind;
 using sim::Record;
 
 // How many recorded decisions of one sort, such as faults, the repeated run also has.
-struct Matches {
+struct MatchCount {
     std::uint64_t matched = 0;
     std::uint64_t recorded = 0;
 };
-struct Drift {
-    Matches all;
-    Matches faults;
-    Matches operations;
-    Matches messages;
+struct MatchedDecisions {
+    MatchCount all;
+    MatchCount faults;
+    MatchCount operations;
+    MatchCount messages;
 };
 
 std::string delivery_text(const Record& event) {
@@ -50,31 +50,32 @@ template <class Visit>
 void for_each_decision(const sim::Trace& trace, Visit visit) {
     for (const Record& event : trace.records) {
         if (event.kind == Kind::fault_on)
-            visit(event, &Drift::faults, sim::fault_as_step(trace, event.seq));
+            visit(event, &MatchedDecisions::faults, sim::fault_as_step(trace, event.seq));
         else if (has_kind(event, kv::TraceKind::invoke))
-            visit(event, &Drift::operations,
+            visit(event, &MatchedDecisions::operations,
                   fmt::format("{} {}", name_of(event.node), trace.text_of(event.seq)));
         else if (event.kind == Kind::deliver || event.kind == Kind::drop)
-            visit(event, &Drift::messages, delivery_text(event));
+            visit(event, &MatchedDecisions::messages, delivery_text(event));
     }
 }
 
-std::string fraction(const Matches& count) {
+std::string fraction(const MatchCount& count) {
     return fmt::format("{} of {}", count.matched, count.recorded);
 }
 
 }  // namespace
 
-std::string drift_between(const sim::Trace& recorded, sim::Seq last, const sim::Trace& repeated) {
+std::string matched_decisions_text(const sim::Trace& recorded, sim::Seq last,
+                                   const sim::Trace& repeated) {
     std::map<std::string, std::int64_t> unmatched;
     for_each_decision(repeated,
                       [&](const Record&, auto, const std::string& what) { ++unmatched[what]; });
-    Drift drift;
+    MatchedDecisions drift;
     std::string missing;
     for_each_decision(recorded, [&](const Record& event, auto sort, const std::string& what) {
         if (event.seq > last) return;
         const bool is_matched = unmatched[what]-- > 0;
-        for (Matches* count : {&drift.all, &(drift.*sort)})
+        for (MatchCount* count : {&drift.all, &(drift.*sort)})
             *count = {count->matched + (is_matched ? 1 : 0), count->recorded + 1};
         if (!is_matched && missing.empty())
             missing = fmt::format("  the first that is missing: {}, at {}\n", printable(what),

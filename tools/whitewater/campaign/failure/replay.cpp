@@ -30,7 +30,7 @@ namespace {
 
 // The seeds to try before a failure counts as gone. A change of the code may only have moved it to
 // another seed.
-constexpr std::uint64_t other_seeds = 500;
+constexpr std::uint64_t other_seeds_to_try = 500;
 // A failure that wasn't shrunk has long runs. So the search for it also ends once it has made this
 // many runs, and they have had this many events.
 constexpr std::uint64_t enough_long_runs = 100;
@@ -55,7 +55,7 @@ class Replay {
         const Plan plan = plan_of(options_, {shown});
         Summary summary(plan);
         if (is_interrupted()) {
-            summary.add_gap(Verdict::interrupted, "replay it again");
+            summary.note_early_end(Verdict::interrupted, "replay it again");
         } else {
             const Seeds seed{result.seed, result.seed};
             const std::string command = failure_.is_trace
@@ -69,7 +69,7 @@ class Replay {
             summary.add(record);
         }
         Digest digest = summary.digest_after_runs();
-        digest.next = next_;
+        digest.next = next_command_;
         print_digest(digest, options_);
         return summary.finish("");
     }
@@ -80,16 +80,17 @@ class Replay {
     bool choose_run(Scenario& shown, RunResult& result) {
         const Scenario& shrunk = options_.scenarios.back();
         std::optional<RunResult> of_shrunk;
-        if (shrunk_.trace_file != failure_.trace_file) of_shrunk = result_alone(shrunk, options_);
+        if (shrunk_.trace_file != failure_.trace_file)
+            of_shrunk = result_in_new_process(shrunk, options_);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
         const bool is_of_step = failure_.saved.is_of_step;
         if (!of_shrunk || !has_saved_failure(*of_shrunk) || is_of_step) {
-            result = result_alone(shown, options_);
+            result = result_in_new_process(shown, options_);
             if (was_interrupted(result)) return false;
             if (!has_saved_failure(result) && !is_excused(result) && !is_of_step &&
                 options_.scenarios.size() > 1)
-                try_other_forms(shown, result);
+                try_other_scenarios(shown, result);
             const bool agree = of_shrunk && (has_saved_failure(result)
                                                  ? has_saved_failure(*of_shrunk)
                                                  : result.verdict == Verdict::passed &&
@@ -129,15 +130,15 @@ class Replay {
         if (!recorded) return recorded.errors();
         const sim::Seq event = saved.saved.event;
         const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
-        print_wrapped(drift_between(recorded.value(), last, executor_.record(scenario)));
+        print_wrapped(matched_decisions_text(recorded.value(), last, executor_.record(scenario)));
         return {};
     }
 
     // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
     // the failure, it replaces `shown` and `result`.
-    void try_other_forms(Scenario& shown, RunResult& result) {
+    void try_other_scenarios(Scenario& shown, RunResult& result) {
         std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
-        for (std::uint64_t seed = 1; seed <= other_seeds; ++seed)
+        for (std::uint64_t seed = 1; seed <= other_seeds_to_try; ++seed)
             forms.emplace_back(options_.scenarios.back()).setup.seed = seed;
         std::size_t tried = 0;
         std::uint64_t events = 0;
@@ -169,7 +170,7 @@ class Replay {
         RunCommandOptions alone = options_;
         alone.scenarios = {scenario};
         RunFiles files(alone);
-        RunResult printed = options_.verbose ? result : without_bookkeeping(result);
+        RunResult printed = options_.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
         if (has_failed && result.findings.front().signature == failure_.saved.id)
@@ -180,7 +181,7 @@ class Replay {
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         if (has_failed && !has_saved_failure(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
-        if (has_failed && !options_.explain) next_ = next_step_to_explain(command);
+        if (has_failed && !options_.explain) next_command_ = next_step_to_explain(command);
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
         if (!has_failed) files.explain({result.seed, 0});
@@ -194,13 +195,13 @@ class Replay {
     ReplayedRaft raft_;
     std::string remark_;  // says whether other scenarios or seeds still fail
     PoolExecutor executor_{options_, [] {}};
-    std::string next_;  // the command to suggest after a failure
+    std::string next_command_;  // the command to suggest after a failure
 };
 
 }  // namespace
 
-std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words& setup,
-                                        std::vector<Scenario>& forms) {
+std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder, const Words& setup,
+                                            std::vector<Scenario>& forms) {
     for (const char* name : {failure_files::plain, failure_files::shrunk}) {
         if (!folder.has(name)) continue;
         Result<FailureFile> form = read_failure(folder.file(name), setup, std::nullopt);

@@ -7,8 +7,8 @@
 namespace whitewater::tools {
 
 // Appends the other scenarios that the folder has for the same failure. The shrunk one comes last.
-std::vector<Diagnostic> add_other_forms(const FailureFolder& folder, const Words& setup,
-                                        std::vector<scenarios::Scenario>& forms);
+std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder, const Words& setup,
+                                            std::vector<scenarios::Scenario>& forms);
 
 // Whether a replay runs the Raft that had the failure, or another one. If another one passes, its
 // timing may just be different, so the replay then compares the two with other seeds.
@@ -28,6 +28,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
 // Counts how many of the faults, client operations, and message deliveries of `recorded`, up to the
 // event `last`, also occur in `repeated`. Returns one or two lines: "decisions: 41 of 43 matched
 // (...)".
-std::string drift_between(const sim::Trace& recorded, sim::Seq last, const sim::Trace& repeated);
+std::string matched_decisions_text(const sim::Trace& recorded, sim::Seq last,
+                                   const sim::Trace& repeated);
 
 }  // namespace whitewater::tools

@@ -67,7 +67,7 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
 
 // Returns the saved Raft with the version or checkout that the command line asks for, if any. That
 // may be one with a fix.
-SavedRaft as_requested(SavedRaft saved, const BuildRequest& request) {
+SavedRaft with_requested_version(SavedRaft saved, const BuildRequest& request) {
     if (request.version.empty() && request.checkout.empty()) return saved;
     std::erase(saved.needs, saved.source.checkout);
     saved.source.version = request.version;
@@ -79,11 +79,11 @@ SavedRaft as_requested(SavedRaft saved, const BuildRequest& request) {
 // the folder may come from a stranger.
 Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Parsed& parsed,
                                                Guest::Terms terms) {
-    SavedRaft saved = as_requested(file.saved.source, build_request_of(parsed));
+    SavedRaft saved = with_requested_version(file.saved.source, build_request_of(parsed));
     scenarios::RaftSource& source = saved.source;
     if (source.is_empty()) {
         Diagnostic error =
-            unnamed_raft(file.is_trace ? file.trace_file : file.folder, file.saved.raft);
+            unnamed_raft_error(file.is_trace ? file.trace_file : file.folder, file.saved.raft);
         if (!file.saved.test_command.empty())
             error.message += ", or run " + file.saved.test_command;
         return error;
@@ -178,7 +178,7 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
     }
     // Ignore the project's known failures. If this one is among them, the run would pass, and the
     // failure would seem to be gone.
-    if (file.is_trace || !file.folder.empty()) options.known = known_given(parsed);
+    if (file.is_trace || !file.folder.empty()) options.known = known_option_values(parsed);
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;

@@ -29,7 +29,7 @@ std::optional<Project> project_of(const scenarios::RaftSource& raft) {
 // `budgets` times the events that `test` has for all its comparisons.
 Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
                         const SimulationOptions& options, std::uint64_t budgets) {
-    const scenarios::RunResult result = result_alone(original, options);
+    const scenarios::RunResult result = result_in_new_process(original, options);
     Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
                     .events = result.figures.records};
     const scenarios::Finding* const found = match_in(result, suspect.id);
@@ -62,7 +62,7 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
     // one.
     if (saved.raft == options.raft() || (!saved.raft.empty() && saved.source.source.is_empty()))
         return false;
-    return !is_raft_of(project_with(saved.source.source), options.guest->source());
+    return !is_raft_of(project_for_raft(saved.source.source), options.guest->source());
 }
 
 std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
@@ -70,7 +70,7 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
     const scenarios::RaftSource& source = failure.saved.source.source;
     std::optional<Project> project = source.is_empty() ? std::nullopt : project_of(source);
     if (source.file.starts_with('@') && source.checkout.empty() && names_library(source.file))
-        project = project_with(source);
+        project = project_for_raft(source);
     const std::string cannot_tell = "can't tell whether this Raft has the failure";
     if (!project)
         return cannot_tell +
@@ -94,7 +94,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     constexpr std::uint64_t budgets = 4;
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();
-    const Project project = project_of(source).value_or(project_with(source));
+    const Project project = project_of(source).value_or(project_for_raft(source));
     if (project.build)
         print_err("note: only 'whitewater test' runs your build, so this uses its last result\n");
     const Result<Base> opened = open_base(base, project, options.terms);

@@ -55,11 +55,12 @@ std::function<void()> stage_reporter(const std::string& stage, ProgressLine& pro
 
 // Returns the options and the Raft to record in a folder. Of the values of --set, it keeps only
 // `inert=`, because the saved scenario already contains the others.
-scenarios::Finder finder_of(const SimulationOptions& options) {
+scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
     std::erase_if(saved.settings, [](const std::string& s) { return !s.starts_with("inert="); });
     if (options.guest == nullptr) return {saved};
-    scenarios::Finder finder{saved, options.raft(), options.guest->source(), options.terms.flags()};
+    scenarios::FailureOrigin finder{saved, options.raft(), options.guest->source(),
+                                    options.terms.flags()};
     finder.defaults = defaults_of(&options.guest->raft());
     return finder;
 }
@@ -95,19 +96,19 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
 // Returns true, and says so, if the version before the change fails the shrunk run, too. Shrinking
 // has then slipped from the new bug to an old one with the same ID.
 bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
-    if (!options_.base || !obstacle_for(*options_.base, shrunk.scenario).empty()) return false;
+    if (!options_.base || !why_cannot_run(*options_.base, shrunk.scenario).empty()) return false;
     SimulationOptions of_base = options_;
     of_base.guest = options_.base;
-    if (match_in(result_alone(shrunk.scenario, of_base), shrunk.finding.id) == nullptr)
+    if (match_in(result_in_new_process(shrunk.scenario, of_base), shrunk.finding.id) == nullptr)
         return false;
     progress_.clear();
     print_err("the base fails the shrunk run, too, so the folder keeps the original one\n");
     return true;
 }
 
-bool WorkerFolderWriter::add_with_harm(const FailureFolder& folder, const Scenario& found,
-                                       const Shrunk& shrunk) {
-    scenarios::HarmQuestion question{hazard_word(shrunk.finding), {shrunk.scenario, found}};
+bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const Scenario& found,
+                                             const Shrunk& shrunk) {
+    scenarios::HarmSearchInput question{known_entry_for(shrunk.finding), {shrunk.scenario, found}};
     if (options_.guest) question.missing = options_.guest->raft().unsupported_features();
     SimulationOptions knowing = options_;
     knowing.known.insert(question.word);
@@ -118,7 +119,7 @@ bool WorkerFolderWriter::add_with_harm(const FailureFolder& folder, const Scenar
         time_of_a_stage.count());
     std::string line = "searching for harm";
     PoolExecutor searcher(knowing, stage_reporter(line, progress_), limits_for(options_));
-    scenarios::HarmAnswer answer = search_harm(question, searcher);
+    scenarios::HarmSearchResult answer = search_harm(question, searcher);
     if (answer.harm) {
         line = "found harm; shrinking " + answer.harm->finding.id;
         PoolExecutor shrinker(knowing, stage_reporter(line, progress_), limits_for(options_));
@@ -139,7 +140,7 @@ bool WorkerFolderWriter::write(const std::string& file, std::string_view content
 }
 
 std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
-    RunResult result = result_alone(scenario, options_);
+    RunResult result = result_in_new_process(scenario, options_);
     return was_interrupted(result) ? std::nullopt : std::optional(std::move(result));
 }
 

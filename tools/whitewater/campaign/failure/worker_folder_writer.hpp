@@ -21,8 +21,8 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Searches for a continuation in which the broken rule does harm, such as a lost write. Then
     // adds the shrunk run and that answer to the folder. `found` is the scenario before it was
     // shrunk. After Ctrl-C, it changes nothing, and returns false.
-    bool add_with_harm(const FailureFolder& folder, const scenarios::Scenario& found,
-                       const scenarios::Shrunk& shrunk);
+    bool search_harm_and_add(const FailureFolder& folder, const scenarios::Scenario& found,
+                             const scenarios::Shrunk& shrunk);
 
     bool write(const std::string& file, std::string_view content) override;
 

@@ -97,7 +97,7 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
         const bool is_open = each.status == ListedFailure::Status::unattributed;
         if (is_open) facts.insert(facts.end(), each.notes.begin(), each.notes.end());
         const bool is_compared = is_open || each.status == ListedFailure::Status::old;
-        page.findings.push_back({each.needs_a_look() ? kind_on_page(each.finding) : known,
+        page.findings.push_back({each.needs_attention() ? kind_on_page(each.finding) : known,
                                  each.finding.id, each.finding.sentence, each.runs, each.first_run,
                                  each.command, each.folder, title_of(each), facts,
                                  is_compared ? label_of(each) : ""});

@@ -44,7 +44,7 @@ kv::Explanation explanation_in(const std::string& trace_file) {
 
 // Returns the path of `file` relative to the page. Like a browser, it doesn't follow symbolic
 // links.
-std::string seen_from(const std::string& page, const std::string& file) {
+std::string path_relative_to_page(const std::string& page, const std::string& file) {
     std::error_code none;
     const fs::path base = fs::absolute(page, none).lexically_normal().parent_path();
     return fs::absolute(file, none).lexically_normal().lexically_relative(base);
@@ -52,22 +52,23 @@ std::string seen_from(const std::string& page, const std::string& file) {
 
 }  // namespace
 
-const FailureStory& PageFile::story_in(const std::string& folder) {
-    const auto [found, is_new] = stories_.try_emplace(folder);
-    FailureStory& story = found->second;
+const FailureDetails& PageFile::details_in(const std::string& folder) {
+    const auto [found, is_new] = details_by_folder_.try_emplace(folder);
+    FailureDetails& story = found->second;
     if (!is_new) return story;
     const FailureFolder failure(folder);
     story.scenario = without_first_comment(text_in(failure.file(failure_files::shrunk)));
     story.harm = failure.harm_note();
     story.explanation = explanation_in(
         failure.file(story.scenario.empty() ? failure_files::trace : failure_files::shrunk_trace));
-    for (const FailureStory::Link& link :
-         {FailureStory::Link{"Watch the replay", failure_files::page},
-          FailureStory::Link{failure_files::report, failure_files::report},
-          FailureStory::Link{"Watch the harm",
-                             fs::path(failure_files::harm) / failure_files::page}})
+    for (const FailureDetails::Link& link :
+         {FailureDetails::Link{"Watch the replay", failure_files::page},
+          FailureDetails::Link{failure_files::report, failure_files::report},
+          FailureDetails::Link{"Watch the harm",
+                               fs::path(failure_files::harm) / failure_files::page}})
         if (failure.has(link.path))
-            story.links.push_back({link.title, seen_from(path_, failure.file(link.path))});
+            story.links.push_back(
+                {link.title, path_relative_to_page(path_, failure.file(link.path))});
     return story;
 }
 
@@ -80,7 +81,7 @@ std::string PageFile::try_to_write(const CampaignPage& page) {
     }
     const std::string html = to_html(
         page,
-        [this](const std::string& folder) -> const FailureStory& { return story_in(folder); });
+        [this](const std::string& folder) -> const FailureDetails& { return details_in(folder); });
     FileWriter file(path_);
     file.write(html);
     return file.commit();

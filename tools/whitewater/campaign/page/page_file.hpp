@@ -20,17 +20,17 @@ class PageFile {
     // Replaces the file in one step. The first failure is reported on standard error. The folder
     // of a failure is read only once, until forget().
     void write(const CampaignPage& page);
-    void forget(const std::string& folder) { stories_.erase(folder); }
+    void forget(const std::string& folder) { details_by_folder_.erase(folder); }
     // Says on standard error where the page is, if the last write() succeeded.
     void announce() const;
 
   private:
     std::string try_to_write(const CampaignPage& page);
-    const FailureStory& story_in(const std::string& folder);
+    const FailureDetails& details_in(const std::string& folder);
 
     std::string path_;
     Name name_;
-    std::map<std::string, FailureStory> stories_;  // by folder
+    std::map<std::string, FailureDetails> details_by_folder_;  // by folder
     std::string problem_;  // why the last write() failed; empty if it didn't
 };
 

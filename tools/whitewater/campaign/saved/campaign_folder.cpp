@@ -22,7 +22,7 @@ void ShardProgress::add(const RunRecord& record, const Plan& plan) {
     ++runs;
     elapsed = record.elapsed.value_or(elapsed);
     if (record.has_failed() && !plan.is_planned_failure(record.run)) has_failed = true;
-    if (record.is_conclusive) has_failed = true;
+    if (record.ended_search_early) has_failed = true;
 }
 
 bool ShardProgress::is_complete(const Plan& plan) const {
@@ -82,7 +82,7 @@ std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
     if (!plan.lasting) plan.lasting = saved.lasting;
     plan.has_planned_failure |= saved.has_planned_failure;
     plan.ends_at_failure |= saved.ends_at_failure;
-    if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft(path_, saved.raft)};
+    if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft_error(path_, saved.raft)};
     const std::string other = plan.shard == saved.shard ? difference(plan, saved) : "another shard";
     if (other.empty()) return {};
     return {about(path_, fmt::format("this search has {}; start a new one", other))};

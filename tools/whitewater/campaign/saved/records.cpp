@@ -223,7 +223,7 @@ std::string to_json(const RunRecord& record) {
     if (result.verdict != scenarios::Verdict::passed) write_finding(result.findings.front(), json);
     if (record.has_failed())
         for (const auto& each : record.failures) json["failures"].push_back(json_of_failure(each));
-    if (record.passes_otherwise) json["passes_behind"] = true;
+    if (record.passes_if_ignored) json["passes_behind"] = true;
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
@@ -233,7 +233,7 @@ std::string to_json(const RunRecord& record) {
     if (!result.warnings.empty()) json["warnings"] = result.warnings;
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
     write_counts(record.counts, json);
-    if (record.is_conclusive) json["conclusive"] = true;
+    if (record.ended_search_early) json["conclusive"] = true;
     if (record.elapsed) json["elapsed_us"] = record.elapsed->us;
     return json_line(json);
 }
@@ -251,7 +251,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             record.failures.push_back(failure_in_record(each));
         if (record.has_failed() && record.failures.empty())
             record.failures = {failure_in_record(json)};
-        record.passes_otherwise = json.value("passes_behind", false);
+        record.passes_if_ignored = json.value("passes_behind", false);
         result.exemptions = exemptions_in(json, "exemptions");
         // An older record doesn't list its tolerated findings, and has only the flag "known".
         if (result.exemptions.empty() && json.value("known", false))
@@ -263,7 +263,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         record.faults = json.value("faults", Words());
         result.warnings = json.value("warnings", Words());
         if (json.contains("costs")) record.counts = counts_in(json["costs"]);
-        record.is_conclusive = json.value("conclusive", false);
+        record.ended_search_early = json.value("conclusive", false);
         if (json.contains("elapsed_us")) record.elapsed = duration_in(json["elapsed_us"]);
     });
     if (!errors.empty()) return errors;

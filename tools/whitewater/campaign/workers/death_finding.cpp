@@ -20,7 +20,7 @@ using scenarios::Verdict;
 namespace {
 
 // Returns " while n2 handled an append_entries from n3", or "" if no server's code was running.
-std::string circumstances(const Activity& activity) {
+std::string activity_text(const Activity& activity) {
     if (activity.server == nobody) return {};
     const std::string server = name_of(activity.server);
     std::string call(activity.call.view());
@@ -32,7 +32,7 @@ std::string circumstances(const Activity& activity) {
                        activity.peer == nobody ? "" : " from " + name_of(activity.peer));
 }
 
-std::string word_for(int signal) {
+std::string signal_word(int signal) {
     constexpr std::pair<int, const char*> words[] = {{SIGSEGV, "sigsegv"},
                                                      {SIGABRT, "sigabrt"},
                                                      {SIGFPE, "sigfpe"},
@@ -52,7 +52,7 @@ CrashReport with_stack(CrashReport crash, const Death& death) {
     return crash;
 }
 
-Finding assertion_of(const Death& death, const std::string& when) {
+Finding assertion_finding(const Death& death, const std::string& when) {
     const FailedAssertion& failed = death.activity.assertion;
     const std::string expression(failed.expression.view());
     const std::string function(failed.function.view());
@@ -87,7 +87,7 @@ Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_reason = 300;
     const auto said = reason_in_output(death, scenarios::crash_at_end_of(death.output));
     const auto old = reason_in_output(death, scenarios::crash_in(death.output));
-    // Use "Segmentation fault", and not word_for()'s "sigsegv". Otherwise, a crash in a function
+    // Use "Segmentation fault", and not signal_word()'s "sigsegv". Otherwise, a crash in a function
     // named "tick" would get crash.sigsegv_in_tick, the old ID for any crash during a tick.
     const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};
     const CrashReport crash = with_stack(said.value_or(signal), death);
@@ -97,15 +97,15 @@ Finding with_reason(Finding finding, const Death& death) {
     return finding;
 }
 
-Finding hang_of(const Death& death, const std::string& place, const std::string& call) {
-    const std::string when = circumstances(death.activity);
+Finding hang_finding(const Death& death, const std::string& place, const std::string& call) {
+    const std::string when = activity_text(death.activity);
     const char* what = death.cause == Death::Cause::sleep
                            ? "slept for seconds without using the processor"
                            : "did not end";
     if (death.activity.program == Activity::Program::none)
         return make_finding(Verdict::safety, "hang." + place,
                             fmt::format("an event {}{}, so the process was killed", what, when),
-                            {raft::old_circumstances(call)});
+                            {raft::old_call_words(call)});
     Finding finding = make_finding(
         Verdict::safety, "hang." + place,
         fmt::format("an event {}{}, so the program was killed{}", what, when,
@@ -115,41 +115,41 @@ Finding hang_of(const Death& death, const std::string& place, const std::string&
     return finding;
 }
 
-Finding cause_of(const Death& death) {
+Finding finding_for_cause(const Death& death) {
     const Activity& activity = death.activity;
     if (death.cause == Death::Cause::stopped)
         return make_finding(Verdict::interrupted, "interrupted.by_user",
                             "interrupted at " + to_text(activity.now));
     const std::string call(activity.server == nobody ? "" : activity.call.view());
     const std::string place = call.empty() ? "between_calls" : "in_" + call;
-    const std::string when = circumstances(activity);
+    const std::string when = activity_text(activity);
     if (death.cause == Death::Cause::exit)
         return with_reason(
             make_finding(Verdict::safety, "exit." + place,
                          fmt::format("the process exited with code {}{}, before the end of the run",
                                      death.code, when),
-                         {raft::old_circumstances(call)}),
+                         {raft::old_call_words(call)}),
             death);
     if (death.cause == Death::Cause::hang || death.cause == Death::Cause::sleep)
-        return hang_of(death, place, call);
+        return hang_finding(death, place, call);
     if (death.code == SIGKILL)
         return make_finding(
             Verdict::internal_error, "lost.killed",
             "this seed has no result: its process was killed, perhaps because memory ran out");
     if (death.code == SIGABRT && !activity.assertion.expression.view().empty())
-        return assertion_of(death, when);
+        return assertion_finding(death, when);
     const char* signal = ::strsignal(death.code);
     return with_reason(
-        make_finding(Verdict::safety, fmt::format("crash.{}_{}", word_for(death.code), place),
+        make_finding(Verdict::safety, fmt::format("crash.{}_{}", signal_word(death.code), place),
                      fmt::format("the process crashed{}: {}", when, signal),
-                     {raft::old_circumstances(call), signal}),
+                     {raft::old_call_words(call), signal}),
         death);
 }
 
 }  // namespace
 
 Finding finding_for(const Death& death) {
-    Finding finding = cause_of(death);
+    Finding finding = finding_for_cause(death);
     finding.at = death.activity.now;
     finding.event = death.activity.event;
     if (death.activity.server != nobody) finding.servers = {death.activity.server};

@@ -7,7 +7,7 @@
 
 namespace whitewater::tools {
 
-Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task) {
+Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioTask& task) {
     return serialized(print(scenario), scenario.source.file, task.options.max_events,
                       task.options.until, task.options.known, task.is_recorded);
 }

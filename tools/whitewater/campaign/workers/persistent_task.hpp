@@ -8,10 +8,10 @@ namespace whitewater::tools {
 // Encodes a run of the scenario with its own seed, for persistent_task(). The scenario travels as
 // printed text, so line numbers in findings refer to that text. Of `task`, only the limits, the
 // known findings, and `is_recorded` travel.
-Bytes input_for(const scenarios::Scenario& scenario, const ScenarioTask& task);
+Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioTask& task);
 
-// Returns a task that runs the scenario in an input from input_for(). It passes an assignment
-// without an input to `search`.
+// Returns a task that runs the scenario in an input from encode_persistent_run(). It passes an
+// assignment without an input to `search`.
 Task persistent_task(const scenarios::RunOptions& options, Task search);
 
 }  // namespace whitewater::tools

@@ -36,7 +36,7 @@ class PersistentWorkers {
 
     void take_back(std::unique_ptr<Worker> worker) {
         if (worker->death()) return;
-        worker->recall();
+        worker->cancel_orders();
         idle_.push_back(std::move(worker));
     }
 

@@ -191,7 +191,7 @@ void Pool::collect(Batch& batch) {
         add_outcome(batch, std::move(answer), {});
     if (!batch.is_complete && !death.has_value()) {
         if (const auto cause = batch.worker->hang(options_.limits)) batch.worker->kill(*cause);
-    } else if (!batch.is_complete && !batch.worker->has_died_of_order()) {
+    } else if (!batch.is_complete && !batch.worker->died_in_current_order()) {
         start_worker(batch);
     } else if (!batch.is_complete) {
         if (death->cause == Death::Cause::sleep && !batch.has_slept)

@@ -21,7 +21,7 @@ constexpr std::uint64_t persistent_batch = 2;
 
 }  // namespace
 
-RunResult result_alone(const Scenario& scenario, const SimulationOptions& options) {
+RunResult result_in_new_process(const Scenario& scenario, const SimulationOptions& options) {
     const Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
     RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
     result.raft = options.raft();
@@ -39,7 +39,7 @@ Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const Scenar
         if (!workers->has_task()) workers->set_task(persistent_task(run_options(options_), {}));
         how.batch = persistent_batch;
         how.input_of = [&scenarios, task](std::uint64_t i) {
-            return input_for(scenarios[i], task);
+            return encode_persistent_run(scenarios[i], task);
         };
         return {work, *workers, how};
     }
@@ -62,8 +62,8 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
         if (was_interrupted(result)) return;
         result.seed = scenarios[outcome->seed].setup.seed;
         if (outcome->death) {
-            judge_death(scenarios[outcome->seed], task.options,
-                        {0, result.seed, options_.is_interrupted}, result);
+            recover_lost_findings(scenarios[outcome->seed], task.options,
+                                  {0, result.seed, options_.is_interrupted}, result);
             judge_for(task.options).conclude(result);
         }
         count(result);

@@ -15,8 +15,8 @@
 namespace whitewater::tools {
 
 // Runs the scenario with its own seed in a new process, and returns the result.
-scenarios::RunResult result_alone(const scenarios::Scenario& scenario,
-                                  const SimulationOptions& options);
+scenarios::RunResult result_in_new_process(const scenarios::Scenario& scenario,
+                                           const SimulationOptions& options);
 
 // Runs `run.scenario` in a new process, and fills in `run.trace` and `run.calls`, the calls to the
 // Raft. If a call ends the process, it is the last of them. Returns the binary trace, which is

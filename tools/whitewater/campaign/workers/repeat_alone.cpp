@@ -17,9 +17,9 @@ using scenarios::Verdict;
 
 namespace {
 
-constexpr const char* keeps_state = "determinism.keeps_state";
+constexpr const char* keeps_state_id = "determinism.keeps_state";
 
-std::pair<std::string, sim::Seq> ending_of(const RunResult& result) {
+std::pair<std::string, sim::Seq> first_finding_key(const RunResult& result) {
     if (result.findings.empty()) return {};
     return {result.findings.front().id, result.findings.front().event};
 }
@@ -32,13 +32,13 @@ std::string outcome_of(const RunResult& result) {
 
 }  // namespace
 
-scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
-                                   scenarios::RunOptions options, const Assignment& assignment,
-                                   RunResult& result) {
+scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario,
+                                             scenarios::RunOptions options,
+                                             const Assignment& assignment, RunResult& result) {
     const std::uint64_t steps = result.figures.steps;
     if (result.verdict != Verdict::safety || steps == 0) return {};
     options.abort = {steps, result.findings.front()};
-    const ScenarioTask task{.options = std::move(options), .has_ingredients = true};
+    const ScenarioTask task{.options = std::move(options), .wants_ingredients = true};
     const Outcome again =
         outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
     ScenarioAnswer answer = answer_of(again);
@@ -53,16 +53,17 @@ scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
     return answer.ingredients;
 }
 
-void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
-             const Assignment& assignment, RunResult& result) {
+void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
+                            const ScenarioTask& task, const Assignment& assignment,
+                            RunResult& result) {
     if (was_interrupted(result)) return;
     const RunResult alone = run_alone(scenarios, task, assignment).result;
     if (was_interrupted(alone)) return;
-    const bool ends_the_same = ending_of(alone) == ending_of(result);
+    const bool ends_the_same = first_finding_key(alone) == first_finding_key(result);
     if (alone.fingerprint == result.fingerprint && ends_the_same) return;
 
     result.findings.push_back(scenarios::make_finding(
-        Verdict::nondeterministic, keeps_state,
+        Verdict::nondeterministic, keeps_state_id,
         fmt::format("the code under test keeps state from one run to the next\n"
                     "    after other seeds: {}\n    alone: {}",
                     outcome_of(result),
@@ -75,7 +76,7 @@ bool depends_on_earlier_runs(const RunResult& result) {
 }
 
 bool depends_on_earlier_runs(const Finding& finding) {
-    return finding.id == keeps_state;
+    return finding.id == keeps_state_id;
 }
 
 }  // namespace whitewater::tools

@@ -54,8 +54,8 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
     return result;
 }
 
-ScenarioAnswer answer_by(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
-                         const Assignment& assignment) {
+ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
+                            const Assignment& assignment) {
     sim::Trace trace;
     std::optional<sim::BinaryRecording> recording;
     RunOptions options = task.options;
@@ -67,9 +67,9 @@ ScenarioAnswer answer_by(RunFunction runner, const Scenario& scenario, const Sce
     std::optional<scenarios::CallTap> tap;
     if (task.on_call) tap.emplace(options, task.on_call);
     scenarios::EventKeeper keeper(options.recording);
-    if (task.has_ingredients) options.recording = &keeper;
+    if (task.wants_ingredients) options.recording = &keeper;
     ScenarioAnswer answer{run_scenario(scenario, options, runner)};
-    if (task.has_ingredients && !answer.result.findings.empty())
+    if (task.wants_ingredients && !answer.result.findings.empty())
         answer.ingredients =
             ingredients_of(answer.result, keeper.trace(), scenario.setup, options.guest);
     if (!task.is_recorded) return answer;
@@ -86,21 +86,22 @@ ScenarioAnswer answer_by(RunFunction runner, const Scenario& scenario, const Sce
 // something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment) {
-    if (task.is_twice) return answer_by(scenarios::run_twice, scenario, task, assignment);
-    if (task.has_ingredients && !task.is_recorded) {
-        ScenarioAnswer answer = answer_by(scenarios::run_to_first_stop, scenario, task, assignment);
-        if (!scenarios::is_led_by_audit(answer.result)) return answer;
+    if (task.is_twice) return answer_using(scenarios::run_twice, scenario, task, assignment);
+    if (task.wants_ingredients && !task.is_recorded) {
+        ScenarioAnswer answer =
+            answer_using(scenarios::run_to_first_stop, scenario, task, assignment);
+        if (!scenarios::starts_with_audit_finding(answer.result)) return answer;
     }
-    return answer_by(scenarios::run, scenario, task, assignment);
+    return answer_using(scenarios::run, scenario, task, assignment);
 }
 
-ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
-                             scenarios::Reach reach) {
+ScenarioAnswer run_and_separate_failures(const Attempt& attempt, const RunOptions& options,
+                                         scenarios::SeparationScope reach) {
     ScenarioAnswer first = attempt(options);
     if (first.result.findings.empty()) return first;
     std::optional<ScenarioAnswer> last;
     const auto repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
-        RunOptions again = knowing(options, known);
+        RunOptions again = with_known_ids(options, known);
         again.max_events = std::min(again.max_events, events);
         last = attempt(again);
         // We marked these IDs as known only for this repetition, so the summary must not list them.
@@ -112,18 +113,18 @@ ScenarioAnswer with_failures(const Attempt& attempt, const RunOptions& options,
     };
     first.failures = failures_in({first.result, first.ingredients}, repeat, reach);
     if (last && was_interrupted(last->result)) return *last;
-    first.has_continued = last && reach == scenarios::Reach::whole_run;
-    if (!first.has_continued) return first;
+    first.reran_ignoring_failures = last && reach == scenarios::SeparationScope::whole_run;
+    if (!first.reran_ignoring_failures) return first;
     first.continued_run = std::move(last->result);
     first.trace = std::move(last->trace);
     return first;
 }
 
 Bytes to_bytes(const ScenarioAnswer& answer) {
-    Bytes bytes =
-        serialized(answer.result, answer.ingredients, answer.failures, answer.has_continued);
+    Bytes bytes = serialized(answer.result, answer.ingredients, answer.failures,
+                             answer.reran_ignoring_failures);
     Writer writer(bytes);
-    if (answer.has_continued) write_value(answer.continued_run, writer);
+    if (answer.reran_ignoring_failures) write_value(answer.continued_run, writer);
     writer.raw(answer.trace);
     return bytes;
 }
@@ -139,7 +140,7 @@ Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
             again.options = options;
             return simulate(scenario, again, assignment);
         };
-        return to_bytes(with_failures(attempt, task.options, *task.reach));
+        return to_bytes(run_and_separate_failures(attempt, task.options, *task.reach));
     };
 }
 
@@ -150,8 +151,8 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         answer.result = read_value<RunResult>(reader);
         answer.ingredients = read_value<scenarios::Ingredients>(reader);
         answer.failures = read_value<std::vector<scenarios::FailedRun>>(reader);
-        answer.has_continued = read_value<bool>(reader);
-        if (answer.has_continued) answer.continued_run = read_value<RunResult>(reader);
+        answer.reran_ignoring_failures = read_value<bool>(reader);
+        if (answer.reran_ignoring_failures) answer.continued_run = read_value<RunResult>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
         const ByteView trace = reader.raw(reader.remaining());
@@ -174,7 +175,7 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
     // A worker that survived has already ranked its findings. Ranking them again would put a mere
     // wrong step, which `raft audit on` reports, before a broken rule of Raft.
     if (!outcome.death) return answer;
-    judge_death(scenarios[assignment.scenario], task.options, assignment, answer.result);
+    recover_lost_findings(scenarios[assignment.scenario], task.options, assignment, answer.result);
     judge_for(task.options).conclude(answer.result);
     return answer;
 }

@@ -18,8 +18,9 @@ struct ScenarioTask {
     bool is_recorded = false;                // return the trace, too
     scenarios::CallTap::Listener on_call{};  // if set, it gets the calls of one recorded run
     // Also return which faults and features a failed run had; needs !is_recorded.
-    bool has_ingredients = false;
-    std::optional<scenarios::Reach> reach{};  // if set, also return the run's separate failures
+    bool wants_ingredients = false;
+    std::optional<scenarios::SeparationScope>
+        reach{};  // if set, also return the run's separate failures
 };
 
 // The result of one seed, as a worker sends it to the main process.
@@ -28,15 +29,15 @@ struct ScenarioAnswer {
     Bytes trace{};  // a binary trace file; empty if the task isn't recorded or the worker died
     scenarios::Ingredients ingredients{};
     std::vector<scenarios::FailedRun> failures{};
-    // True if, for Reach::whole_run, the run was repeated with its failures ignored, to see what
-    // they hid. `continued_run` is then the result of that repetition, and `trace` belongs to it,
-    // too.
-    bool has_continued = false;
+    // True if, for SeparationScope::whole_run, the run was repeated with its failures ignored, to
+    // see what they hid. `continued_run` is then the result of that repetition, and `trace` belongs
+    // to it, too.
+    bool reran_ignoring_failures = false;
     scenarios::RunResult continued_run{};
 };
 
-// Runs one seed in this process. Unlike with_failures(), it never repeats the run to separate its
-// failures.
+// Runs one seed in this process. Unlike run_and_separate_failures(), it never repeats the run to
+// separate its failures.
 ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask& task,
                         const Assignment& assignment);
 
@@ -44,8 +45,9 @@ ScenarioAnswer simulate(const scenarios::Scenario& scenario, const ScenarioTask&
 using Attempt = std::function<ScenarioAnswer(const scenarios::RunOptions&)>;
 // Runs `attempt`, and returns its answer. If it has findings, repeats it with some of them ignored,
 // to learn which are separate failures and which only follow from another.
-ScenarioAnswer with_failures(const Attempt& attempt, const scenarios::RunOptions& options,
-                             scenarios::Reach reach);
+ScenarioAnswer run_and_separate_failures(const Attempt& attempt,
+                                         const scenarios::RunOptions& options,
+                                         scenarios::SeparationScope reach);
 
 Bytes to_bytes(const ScenarioAnswer& answer);
 
@@ -59,9 +61,10 @@ ScenarioAnswer answer_of(const Outcome& outcome);
 // Recovers the findings that were lost with a dead worker. Say n1 overwrites a committed entry, and
 // panics later: answer_of() knows only the panic. So this repeats the run up to the fatal event,
 // and replaces `result` if that shows more. Returns the faults and features that the run had.
-scenarios::Ingredients judge_death(const scenarios::Scenario& scenario,
-                                   scenarios::RunOptions options, const Assignment& assignment,
-                                   scenarios::RunResult& result);
+scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario,
+                                             scenarios::RunOptions options,
+                                             const Assignment& assignment,
+                                             scenarios::RunResult& result);
 
 // Runs one seed alone in a new process.
 ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
@@ -85,11 +88,12 @@ scenarios::Finding finding_for(const Death& death);
 
 // Repeats a failed run alone in a new process. If the outcome differs, adds a finding that says so,
 // and the verdict becomes `nondeterministic`. REQUIRES: the task isn't recorded.
-void confirm(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task,
-             const Assignment& assignment, scenarios::RunResult& result);
+void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
+                            const ScenarioTask& task, const Assignment& assignment,
+                            scenarios::RunResult& result);
 
-// Returns true if confirm() has found that the run goes differently alone. Then only the whole
-// range of seeds reproduces it.
+// Returns true if confirm_in_new_process() has found that the run goes differently alone. Then only
+// the whole range of seeds reproduces it.
 bool depends_on_earlier_runs(const scenarios::RunResult& result);
 bool depends_on_earlier_runs(const scenarios::Finding& finding);
 

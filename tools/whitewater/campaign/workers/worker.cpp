@@ -29,7 +29,7 @@ namespace whitewater::tools {
 namespace {
 
 // An answer begins with the number of its batch of seeds, and the sizes of its result and output.
-constexpr std::size_t head_bytes = 24;
+constexpr std::size_t answer_header_bytes = 24;
 
 [[noreturn]] void fail(const char* what) {
     throw std::system_error(errno, std::generic_category(), what);
@@ -66,7 +66,8 @@ Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
 // Returns how many bytes to keep from each end of a run's output. A shared object gets more,
 // because people debug it by printing. A program's log is only stored with a failure.
 std::int64_t output_to_keep(const Activity& activity) {
-    return activity.program == Activity::Program::none ? CapturedOutput::bytes_per_end : 64 << 10;
+    return activity.program == Activity::Program::none ? CapturedOutput::bytes_kept_at_each_end
+                                                       : 64 << 10;
 }
 
 }  // namespace
@@ -77,7 +78,7 @@ struct Worker::SharedState {
     Stack stack{};
     std::atomic<bool> should_stop = false;
     // The number of the order (a batch of seeds) whose answers the main process wants. It starts at
-    // 1, and recall() increments it.
+    // 1, and cancel_orders() increments it.
     std::atomic<std::uint64_t> wanted_order = 1;
     std::atomic<std::uint64_t> begun_order = 1;  // the batch being run; 0 after a planned exit
 };
@@ -156,7 +157,7 @@ void Worker::run_order(ByteView order, const Task& task) {
         const Bytes answer = answer_or_abort(task, assignment);
         std::fflush(nullptr);
         const std::string output = output_.take(output_to_keep(shared_->activity));
-        std::array<std::uint8_t, head_bytes> head{};
+        std::array<std::uint8_t, answer_header_bytes> head{};
         store_le<std::uint64_t>(number, head.data());
         store_le<std::uint64_t>(answer.size(), head.data() + 8);
         store_le<std::uint64_t>(output.size(), head.data() + 16);
@@ -195,7 +196,7 @@ void Worker::send_orders() {
     if (sent > 0) unsent_.erase(unsent_.begin(), unsent_.begin() + sent);
 }
 
-void Worker::recall() {
+void Worker::cancel_orders() {
     ++shared_->wanted_order;
     shared_->should_stop = false;
     position_ = {};
@@ -218,17 +219,17 @@ std::vector<Worker::Answer> Worker::receive() {
 
     std::vector<Answer> answers;
     std::size_t at = 0;
-    while (received_.size() - at >= head_bytes) {
+    while (received_.size() - at >= answer_header_bytes) {
         const std::uint64_t order = load_le64(received_.data() + at);
         const std::uint64_t length = load_le64(received_.data() + at + 8);
         const std::uint64_t printed = load_le64(received_.data() + at + 16);
-        const ByteView rest = ByteView(received_).subspan(at + head_bytes);
+        const ByteView rest = ByteView(received_).subspan(at + answer_header_bytes);
         if (rest.size() < length + printed) break;
         const ByteView bytes = rest.first(length);
         if (order == shared_->wanted_order)
             answers.push_back({{bytes.begin(), bytes.end()},
                                std::string(as_text(rest.subspan(length, printed)))});
-        at += head_bytes + length + printed;
+        at += answer_header_bytes + length + printed;
     }
     received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(at));
     return answers;
@@ -247,7 +248,7 @@ std::optional<Death> Worker::death() {
     return death_;
 }
 
-bool Worker::has_died_of_order() const {
+bool Worker::died_in_current_order() const {
     return shared_->begun_order == shared_->wanted_order;
 }
 

@@ -86,12 +86,12 @@ class Worker {
     Worker& operator=(const Worker&) = delete;
 
     // Lets the process run the task for each seed in turn. REQUIRES: this is its first batch, or
-    // recall() has canceled the last one.
+    // cancel_orders() has canceled the last one.
     void assign(const Order& order);
     // Cancels the rest of the current batch of seeds, without waiting. Its answers are dropped.
-    void recall();
+    void cancel_orders();
 
-    // Returns true until recall() first cancels a batch.
+    // Returns true until cancel_orders() first cancels a batch.
     bool is_new() const;
 
     // Returns the descriptor and the events to poll() for, before calling receive() or death().
@@ -104,7 +104,7 @@ class Worker {
     // Returns true if the process died in the current batch, so its current seed is to blame.
     // Returns false if it was still busy with a canceled batch, or exited on purpose after an
     // answer.
-    bool has_died_of_order() const;
+    bool died_in_current_order() const;
 
     // Asks the task to stop.
     void request_stop();

@@ -39,7 +39,7 @@ Result<std::vector<Language>> read_languages() {
                                  .markers = row.value("markers", Words{}),
                                  .endings = row.value("endings", Words{}),
                                  .folder = row.value("folder", ""),
-                                 .files = pairs_in(row, "files"),
+                                 .files_to_copy = pairs_in(row, "files"),
                                  .links = pairs_in(row, "links"),
                                  .opening = row.value("opening", ""),
                                  .changes = pairs_in(row, "changes"),
@@ -56,7 +56,7 @@ Result<std::vector<Language>> read_languages() {
 
 // Returns true for a folder such as vendor/, whose files must not decide the language. A Raft of
 // five files in C may come with a hundred C++ files of GoogleTest.
-bool holds_foreign_code(const std::string& folder) {
+bool is_vendored_folder(const std::string& folder) {
     for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
                               "target", "third_party", "third-party", "vendor"})
         if (folder == known) return true;
@@ -70,7 +70,7 @@ Words names_in_project() {
     fs::recursive_directory_iterator at(".", fs::directory_options::skip_permission_denied, error);
     for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
         names.push_back(at->path().filename());
-        if (at.depth() == deepest || holds_foreign_code(names.back()))
+        if (at.depth() == deepest || is_vendored_folder(names.back()))
             at.disable_recursion_pending();
     }
     return names;

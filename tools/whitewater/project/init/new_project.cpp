@@ -152,7 +152,7 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     TextPairs changes = language.changes;
     if (const std::string own = go_module(); !own.empty()) changes.emplace_back("{module}", own);
     const fs::path folder = language.folder;
-    for (const auto& [name, source] : language.files) {
+    for (const auto& [name, source] : language.files_to_copy) {
         const Result<std::string> text = changed_copy(source, changes);
         if (!text) return text.errors();
         if (text.value().find("{module}") != std::string::npos)

@@ -85,7 +85,7 @@ void print_headline(const HistoryResult& result) {
             "{:<18}{}  ({})\n",
             result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
             what, verdict.path);
-    print_out("  {}\n", reading_text(log));
+    print_out("  {}\n", format_and_ignored_text(log));
     if (!log.parts.empty() && !log.has_times)
         print_out(
             "  The events have no times, so each file follows the one before, and lines are "
@@ -200,7 +200,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
     for (const linearizability::Logged& each : log.operations)
         log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();
-    const std::optional<Log> exact = settle_spellings(log, options);
+    const std::optional<Log> exact = unify_value_spellings(log, options);
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
     const bool has_answers = has_ending(log, linearizability::Ending::ok) ||

@@ -147,7 +147,7 @@ Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOpt
         if (verdict) verdict.value().model = model;
         return verdict;
     }
-    if (const std::string refusal = refusal_of_model(model); !refusal.empty())
+    if (const std::string refusal = unsupported_model_text(model); !refusal.empty())
         return about(log.file, refusal);
     return about(log.file,
                  fmt::format("there is no model '{}'; choose one of {}", model, model_names()));

@@ -62,7 +62,7 @@ std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
     return doubts;
 }
 
-std::string reading_text(const Log& log) {
+std::string format_and_ignored_text(const Log& log) {
     const std::vector<Omission>& all = log.omissions.all();
     std::string ignored;
     for (const char* kind : kinds_of_omissions) {

@@ -20,7 +20,7 @@ std::vector<linearizability::Omission> doubts_about(const linearizability::Log& 
                                                     const std::vector<std::string>& ignore);
 
 // Returns "read as edn; ignored 2 fields (first: 'node' in line 1)".
-std::string reading_text(const linearizability::Log& log);
+std::string format_and_ignored_text(const linearizability::Log& log);
 // Returns "'value' in line 4 may be what the operation read; if it isn't, add --ignore value".
 std::string doubt_text(const linearizability::Log& log, const linearizability::Omission& doubt);
 

@@ -22,11 +22,11 @@ namespace {
 
 // Calls `change` for each scalar within the value, except nil. `change` returns true if it has
 // changed one, and so does this function.
-bool change_within(Datum& value, DataStore& store, const auto& change) {
+bool change_each_scalar(Datum& value, DataStore& store, const auto& change) {
     if (value.items.empty()) return !is_blank(value) && change(value, "value ");
     std::vector<Datum> items(value.items.begin(), value.items.end());
     bool is_changed = false;
-    for (Datum& item : items) is_changed |= change_within(item, store, change);
+    for (Datum& item : items) is_changed |= change_each_scalar(item, store, change);
     if (is_changed) value.items = store.keep(Datum::Items(items.data(), items.size()));
     return is_changed;
 }
@@ -52,18 +52,18 @@ std::set<std::string> keys_with_joined_digits(const Log& log) {
 
 void change_all(Log& log, const auto& change) {
     const std::set<std::string> joined = keys_with_joined_digits(log);
-    if (log.initial) change_within(*log.initial, *log.store, change);
+    if (log.initial) change_each_scalar(*log.initial, *log.store, change);
     for (Logged& each : log.operations) {
         if (!joined.empty() && joined.contains(key_of(each))) continue;
         Datum key{each.key_kind, each.call_line, 0, 0, each.key, {}};
         if (each.has_key && change(key, "key ")) each.key = key.text;
-        change_within(each.argument, *log.store, change);
-        change_within(each.result, *log.store, change);
+        change_each_scalar(each.argument, *log.store, change);
+        change_each_scalar(each.result, *log.store, change);
     }
 }
 
 // Returns "7" for 7, "7", 7.0, 07, and 7e0.
-std::string meaning_of(const Datum& value) {
+std::string canonical_spelling(const Datum& value) {
     std::string text = text_of(value);
     const std::size_t sign = text.starts_with('-') ? 1 : 0;
     while (text[sign] == '0' && is_digit(text[sign + 1])) text.erase(sign, 1);
@@ -99,7 +99,7 @@ bool may_have_spellings(Log& log) {
 
 }  // namespace
 
-std::optional<Log> settle_spellings(Log& log, const CheckHistoryOptions& options) {
+std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& options) {
     if (!may_have_spellings(log)) return std::nullopt;
     std::map<std::string, Datum> first;  // by meaning
     std::map<std::string, Datum> other;  // the second spelling
@@ -107,7 +107,8 @@ std::optional<Log> settle_spellings(Log& log, const CheckHistoryOptions& options
         // Skip the value of --init, which has no line: `--init 0` may also mean "0". Skip names of
         // operations, so that the :w of a transaction isn't merged with a value "w".
         if (value.line == 0 || is_known_operation(in_lower_case(value.text))) return false;
-        const auto& [meaning, known] = *first.try_emplace(role + meaning_of(value), value).first;
+        const auto& [meaning, known] =
+            *first.try_emplace(role + canonical_spelling(value), value).first;
         const bool differs = value.kind != known.kind || value.text != known.text;
         if (differs && !(is_string(value, log) && is_string(known, log)))
             other.emplace(meaning, value);
@@ -116,7 +117,7 @@ std::optional<Log> settle_spellings(Log& log, const CheckHistoryOptions& options
     if (other.empty()) return std::nullopt;
     Log exact = log;
     change_all(exact, [&](Datum& value, const std::string& role) {
-        if (value.kind == Datum::Kind::text || !other.contains(role + meaning_of(value)))
+        if (value.kind == Datum::Kind::text || !other.contains(role + canonical_spelling(value)))
             return false;
         const char* type = looks_like_a_number(to_text(value)) ? " (number)" : " (keyword)";
         value.text = log.store->keep(spelling_of(value) + type);
@@ -128,7 +129,7 @@ std::optional<Log> settle_spellings(Log& log, const CheckHistoryOptions& options
         return std::nullopt;
     }
     change_all(log, [&](Datum& value, const std::string& role) {
-        const std::string meaning = role + meaning_of(value);
+        const std::string meaning = role + canonical_spelling(value);
         if (other.contains(meaning)) value = first.at(meaning);
         return other.contains(meaning);
     });

@@ -12,7 +12,7 @@ namespace whitewater::tools {
 // If it has merged any spellings, returns a copy of the log in which they still differ. The caller
 // judges that, too. The copy has one more entry in its list of ignored input, to report if the two
 // verdicts differ.
-std::optional<linearizability::Log> settle_spellings(linearizability::Log& log,
-                                                     const CheckHistoryOptions& options);
+std::optional<linearizability::Log> unify_value_spellings(linearizability::Log& log,
+                                                          const CheckHistoryOptions& options);
 
 }  // namespace whitewater::tools

@@ -34,7 +34,8 @@ bool is_seldom_switched(const Log& log, const UnknownField& field) {
 
 // Returns true if the field marks some operations, as "stale":true or "error":"timeout" does, and a
 // marked one is part of the violation.
-bool is_flag_in_core(const Log& log, const UnknownField& field, const LogVerdict& verdict) {
+bool marks_violating_operation(const Log& log, const UnknownField& field,
+                               const LogVerdict& verdict) {
     constexpr std::size_t most_values = 4;
     std::set<std::uint32_t> values;
     for (const Logged& each : log.operations)
@@ -78,8 +79,8 @@ bool fails_when_split(const Log& log, const UnknownField& field, const std::stri
 
 // Returns what the field may mean, such as "may be a part of the key". Returns "" if it can't
 // change the verdict.
-std::string_view role_of(const UnknownField& field, const Log& log, const LogVerdict& verdict,
-                         std::chrono::milliseconds budget) {
+std::string_view possible_meaning_of(const UnknownField& field, const Log& log,
+                                     const LogVerdict& verdict, std::chrono::milliseconds budget) {
     const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
     if (field.may_be_time)
         return "may be the time (--field time=NAME), and then the lines are not in the order of "
@@ -92,7 +93,8 @@ std::string_view role_of(const UnknownField& field, const Log& log, const LogVer
         (!field.is_of_calls || log.has_whole_operations) &&
         (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
         return "may be what the operation read (--field result=NAME)";
-    if (fails && is_flag_in_core(log, field, verdict)) return "may change what the operation means";
+    if (fails && marks_violating_operation(log, field, verdict))
+        return "may change what the operation means";
     if (field.is_of_calls && (fails || is_seldom_switched(log, field)) &&
         fails_when_split(log, field, verdict.model, budget) != fails)
         return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
@@ -110,7 +112,7 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
             if (each.kind != Ignored::Kind::field || each.name != field.name ||
                 each.doubt != Doubt::none || is_named_in(options.ignore, each))
                 continue;
-            each.why = role_of(field, log, verdict, options.budget);
+            each.why = possible_meaning_of(field, log, verdict, options.budget);
             if (!each.why.empty()) doubts.push_back(each);
         }
     return doubts;

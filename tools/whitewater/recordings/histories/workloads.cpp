@@ -16,14 +16,14 @@ using namespace linearizability;
 namespace {
 
 // A kind of history that we have no model for, and the tool that can check it.
-struct ForeignWorkload {
+struct UnsupportedWorkload {
     std::string_view model;       // its name in Jepsen or elle-cli
     std::string_view operations;  // the names that identify it, each between spaces
     std::string_view plural;
     std::string_view tool;
 };
 
-constexpr std::array<ForeignWorkload, 8> foreign_workloads = {{
+constexpr std::array<UnsupportedWorkload, 8> unsupported_workloads = {{
     {"counter", " add inc incr increment dec decr decrement ", "counters",
      "Jepsen's or elle-cli's counter checker"},
     {"set", " broadcast insert ", "sets", "Jepsen's or elle-cli's set checker"},
@@ -68,19 +68,21 @@ const Logged* read_of_collection(const Log& log) {
     return first;
 }
 
-Diagnostic unsupported(const Log& log, const Logged& operation, const std::string& model) {
+Diagnostic unsupported_model_error(const Log& log, const Logged& operation,
+                                   const std::string& model) {
     return {{log.file, operation.call_line, operation.call_column, 1},
             fmt::format("this '{}' looks like an operation of a {}, and {}", printable(operation.f),
-                        model, refusal_of_model(model)),
+                        model, unsupported_model_text(model)),
             ""};
 }
 
 Diagnostic no_model_error(const Log& log, const Logged& operation) {
     const std::string name = fmt::format(" {} ", operation.f);
     const bool is_set = operation.f == "add" && read_of_collection(log) != nullptr;
-    for (const ForeignWorkload& workload : foreign_workloads)
+    for (const UnsupportedWorkload& workload : unsupported_workloads)
         if (workload.operations.find(name) != std::string_view::npos)
-            return unsupported(log, operation, is_set ? "set" : std::string(workload.model));
+            return unsupported_model_error(log, operation,
+                                           is_set ? "set" : std::string(workload.model));
     return {
         {log.file, operation.call_line, operation.call_column, 1},
         fmt::format("no model has the operation '{}' of this history; one should "
@@ -97,7 +99,10 @@ Result<std::string> model_of_store(const Log& log, StoreModel model) {
     const bool appends = std::any_of(log.operations.begin(), log.operations.end(),
                                      [](const Logged& each) { return each.f == "append"; });
     const bool is_map = last_of_pair(read->result).kind == Datum::Kind::map;
-    Diagnostic error = unsupported(log, *read, is_map ? "bank" : appends ? "list" : "set");
+    Diagnostic error = unsupported_model_error(log, *read,
+                                               is_map    ? "bank"
+                                               : appends ? "list"
+                                                         : "set");
     error.message += ". If it is a register, add --model ";
     error.message += model == StoreModel::kv ? "kv" : "cas-register";
     return error;
@@ -105,8 +110,8 @@ Result<std::string> model_of_store(const Log& log, StoreModel model) {
 
 }  // namespace
 
-std::string refusal_of_model(const std::string& model) {
-    for (const ForeignWorkload& workload : foreign_workloads)
+std::string unsupported_model_text(const std::string& model) {
+    for (const UnsupportedWorkload& workload : unsupported_workloads)
         if (model == workload.model || model == std::string(workload.model) + "-full")
             return fmt::format("{} are not supported; use {}", workload.plural, workload.tool);
     return {};

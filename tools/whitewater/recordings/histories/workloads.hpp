@@ -13,6 +13,6 @@ namespace whitewater::tools {
 Result<std::string> suggested_model(const linearizability::Log& log);
 
 // Returns "counters are not supported; ..." for a model such as "counter", or else an empty string.
-std::string refusal_of_model(const std::string& model);
+std::string unsupported_model_text(const std::string& model);
 
 }  // namespace whitewater::tools

@@ -23,13 +23,14 @@ using scenarios::Verdict;
 
 namespace {
 
-bool was_ended(const sim::Trace& trace) {
+bool ended_at_known_finding(const sim::Trace& trace) {
     return !trace.findings.empty() && trace.findings.front().id == scenarios::ended_by_known;
 }
 
 Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
     if (!judged.findings.empty()) return judged.findings.front().verdict;
-    return trace.records.empty() || was_ended(trace) ? Verdict::vacuous : Verdict::passed;
+    return trace.records.empty() || ended_at_known_finding(trace) ? Verdict::vacuous
+                                                                  : Verdict::passed;
 }
 
 // Adds the crashes that the trace's header reports, if the checkers found nothing. If n1 panics at
@@ -81,8 +82,9 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
     if (verdict_of(trace, judged) == Verdict::vacuous) {
         print_out("vacuous  {}  {}: {}\n", file, run,
-                  was_ended(trace) ? trace.findings.front().sentence
-                                   : "the trace has no events, so nothing was checked");
+                  ended_at_known_finding(trace)
+                      ? trace.findings.front().sentence
+                      : "the trace has no events, so nothing was checked");
         return;
     }
     const std::string exemptions = notes_on(trace, judged);

@@ -28,7 +28,7 @@ namespace {
 
 // Returns what sets a message apart from others with the same index: its outcome, or where its
 // entries or its chunk begin. A heartbeat has nothing of the kind.
-std::optional<std::uint64_t> distinction_of(const Record& sent, sim::Details details) {
+std::optional<std::uint64_t> distinguishing_value(const Record& sent, sim::Details details) {
     using enum kv::TraceDetail;
     if (const auto previous = details.find(prev_index); previous && previous != sent.a)
         return previous;
@@ -36,7 +36,7 @@ std::optional<std::uint64_t> distinction_of(const Record& sent, sim::Details det
 }
 
 // Finds messages that repeat an earlier one, such as heartbeats: same kind, sender, receiver, term,
-// index, and operation, and no new result of distinction_of().
+// index, and operation, and no new result of distinguishing_value().
 class RepeatedMessages {
   public:
     explicit RepeatedMessages(const Trace& trace) : trace_(trace) {}
@@ -47,7 +47,7 @@ class RepeatedMessages {
         if (record.kind != sim::Kind::send) return new_messages_.contains(record.msg);
         auto& distinctions =
             seen_[{record.label, record.node, record.peer, record.term, record.a, record.op}];
-        const auto distinction = distinction_of(record, trace_.details_of(record.seq));
+        const auto distinction = distinguishing_value(record, trace_.details_of(record.seq));
         const bool is_first = distinctions.insert(distinction).second;
         distinctions.insert(std::nullopt);
         if (is_first) new_messages_.insert(record.msg);

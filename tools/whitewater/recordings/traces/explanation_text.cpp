@@ -33,7 +33,7 @@ std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& tr
     for (const sim::Seq seq : explanation.evidence) {
         const sim::Record& event = trace.records[seq - 1];
         const std::string time = fmt::format("  {} {:>10}  ", seq == explanation.cause ? '>' : ' ',
-                                             scenarios::full_time(event.time));
+                                             scenarios::time_with_six_decimals(event.time));
         text += wrapped(time + printable(formatter.describe(event)), columns, time.size()) + '\n';
     }
     return text + complaint;

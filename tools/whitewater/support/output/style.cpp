@@ -13,19 +13,19 @@ namespace whitewater::tools {
 namespace {
 
 // The part of a line that gets the style.
-enum class Extent : std::uint8_t { words, second_colon, parenthesis, line, heading };
+enum class StyledPart : std::uint8_t { words, second_colon, parenthesis, line, heading };
 
 struct LineStart {
     std::size_t indent = 0;
     std::string_view words;
     Style style{};
-    Extent extent = Extent::words;
+    StyledPart extent = StyledPart::words;
 };
 
 constexpr std::array line_starts = {
     LineStart{0, "FAILED ", Style::bad},
-    LineStart{0, "FAIL ", Style::bad, Extent::parenthesis},
-    LineStart{0, "NEW ", Style::bad, Extent::parenthesis},
+    LineStart{0, "FAIL ", Style::bad, StyledPart::parenthesis},
+    LineStart{0, "NEW ", Style::bad, StyledPart::parenthesis},
     LineStart{0, "known ", Style::warning},
     LineStart{0, "gone ", Style::good},
     LineStart{0, "NOT LINEARIZABLE ", Style::bad},
@@ -37,33 +37,33 @@ constexpr std::array line_starts = {
     LineStart{0, "interrupted", Style::warning},
     LineStart{0, "advice ", Style::warning},
     LineStart{0, "whitewater:", Style::bad},
-    LineStart{0, "reproduce with", Style::strong, Extent::heading},
-    LineStart{0, "how it happened", Style::strong, Extent::heading},
-    LineStart{0, "what happened to ", Style::strong, Extent::heading},
-    LineStart{0, "next, ", Style::strong, Extent::heading},
-    LineStart{0, "checked ", Style::faint, Extent::line},
-    LineStart{0, "ran ", Style::faint, Extent::line},
-    LineStart{0, "exempt ", Style::faint, Extent::line},
-    LineStart{0, "# ", Style::faint, Extent::line},
-    LineStart{2, "safety: ", Style::bad, Extent::second_colon},
-    LineStart{2, "not linearizable: ", Style::bad, Extent::second_colon},
-    LineStart{2, "liveness: ", Style::bad, Extent::second_colon},
-    LineStart{2, "expectation: ", Style::bad, Extent::second_colon},
-    LineStart{2, "nondeterministic: ", Style::bad, Extent::second_colon},
-    LineStart{2, "internal error: ", Style::bad, Extent::second_colon},
-    LineStart{2, "vacuous: ", Style::warning, Extent::second_colon},
-    LineStart{2, "undecided: ", Style::warning, Extent::second_colon},
-    LineStart{2, "also: ", Style::warning, Extent::second_colon},
-    LineStart{2, "known: ", Style::warning, Extent::second_colon},
-    LineStart{2, "advice: ", Style::warning, Extent::second_colon},
+    LineStart{0, "reproduce with", Style::strong, StyledPart::heading},
+    LineStart{0, "how it happened", Style::strong, StyledPart::heading},
+    LineStart{0, "what happened to ", Style::strong, StyledPart::heading},
+    LineStart{0, "next, ", Style::strong, StyledPart::heading},
+    LineStart{0, "checked ", Style::faint, StyledPart::line},
+    LineStart{0, "ran ", Style::faint, StyledPart::line},
+    LineStart{0, "exempt ", Style::faint, StyledPart::line},
+    LineStart{0, "# ", Style::faint, StyledPart::line},
+    LineStart{2, "safety: ", Style::bad, StyledPart::second_colon},
+    LineStart{2, "not linearizable: ", Style::bad, StyledPart::second_colon},
+    LineStart{2, "liveness: ", Style::bad, StyledPart::second_colon},
+    LineStart{2, "expectation: ", Style::bad, StyledPart::second_colon},
+    LineStart{2, "nondeterministic: ", Style::bad, StyledPart::second_colon},
+    LineStart{2, "internal error: ", Style::bad, StyledPart::second_colon},
+    LineStart{2, "vacuous: ", Style::warning, StyledPart::second_colon},
+    LineStart{2, "undecided: ", Style::warning, StyledPart::second_colon},
+    LineStart{2, "also: ", Style::warning, StyledPart::second_colon},
+    LineStart{2, "known: ", Style::warning, StyledPart::second_colon},
+    LineStart{2, "advice: ", Style::warning, StyledPart::second_colon},
     LineStart{2, "warning", Style::warning},
     LineStart{2, "gravity:", Style::faint},
     LineStart{2, "id:", Style::faint},
-    LineStart{2, "signature: ", Style::faint, Extent::line},
-    LineStart{2, "checked", Style::faint, Extent::line},
-    LineStart{2, "exempt: ", Style::faint, Extent::line},
-    LineStart{2, "whitewater ", Style::command, Extent::line},
-    LineStart{7, "whitewater ", Style::command, Extent::line},
+    LineStart{2, "signature: ", Style::faint, StyledPart::line},
+    LineStart{2, "checked", Style::faint, StyledPart::line},
+    LineStart{2, "exempt: ", Style::faint, StyledPart::line},
+    LineStart{2, "whitewater ", Style::command, StyledPart::line},
+    LineStart{7, "whitewater ", Style::command, StyledPart::line},
 };
 
 std::string_view variable(const char* name) {
@@ -72,7 +72,8 @@ std::string_view variable(const char* name) {
 }
 
 // Paints the line from `begin` up to `end`, which may be npos.
-std::string with_part(std::string_view line, std::size_t begin, std::size_t end, Style style) {
+std::string with_part_painted(std::string_view line, std::size_t begin, std::size_t end,
+                              Style style) {
     end = std::min(end, line.size());
     return fmt::format("{}{}{}", line.substr(0, begin),
                        painted(line.substr(begin, end - begin), style), line.substr(end));
@@ -80,28 +81,28 @@ std::string with_part(std::string_view line, std::size_t begin, std::size_t end,
 
 std::string painted_start(std::string_view line, const LineStart& start) {
     const std::size_t behind = start.indent + start.words.find_last_not_of(' ') + 1;
-    const std::size_t end = start.extent == Extent::words          ? behind
-                            : start.extent == Extent::second_colon ? line.find(':', behind)
-                            : start.extent == Extent::parenthesis  ? line.find(" (")
-                                                                   : line.size();
-    return (start.extent == Extent::heading ? "\n" : "") +
-           with_part(line, start.indent, end, start.style);
+    const std::size_t end = start.extent == StyledPart::words          ? behind
+                            : start.extent == StyledPart::second_colon ? line.find(':', behind)
+                            : start.extent == StyledPart::parenthesis  ? line.find(" (")
+                                                                       : line.size();
+    return (start.extent == StyledPart::heading ? "\n" : "") +
+           with_part_painted(line, start.indent, end, start.style);
 }
 
 // Returns true for the line above a step of an explanation: "12  at 0.5s, event 7".
-bool is_numbered(std::string_view words) {
+bool is_step_heading(std::string_view words) {
     const std::size_t digits = words.find_first_not_of("0123456789");
     return digits != 0 && digits < words.size() && words.substr(digits).starts_with("  at ");
 }
 
 }  // namespace
 
-bool has_cursor(int descriptor) {
+bool supports_escape_codes(int descriptor) {
     return isatty(descriptor) != 0 && variable("TERM") != "dumb";
 }
 
 bool has_colors(int descriptor) {
-    return variable("NO_COLOR").empty() && has_cursor(descriptor);
+    return variable("NO_COLOR").empty() && supports_escape_codes(descriptor);
 }
 
 std::string painted(std::string_view text, Style style) {
@@ -116,14 +117,15 @@ std::string highlighted(std::string_view line) {
     for (const LineStart& start : line_starts)
         if (start.indent == indent && words.starts_with(start.words))
             return painted_start(line, start);
-    if (is_numbered(words))
-        return with_part(line, indent, std::string_view::npos,
-                         words.find("<-") == std::string_view::npos ? Style::faint : Style::bad);
+    if (is_step_heading(words))
+        return with_part_painted(
+            line, indent, std::string_view::npos,
+            words.find("<-") == std::string_view::npos ? Style::faint : Style::bad);
     if (words.find_first_not_of('^') == std::string_view::npos)
-        return with_part(line, indent, std::string_view::npos, Style::bad);
+        return with_part_painted(line, indent, std::string_view::npos, Style::bad);
     if (const std::size_t fails = line.rfind(" fails:");
         line.starts_with("seed ") && fails != std::string_view::npos)
-        return with_part(line, fails + 1, std::string_view::npos, Style::bad);
+        return with_part_painted(line, fails + 1, std::string_view::npos, Style::bad);
     return std::string(line);
 }
 

@@ -12,8 +12,8 @@ namespace whitewater::tools {
 enum class Style : std::uint8_t { plain, bad, good, warning, strong, faint, command };
 
 // Returns true if the descriptor is a terminal that understands escape codes.
-bool has_cursor(int descriptor);
-// Returns true if has_cursor() does, and NO_COLOR isn't set.
+bool supports_escape_codes(int descriptor);
+// Returns true if supports_escape_codes() does, and NO_COLOR isn't set.
 bool has_colors(int descriptor);
 
 // Returns the text between the codes that begin and end the style.

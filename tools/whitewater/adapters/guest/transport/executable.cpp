@@ -32,7 +32,7 @@ int protection_of(const Elf64_Phdr& segment) {
 
 }  // namespace
 
-std::vector<std::string> plain_words_of(std::string_view command) {
+std::vector<std::string> split_simple_command(std::string_view command) {
     constexpr std::string_view for_the_shell = "\t\n\"\\$`&|;<>()*?[]{}#~!";
     std::vector<std::string> words;
     bool is_quoted = false;
@@ -56,7 +56,7 @@ std::vector<std::string> plain_words_of(std::string_view command) {
 }
 
 std::unique_ptr<Executable> Executable::named_by(const std::string& command) {
-    std::vector<std::string> words = plain_words_of(command);
+    std::vector<std::string> words = split_simple_command(command);
     if (words.empty() || words.front().find('/') == std::string::npos) return nullptr;
     std::unique_ptr<Executable> found(new Executable(std::move(words)));
     if (!found->read_segments()) return nullptr;

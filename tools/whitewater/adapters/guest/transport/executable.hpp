@@ -18,7 +18,7 @@ inline constexpr std::string_view mailbox_variable = "WHITEWATER_MAILBOX_1";
 
 // Splits a command into words. Returns an empty list if a shell would do more than remove single
 // quotes.
-std::vector<std::string> plain_words_of(std::string_view command);
+std::vector<std::string> split_simple_command(std::string_view command);
 
 class Executable {
   public:

@@ -83,7 +83,7 @@ class Pipes final : public Transport {
         return true;
     }
 
-    bool answers_soon() override {
+    bool wait_for_output() override {
         pollfd waiting{from_, POLLIN, 0};
         return poll(&waiting, 1, 1'000) > 0;
     }

@@ -78,7 +78,7 @@ class SharedMemory final : public Transport {
         return true;
     }
 
-    bool answers_soon() override { return true; }  // starting it has already waited for output
+    bool wait_for_output() override { return true; }  // starting it has already waited for output
     int final_status() override { return *turns::status_of_program(); }
 
   private:
@@ -91,7 +91,7 @@ class SharedMemory final : public Transport {
 }  // namespace
 
 std::unique_ptr<Transport> start_in_our_memory(const Executable& executable) {
-    if (!turns::are_possible() || !has_memory_to_share() || !executable.load()) return nullptr;
+    if (!turns::is_supported() || !has_memory_to_share() || !executable.load()) return nullptr;
     auto transport = std::make_unique<SharedMemory>(executable);
     if (turns::status_of_program()) return nullptr;
     const std::string& path = executable.arguments().front();

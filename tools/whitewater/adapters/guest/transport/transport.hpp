@@ -11,7 +11,7 @@ namespace whitewater::tools {
 class Executable;
 
 // The seconds that a program may take to start. It is generous, because the machine may be busy.
-inline constexpr int longest_start_s = 120;
+inline constexpr int startup_timeout_s = 120;
 
 class Transport {
   public:
@@ -24,7 +24,7 @@ class Transport {
     // Waits for the program, and appends what it wrote. Returns false if it has ended.
     virtual bool receive(Bytes& into) = 0;
     // Waits up to a second for output. Returns false if none has come.
-    virtual bool answers_soon() = 0;
+    virtual bool wait_for_output() = 0;
     // Returns the status as waitpid() does. REQUIRES: the program has ended.
     virtual int final_status() = 0;
 };

@@ -46,7 +46,7 @@ namespace whitewater::tools::turns {
 namespace {
 
 // The state of one of the two coroutines: our code, or the program.
-struct Side {
+struct ExecutionContext {
     void* stack = nullptr;  // its saved stack pointer; null while it runs
     // Both the C library and Go find their thread-local variables through the register FS.
     std::uint64_t thread_pointer = 0;
@@ -57,10 +57,10 @@ struct alignas(16) SpareStack {
     std::array<std::uint64_t, 65'536> words;
 };
 
-Side ours, theirs;
-SpareStack for_waiting, for_ending, for_program;
+ExecutionContext ours, theirs;
+SpareStack stack_for_waiting, stack_for_ending, stack_for_program;
 std::uint64_t first_instruction = 0;
-std::uint64_t* first_word = nullptr;
+std::uint64_t* initial_stack = nullptr;
 pid_t our_process = 0;
 std::atomic<bool> has_started = false;
 std::optional<int> end_status;
@@ -115,7 +115,7 @@ void route_signal(int signal, siginfo_t* info, void* context) {
     set_thread_pointer(interrupted);
 }
 
-void note_handlers(Side& side) {
+void note_handlers(ExecutionContext& side) {
     for (std::size_t signal = 1; signal < side.handlers.size(); ++signal)
         ::sigaction(static_cast<int>(signal), nullptr, &side.handlers[signal]);
 }
@@ -151,7 +151,7 @@ int enter_program(void*) {
             std::signal(static_cast<int>(signal), SIG_DFL);
     asm volatile("mov %0, %%rsp; xor %%ebp, %%ebp; jmp *%1"
                  :
-                 : "a"(first_word), "c"(first_instruction)
+                 : "a"(initial_stack), "c"(first_instruction)
                  : "memory");
     __builtin_unreachable();
 }
@@ -161,10 +161,10 @@ int enter_program(void*) {
 int run_to_its_end() {
     pollfd end{-1, POLLIN, 0};
     const pid_t process =
-        ::clone(enter_program, first_word, CLONE_VM | CLONE_PIDFD | SIGCHLD, nullptr, &end.fd);
+        ::clone(enter_program, initial_stack, CLONE_VM | CLONE_PIDFD | SIGCHLD, nullptr, &end.fd);
     int status = never_started;
     if (process < 0) return status;
-    if (::syscall(SYS_poll, &end, 1, longest_start_s * 1'000) == 0 && !has_started)
+    if (::syscall(SYS_poll, &end, 1, startup_timeout_s * 1'000) == 0 && !has_started)
         ::syscall(SYS_kill, process, SIGKILL);
     while (::syscall(SYS_poll, &end, 1, -1) < 0) {
     }
@@ -186,7 +186,7 @@ void wait_for_program() {
 
 }  // namespace
 
-bool are_possible() {
+bool is_supported() {
     constexpr std::uint64_t may_set_thread_pointer = 2;  // HWCAP2_FSGSBASE
     std::uint64_t shadow_stack = 0;
     asm volatile("rdsspq %0" : "+r"(shadow_stack));  // does nothing without a shadow stack
@@ -195,7 +195,7 @@ bool are_possible() {
 }
 
 void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words) {
-    const std::size_t half = for_program.words.size() / 2;
+    const std::size_t half = stack_for_program.words.size() / 2;
     if (words.size() > half) {
         end_status = never_started;
         return;
@@ -203,14 +203,14 @@ void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words)
     end_status.reset();
     has_started = false;
     first_instruction = entry;
-    first_word = &for_program.words[half];
-    std::copy(words.begin(), words.end(), first_word);
+    initial_stack = &stack_for_program.words[half];
+    std::copy(words.begin(), words.end(), initial_stack);
     our_process = ::getpid();
     ours.thread_pointer = current_thread_pointer();
     note_handlers(ours);
     mask_signals(SIG_BLOCK, 0);  // so the dynamic linker finds syscall() now
 
-    void* waiting = coroutine_for(wait_for_program, for_waiting);
+    void* waiting = coroutine_for(wait_for_program, stack_for_waiting);
     whitewater_switch_stacks(&ours.stack, &waiting);
     const std::uint64_t mask = mask_signals(SIG_BLOCK, ~std::uint64_t{0});
     begin_our_turn();
@@ -226,7 +226,7 @@ void continue_program() {
 }
 
 void end_program() {
-    void* ending = coroutine_for([] { ::_exit(0); }, for_ending);
+    void* ending = coroutine_for([] { ::_exit(0); }, stack_for_ending);
     whitewater_switch_stacks(&ours.stack, &ending);
 }
 

@@ -18,7 +18,7 @@ using sim::Trace;
 namespace {
 
 // An event of A, of B, or of both.
-struct Pair {
+struct EventPair {
     Time time;  // the earlier of the two times
     std::uint32_t a = 0;
     std::uint32_t b = 0;
@@ -28,16 +28,16 @@ struct Pair {
 };
 
 // Returns the events of both traces, sorted by time. Causes come before their effects.
-std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names_a,
-                         const EventNames& names_b) {
+std::vector<EventPair> paired_events(const Trace& a, const Trace& b, const EventNames& names_a,
+                                     const EventNames& names_b) {
     ProbeTable in_b;
     in_b.reserve(b.records.size());
     for (std::uint32_t i = 0; i < b.records.size(); ++i) in_b.insert(names_b.names[i], i);
     std::vector<bool> is_paired(b.records.size(), false);
-    std::vector<Pair> pairs;
+    std::vector<EventPair> pairs;
     pairs.reserve(a.records.size() + b.records.size());
     for (const Record& record : a.records) {
-        Pair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
+        EventPair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
         const std::uint32_t at =
             in_b.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
         if (at != ProbeTable::absent && !is_paired[at]) {
@@ -52,22 +52,23 @@ std::vector<Pair> paired(const Trace& a, const Trace& b, const EventNames& names
         if (!is_paired[record.seq - 1])
             pairs.push_back({record.time, 0, static_cast<std::uint32_t>(record.seq)});
     in_b = {};
-    std::stable_sort(pairs.begin(), pairs.end(), [](const Pair& one, const Pair& other) {
+    std::stable_sort(pairs.begin(), pairs.end(), [](const EventPair& one, const EventPair& other) {
         return one.time != other.time ? one.time < other.time : one.order() < other.order();
     });
     return pairs;
 }
 
 // In place of the index of a root difference: no earlier difference can have led to this event.
-constexpr std::uint32_t unreached = from_scenario;
+constexpr std::uint32_t no_root_difference = from_scenario;
 
 // One of the two runs, and how far the differences have spread in it.
-struct Side {
+struct ComparedTrace {
     const Trace& trace;
     EventNames names;
-    // For each event, the index of the root difference that may have led to it, or `unreached`.
+    // For each event, the index of the root difference that may have led to it, or
+    // `no_root_difference`.
     std::vector<std::uint32_t> reached =
-        std::vector<std::uint32_t>(trace.records.size() + 1, unreached);
+        std::vector<std::uint32_t>(trace.records.size() + 1, no_root_difference);
     // By fault that only this run has: the root difference that led to it.
     std::map<std::uint64_t, std::uint32_t> faults{};
 
@@ -83,13 +84,13 @@ class Comparer {
         : a_{a, event_names(a)},
           b_{b, event_names(b, replaced_operations(a, b))},
           is_same_a_(a.records.size() + 1, false) {
-        reached_nodes_.fill(unreached);
+        reached_nodes_.fill(no_root_difference);
     }
 
     Comparison compare() {
-        const std::vector<Pair> pairs = paired(a_.trace, b_.trace, a_.names, b_.names);
+        const std::vector<EventPair> pairs = paired_events(a_.trace, b_.trace, a_.names, b_.names);
         result_.differences.reserve(pairs.size());
-        for (const Pair& pair : pairs) {
+        for (const EventPair& pair : pairs) {
             if (is_same(pair)) {
                 ++result_.same;
                 is_same_a_[pair.a] = true;
@@ -107,32 +108,32 @@ class Comparer {
     // Notes the input that led to the first root difference, if both runs have that input. If the
     // two events of the root differ in time, it starts from the earlier one. The later one may be
     // the answer to another input.
-    void find_input_of(const Difference& root, const std::vector<Pair>& pairs) {
+    void find_input_of(const Difference& root, const std::vector<EventPair>& pairs) {
         const bool is_of_a =
             root.b == 0 || (root.a != 0 && a_.at(root.a).time <= b_.at(root.b).time);
         const sim::Seq action = is_of_a ? root.a : root.b;
-        const Side& side = is_of_a ? a_ : b_;
+        const ComparedTrace& side = is_of_a ? a_ : b_;
         const sim::Seq input = input_of(side.trace, action);
         if (input == action || !is_node(side.at(action).node)) return;
-        for (const Pair& pair : pairs)
+        for (const EventPair& pair : pairs)
             if ((is_of_a ? pair.a : pair.b) == input && pair.a != 0 && is_same_a_[pair.a])
                 result_.input_of_first_root = {Difference::Kind::changed, pair.a, pair.b};
     }
 
-    Difference::Kind kind_of(const Pair& pair) const {
+    Difference::Kind kind_of(const EventPair& pair) const {
         if (pair.b == 0) return Difference::Kind::only_a;
         if (pair.a == 0) return Difference::Kind::only_b;
         const bool is_changed = a_.names.contents[pair.a - 1] != b_.names.contents[pair.b - 1];
         return is_changed ? Difference::Kind::changed : Difference::Kind::moved;
     }
-    bool is_same(const Pair& pair) const {
+    bool is_same(const EventPair& pair) const {
         return kind_of(pair) == Difference::Kind::moved &&
                a_.at(pair.a).time == b_.at(pair.b).time &&
                (a_.name_of_cause(pair.a) == b_.name_of_cause(pair.b) || is_step_or_fault(pair));
     }
     // Returns true if the event is a step or a fault of the scenario.
-    bool is_step_or_fault(const Pair& pair) const {
-        const Side& side = pair.a != 0 ? a_ : b_;
+    bool is_step_or_fault(const EventPair& pair) const {
+        const ComparedTrace& side = pair.a != 0 ? a_ : b_;
         const Kind kind = side.at(pair.a != 0 ? pair.a : pair.b).kind;
         return kind == Kind::fault_on || kind == Kind::fault_off ||
                name_of(kind, side.trace.schema) == "step";
@@ -146,7 +147,7 @@ class Comparer {
 
     // Returns true if a message was sent at the same time in both runs, but arrived or was lost
     // differently. Only the network decides that, unless the receiver was down.
-    bool is_network_difference(const Pair& pair) const {
+    bool is_network_difference(const EventPair& pair) const {
         const auto is_by_network = [](const Record& record) {
             const bool is_of_receiver =
                 record.kind == Kind::drop &&
@@ -157,11 +158,11 @@ class Comparer {
                is_by_network(b_.at(pair.b)) && is_same_a_[a_.at(pair.a).msg];
     }
 
-    void differ(const Pair& pair) {
+    void differ(const EventPair& pair) {
         Difference difference{kind_of(pair), pair.a, pair.b, root_behind(pair)};
         if (is_step_or_fault(pair)) {
             difference.root = root_of_step_or_fault(pair, difference.root);
-        } else if (difference.root == unreached || is_network_difference(pair)) {
+        } else if (difference.root == no_root_difference || is_network_difference(pair)) {
             difference.root = static_cast<std::uint32_t>(result_.roots.size());
             result_.roots.push_back(result_.differences.size());
         }
@@ -172,10 +173,10 @@ class Comparer {
     // Returns the root difference that a differing step or fault follows from. An await that ends
     // at a different time follows from the first difference. The end of a fault has the same root
     // as its start.
-    std::uint32_t root_of_step_or_fault(const Pair& pair, std::uint32_t explained) {
+    std::uint32_t root_of_step_or_fault(const EventPair& pair, std::uint32_t explained) {
         if (pair.a != 0 && pair.b != 0)
-            return explained == unreached && !result_.roots.empty() ? 0 : explained;
-        Side& side = pair.a != 0 ? a_ : b_;
+            return explained == no_root_difference && !result_.roots.empty() ? 0 : explained;
+        ComparedTrace& side = pair.a != 0 ? a_ : b_;
         const Record& record = side.at(pair.order());
         if (record.kind == Kind::fault_on) side.faults[record.a] = explained;
         const auto begun = side.faults.find(record.a);
@@ -184,21 +185,21 @@ class Comparer {
     }
 
     // Returns the index of the earliest root difference that may have led to the event.
-    std::uint32_t root_behind(const Pair& pair) const {
+    std::uint32_t root_behind(const EventPair& pair) const {
         return std::min(root_behind(a_, pair.a), root_behind(b_, pair.b));
     }
     // Returns the earliest root difference that has affected the event's cause or its node. An
     // event without a cause comes from the scenario, which may have waited for an event that
     // differs.
-    std::uint32_t root_behind(const Side& side, sim::Seq seq) const {
-        if (seq == 0) return unreached;
+    std::uint32_t root_behind(const ComparedTrace& side, sim::Seq seq) const {
+        if (seq == 0) return no_root_difference;
         const Record& record = side.at(seq);
         const std::uint32_t cause =
             record.cause == 0 ? reached_nodes_[nobody.value] : side.reached[record.cause];
         return std::min(cause, reached_nodes_[place_of(record).value]);
     }
 
-    void reach(const Pair& pair, std::uint32_t root) {
+    void reach(const EventPair& pair, std::uint32_t root) {
         for (const auto& [side, seq] : {std::pair(&a_, pair.a), std::pair(&b_, pair.b)}) {
             if (seq == 0) continue;
             side->reached[seq] = root;
@@ -207,8 +208,8 @@ class Comparer {
         }
     }
 
-    Side a_;
-    Side b_;
+    ComparedTrace a_;
+    ComparedTrace b_;
     std::vector<bool> is_same_a_;  // by event of A
     std::array<std::uint32_t, max_addresses> reached_nodes_{};
     Comparison result_;

@@ -28,7 +28,7 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
     const sim::Seq cause = record.cause;
     std::vector<NamedValue> fields = {
         {"event", std::to_string(seq)},
-        {"time", full_time(record.time)},
+        {"time", time_with_six_decimals(record.time)},
         {"kind", word_or_number(&names.kinds(), static_cast<std::uint64_t>(record.kind))},
         {"in words", run.describe(seq)},
         {"cause", cause == 0 ? "-" : fmt::format("{}: {}", cause, run.describe(cause))},

@@ -125,7 +125,7 @@ class ComparisonFormatter {
         const std::optional<Difference>& input = comparison_.input_of_first_root;
         const auto call = input ? call_table(a_, b_, *input) : std::vector<std::string>();
         line(fmt::format(
-            "first difference, at {}: {}", full_time(time_of(difference)),
+            "first difference, at {}: {}", time_with_six_decimals(time_of(difference)),
             call.empty() ? what_differs(difference)
                          : name_of(event_of(*input).node) + " answers the same input differently"));
         for (const std::string& row : call) line("  " + row, 13);
@@ -243,7 +243,7 @@ class ComparisonFormatter {
 
     void row(const Difference& difference) {
         const auto number = [](sim::Seq seq) { return seq == 0 ? "-" : std::to_string(seq); };
-        line(fmt::format("  {:>12} {:>9} {:>9}  {}", full_time(time_of(difference)),
+        line(fmt::format("  {:>12} {:>9} {:>9}  {}", time_with_six_decimals(time_of(difference)),
                          number(difference.a), number(difference.b), describe(difference)),
              table_indent);
     }

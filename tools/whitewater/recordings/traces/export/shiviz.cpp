@@ -92,8 +92,9 @@ void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& 
     buffer.text() += fmt::format("{}\n\n", shiviz_expression);
     for_each_clock(trace, hosts, wanted, [&](const Record& record, const VectorClock& clock) {
         std::string& line = buffer.text();
-        fmt::format_to(std::back_inserter(line), "{} {} {} {} ", record.seq, full_time(record.time),
-                       one_word(formatter.kind_of(record)), host_name(record.node));
+        fmt::format_to(std::back_inserter(line), "{} {} {} {} ", record.seq,
+                       time_with_six_decimals(record.time), one_word(formatter.kind_of(record)),
+                       host_name(record.node));
         char separator = '{';
         for (std::size_t host = 0; host < clock.size(); ++host) {
             if (clock[host] == 0) continue;

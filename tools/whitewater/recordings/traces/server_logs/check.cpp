@@ -22,13 +22,13 @@ namespace {
 // Only a sign of a false alarm, such as several runs in one file, makes it undecided.
 Verdict verdict_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (!judged.findings.is_empty())
-        return logs.excuses.empty() ? Verdict::safety : Verdict::undecided;
+        return logs.false_alarm_risks.empty() ? Verdict::safety : Verdict::undecided;
     if (!logs.doubts.empty()) return Verdict::undecided;
     return judged.is_vacuous() ? Verdict::vacuous : Verdict::passed;
 }
 
 // Lists the checks that better logs would allow, and counts the others.
-std::string coverage(const ServerLogVerdict& judged) {
+std::string check_coverage_text(const ServerLogVerdict& judged) {
     std::string text = fmt::format(
         "checked: {} of {}; not checked: ", raft::check_count - judged.not_checked.size(),
         raft::check_count);
@@ -65,7 +65,7 @@ nlohmann::ordered_json json_of(const std::vector<scenarios::Finding>& findings,
 std::vector<IgnoredInLogs> doubts_of(const ServerLogs& logs, const ServerLogVerdict& judged) {
     std::vector<IgnoredInLogs> doubts = logs.doubts;
     if (!judged.findings.is_empty())
-        doubts.insert(doubts.end(), logs.excuses.begin(), logs.excuses.end());
+        doubts.insert(doubts.end(), logs.false_alarm_risks.begin(), logs.false_alarm_risks.end());
     return doubts;
 }
 
@@ -126,7 +126,7 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     print_ignored(logs, judged);
     if (verdict == Verdict::vacuous)
         print_out("  pass the logs of all servers, from before an election on\n");
-    print_out("  {}\n", coverage(judged));
+    print_out("  {}\n", check_coverage_text(judged));
     print_wrapped(advice_lines(advice_of(judged)));
 }
 

@@ -14,9 +14,9 @@ namespace whitewater::tools {
 bool is_library_line(std::string_view written);
 
 // Finds the messages anywhere in a line, so the logger and its wrappers don't matter.
-class LibraryLines {
+class LibraryLineReader {
   public:
-    explicit LibraryLines(LogFile& file) : file_(file) {}
+    explicit LibraryLineReader(LogFile& file) : file_(file) {}
 
     // Adds the event in the line. Returns false if the line has no message of these libraries.
     bool take(std::string_view line);
@@ -34,19 +34,19 @@ class LibraryLines {
 
     void take_etcd(ServerEvent event, std::string_view message);
     void take_hashicorp(ServerEvent event);
-    void doubt_second_win(const ServerEvent& win);
+    void note_second_election_win(const ServerEvent& win);
     bool find_term_of_leader(ServerEvent& event);
     std::string_view renamed_field(std::string_view name) const;
     void add(ServerEvent event);
     void note_fields();
-    void excuse_new_run();
+    void note_possible_new_run();
 
     LogFile& file_;
     std::string_view line_;
     std::map<ServerInGroup, Server> servers_;
     // By group and term: the line of each "election won" of hashicorp/raft that no "entering leader
     // state" has followed yet.
-    std::multimap<std::pair<std::uint32_t, raft::Term>, int> unclaimed_wins_;
+    std::multimap<std::pair<std::uint32_t, raft::Term>, int> unmatched_election_wins_;
     std::int64_t time_trend_ = 0;  // steps forward in time minus steps back
     bool is_empty_start_ = false;  // true if the next follower starts without a log
 };

@@ -83,7 +83,7 @@ constexpr LogText kraft_transition = "Completed transition to ";
 //
 //     [RaftManager id=1] Completed transition to Leader(localId=1, epoch=3) from ...
 //     became leader at term 3, raft_id: 1
-std::string in_words_of_etcd(LogText line) {
+std::string as_etcd_message(LogText line) {
     if (const LogText rest = word_after(line, kraft_transition, ""); contains(rest, "epoch="))
         return fmt::format("{} became {} at term {}",
                            word_after(word_after(line, "RaftManager ", "]"), "="),
@@ -111,10 +111,10 @@ bool is_known_message(LogText message) {
 }  // namespace
 
 bool is_library_line(LogText written) {
-    return is_known_message(in_words_of_etcd(written));
+    return is_known_message(as_etcd_message(written));
 }
 
-LogText LibraryLines::renamed_field(LogText name) const {
+LogText LibraryLineReader::renamed_field(LogText name) const {
     for (const auto& [ours, theirs] : file_.options.renamings)
         if (ours == name) return value_of_key(line_, LogText(theirs).substr(theirs.rfind('.') + 1));
     // TiKV has thousands of groups, and a server of each has its own ID.
@@ -122,20 +122,20 @@ LogText LibraryLines::renamed_field(LogText name) const {
     return name == "group" ? value_of_key(line_, is_of_tikv ? "region_id" : name) : "";
 }
 
-bool LibraryLines::take(LogText line) {
+bool LibraryLineReader::take(LogText line) {
     const std::string plain = plain_log_text(line);
     line_ = plain;
     if (const LogText cluster = value_of_key(line_, "cluster-id");
         cluster.size() > 1 && !file_.may_be_cut_off) {
         if (file_.logs.cluster.empty()) file_.logs.cluster = cluster;
-        if (file_.logs.cluster != cluster) excuse_new_run();
+        if (file_.logs.cluster != cluster) note_possible_new_run();
     }
     if (contains(line_, "nitial configuration")) {
         file_.add_gap();  // the line doesn't say which server starts
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
     }
     const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
-    const std::string message = in_words_of_etcd(line_);
+    const std::string message = as_etcd_message(line_);
     if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
         !contains(message, "newRaft "))
         return false;
@@ -150,14 +150,15 @@ bool LibraryLines::take(LogText line) {
                                                 : "etcd's raft");
     // The file may end within "raft_id: 12", which would then name another server.
     if (file_.may_be_cut_off && message != line_ && linearizability::is_digit(line_.back()))
-        file_.excuse(file_.this_line("cut-off", "no end, so its last value may be incomplete"));
+        file_.note_false_alarm_risk(
+            file_.this_line("cut-off", "no end, so its last value may be incomplete"));
     ServerEvent event;
     event.group = file_.group_named(std::string(renamed_field("group")));
     is_hashicorp ? take_hashicorp(event) : take_etcd(event, message);
     return true;
 }
 
-void LibraryLines::take_etcd(ServerEvent event, LogText message) {
+void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     // "newRaft" means that the server has restarted. The "became follower" just before it already
     // belongs to the new start, and may have a lower term than before the crash.
     if (const LogText id = word_after(message, "newRaft "); !id.empty()) {
@@ -190,14 +191,14 @@ void LibraryLines::take_etcd(ServerEvent event, LogText message) {
     if (*term == raft::Term{}
             ? file_.before(event) != nullptr
             : role == "candidate" && *term == servers_[{event.server, event.group}].led)
-        excuse_new_run();
+        note_possible_new_run();
     add(event);
 }
 
 // Notes the line's other fields, because one may name a Raft group, such as channel=a. Skips the
 // library's own term=3 and leader-id=n1: servers share those values, too, so they would look like
 // groups.
-void LibraryLines::note_fields() {
+void LibraryLineReader::note_fields() {
     const auto take_fields = [this](const linearizability::Datum& map) {
         std::vector<linearizability::Datum> fields;
         for (std::size_t i = 0; i < map.items.size(); i += 2)
@@ -210,20 +211,20 @@ void LibraryLines::note_fields() {
     if (contains(line, "raft_id: "))  // slog writes "shard: 5"
         for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at))
             line.replace(at, 2, "=");
-    LineRecords{.renamings = file_.options.renamings,
-                .take = take_fields,
-                .damage = [] {},
-                .wants_any = true}
+    LineRecordReader{.renamings = file_.options.renamings,
+                     .take = take_fields,
+                     .damage = [] {},
+                     .wants_any = true}
         .read(line);
 }
 
-void LibraryLines::take_hashicorp(ServerEvent event) {
+void LibraryLineReader::take_hashicorp(ServerEvent event) {
     const LogText role = entered_role(line_);
     event.term = logged_term(value_of_key(line_, "term")).value_or(raft::Term{});
     event.kind = role.empty() || role == "leader" ? LogKind::leader : LogKind::other_role;
     if (role.empty()) {
         if (event.term != raft::Term{})
-            unclaimed_wins_.insert({{event.group, event.term}, file_.line});
+            unmatched_election_wins_.insert({{event.group, event.term}, file_.line});
         return;
     }
     // Find the server's name. All servers may call themselves [::]:8300, and in JSON the address
@@ -241,11 +242,11 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
     Server& server = servers_[{event.server, event.group}];
     const ServerEvent* before = file_.before(event);
     if (role == "follower" && std::exchange(is_empty_start_, false) && before != nullptr)
-        excuse_new_run();
-    if (role == "candidate" && event.term <= server.led) excuse_new_run();
+        note_possible_new_run();
+    if (role == "candidate" && event.term <= server.led) note_possible_new_run();
     if (role == "leader" && !find_term_of_leader(event) && before != nullptr)
         file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
-    if (role == "leader" && event.term != raft::Term{}) doubt_second_win(event);
+    if (role == "leader" && event.term != raft::Term{}) note_second_election_win(event);
     server.candidacy = role == "candidate" ? event.term : raft::Term{};
     if (event.term == raft::Term{}) event.kind = LogKind::presence;
     add(event);
@@ -254,7 +255,7 @@ void LibraryLines::take_hashicorp(ServerEvent event) {
 // Keeps the logs from passing if one name wins the same term twice. Two servers on different
 // machines may both call themselves 127.0.0.1:8201. If both win term 2, taking them for one would
 // hide the violation.
-void LibraryLines::doubt_second_win(const ServerEvent& win) {
+void LibraryLineReader::note_second_election_win(const ServerEvent& win) {
     const ServerInGroup server{win.server, win.group};
     const bool is_repeated = !file_.logs.wins.emplace(server, win.term).second;
     if (is_repeated || (win.follows_gap && win.term < servers_[server].led))
@@ -265,19 +266,20 @@ void LibraryLines::doubt_second_win(const ServerEvent& win) {
 
 // "election won" has the term but no server, and "entering leader state" has the server but no
 // term. In a merged log, the lines of other servers may come between them.
-bool LibraryLines::find_term_of_leader(ServerEvent& event) {
+bool LibraryLineReader::find_term_of_leader(ServerEvent& event) {
     event.term = servers_[{event.server, event.group}].candidacy;
-    const auto win = unclaimed_wins_.size() == 1 ? unclaimed_wins_.begin()
-                                                 : unclaimed_wins_.find({event.group, event.term});
-    if (win != unclaimed_wins_.end() && win->first.first == event.group) {
+    const auto win = unmatched_election_wins_.size() == 1
+                         ? unmatched_election_wins_.begin()
+                         : unmatched_election_wins_.find({event.group, event.term});
+    if (win != unmatched_election_wins_.end() && win->first.first == event.group) {
         event.term = win->first.second;
-        unclaimed_wins_.erase(win);
+        unmatched_election_wins_.erase(win);
     }
     return event.term != raft::Term{};
 }
 
-void LibraryLines::add(ServerEvent event) {
-    if (file_.has_cut_term(event)) return;
+void LibraryLineReader::add(ServerEvent event) {
+    if (file_.may_have_truncated_term(event)) return;
     if (event.is_out_of_order) return file_.add(event);
     Server& server = servers_[{event.server, event.group}];
     const std::int64_t before = std::exchange(server.time, time_of_line(line_));
@@ -289,7 +291,7 @@ void LibraryLines::add(ServerEvent event) {
     // more likely than a server that forgets its term twice.
     if (last != nullptr && event.term < last->term) {
         event.follows_gap |= server.time < before;
-        if (!event.follows_gap && ++server.term_decreases > 1) excuse_new_run();
+        if (!event.follows_gap && ++server.term_decreases > 1) note_possible_new_run();
     }
     if (event.kind == LogKind::leader) server.led = event.term;
     file_.add(event);
@@ -297,17 +299,19 @@ void LibraryLines::add(ServerEvent event) {
         note_fields();
 }
 
-void LibraryLines::excuse_new_run() {
-    file_.excuse(file_.this_line("several-runs",
-                                 "a server that seems to begin again, so these may be several "
-                                 "runs, or several groups (--field group=NAME)"));
+void LibraryLineReader::note_possible_new_run() {
+    file_.note_false_alarm_risk(
+        file_.this_line("several-runs",
+                        "a server that seems to begin again, so these may be several "
+                        "runs, or several groups (--field group=NAME)"));
 }
 
-void LibraryLines::finish() {
+void LibraryLineReader::finish() {
     line_ = {};
     if (time_trend_ < 0)
-        file_.excuse(file_.this_line("reversed", "its oldest line here, at the end"));
-    for (const auto& [win, line] : unclaimed_wins_) {
+        file_.note_false_alarm_risk(
+            file_.this_line("reversed", "its oldest line here, at the end"));
+    for (const auto& [win, line] : unmatched_election_wins_) {
         ServerEvent event;
         event.kind = LogKind::leader;
         event.is_out_of_order = true;

@@ -82,10 +82,10 @@ std::string plain_log_text(std::string_view line) {
     return plain;
 }
 
-bool LineRecords::read(std::string_view line, int depth) {
+bool LineRecordReader::read(std::string_view line, int depth) {
     bool has_event = false;
     bool is_json = false;
-    LineObjects objects(line, number);
+    LineObjectReader objects(line, number);
     for (Datum object; objects.next(object);) {
         if (objects.is_damaged()) damage();
         is_json |= !contains(line.substr(0, static_cast<std::size_t>(object.column)), "=");
@@ -111,7 +111,7 @@ bool LineRecords::read(std::string_view line, int depth) {
 
 // Looks for a log line within any string of the record, and reads it. Docker, journald, and others
 // wrap each line in JSON, each under another key.
-bool LineRecords::unwrap(const Datum& value, int depth) {
+bool LineRecordReader::unwrap(const Datum& value, int depth) {
     constexpr int most_wrappers = 3;
     constexpr std::size_t shortest_event = 10;
     for (const Datum& item : value.items) {

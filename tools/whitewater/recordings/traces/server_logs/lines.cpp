@@ -58,7 +58,7 @@ bool is_of_other_format(std::string_view line) {
     if (contains(before, " :invoke") || contains(before, "\t:invoke")) return true;
     if (!contains(line, "\"invoke\"") && !contains(line, "\"whitewater-trace\"")) return false;
     if (start == nowhere) return contains(line, "\"type\"") || contains(line, "\"e\"");
-    LineObjects objects(line, 1);
+    LineObjectReader objects(line, 1);
     for (Datum object; objects.next(object);) {
         const auto is = [&object](std::string_view key, std::string_view value) {
             const Datum* const found = object.find(key);
@@ -89,7 +89,7 @@ bool resembles_event(std::string_view written) {
     return false;
 }
 
-bool LineObjects::next(Datum& object) {
+bool LineObjectReader::next(Datum& object) {
     constexpr int most_failures = 8;  // each may cost a pass over the line
     while (at_ < line_.size()) {
         const std::size_t start = failures_ < most_failures ? start_of_object(line_, at_) : nowhere;
@@ -137,8 +137,8 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
         return style == LogStyle::events;
     };
     bool is_damaged = false;
-    LineRecords records{renamings, take, [&is_damaged] { is_damaged = true; }};
-    for (WholeLines lines(text); lines.are_left() && style != LogStyle::events;) {
+    LineRecordReader records{renamings, take, [&is_damaged] { is_damaged = true; }};
+    for (WholeLineReader lines(text); lines.has_more_lines() && style != LogStyle::events;) {
         const std::string_view line = lines.take();
         if (may_have_event(line, renamings)) records.read(line);
         if (std::exchange(is_damaged, false) && resembles_event(line))
@@ -157,7 +157,7 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
         return false;
     const std::string_view beginning = text.substr(0, 100);
     if (contains(beginning, "\"ClientId\"") && contains(beginning, "\"Input\"")) return false;
-    for (WholeLines lines(text); lines.are_left();)
+    for (WholeLineReader lines(text); lines.has_more_lines();)
         if (const std::string_view line = lines.take();
             has_word(line, "invoke") || contains(line, "whitewater-trace"))
             if (is_of_other_format(linearizability::in_lower_case(line))) return false;

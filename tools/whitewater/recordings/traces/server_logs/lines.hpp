@@ -40,9 +40,9 @@ bool may_have_event(std::string_view text, const linearizability::Renamings& ren
 bool resembles_event(std::string_view written);
 
 // Reads the JSON objects of a line, one after the other. Any text may surround them.
-class LineObjects {
+class LineObjectReader {
   public:
-    LineObjects(std::string_view line, int number) : line_(line), number_(number) {}
+    LineObjectReader(std::string_view line, int number) : line_(line), number_(number) {}
 
     // Returns false if no object is left. The object is valid as long as this and the line.
     bool next(linearizability::Datum& object);
@@ -62,7 +62,7 @@ class LineObjects {
 };
 
 // Finds the records of a line: JSON objects, or pairs of logfmt, or a line within one of these.
-struct LineRecords {
+struct LineRecordReader {
     const linearizability::Renamings& renamings;
     std::function<bool(const linearizability::Datum&)> take;  // returns true for an event
     std::function<void()> damage;  // is called for text that looks like a damaged event

@@ -9,7 +9,7 @@ namespace {
 
 // Returns "n1" for "1", and other names as they are. Loggers write the same ID as 1 and as "1", and
 // both must mean one server.
-std::string identity_of(const std::string& name) {
+std::string canonical_server_name(const std::string& name) {
     return name.find_first_not_of("0123456789") == std::string::npos ? "n" + name : name;
 }
 
@@ -17,7 +17,7 @@ std::string identity_of(const std::string& name) {
 
 std::uint32_t LogFile::server_named(const std::string& name) {
     const auto [found, is_new] = logs.positions.try_emplace(
-        identity_of(name), static_cast<std::uint32_t>(logs.servers.size()));
+        canonical_server_name(name), static_cast<std::uint32_t>(logs.servers.size()));
     if (is_new) logs.servers.push_back({name, std::nullopt});
     return found->second;
 }
@@ -33,7 +33,7 @@ ServerEvent* LogFile::before(const ServerEvent& event) {
     return span == spans_.end() ? nullptr : &logs.events[span->second.second];
 }
 
-bool LogFile::has_cut_term(const ServerEvent& event) const {
+bool LogFile::may_have_truncated_term(const ServerEvent& event) const {
     return may_be_cut_off && event.term.value > 0 &&
            event.term.value <= (highest_term_.value + 1) / 10;
 }
@@ -55,7 +55,7 @@ void LogFile::add(ServerEvent event) {
 void LogFile::add_gap(const std::string& server) {
     if (server.empty())
         last_gap_ = line;
-    else if (const auto found = logs.positions.find(identity_of(server));
+    else if (const auto found = logs.positions.find(canonical_server_name(server));
              found != logs.positions.end())
         last_line_.erase(found->second);
 }
@@ -98,17 +98,20 @@ void LogFile::finish() {
     for (const auto& [server, span] : spans_) {
         const ServerEvent& last = logs.events[span.second];
         line = last.line;
-        if (last.group == 0 && last.kind != ServerEvent::Kind::start && !logs.without_group)
-            logs.without_group =
+        if (last.group == 0 && last.kind != ServerEvent::Kind::start &&
+            !logs.first_line_without_group)
+            logs.first_line_without_group =
                 this_line("no-group", "an event without a group, although others have one");
-        for (const auto& [from, to] : logs.terms_of_files[server])
+        for (const auto& [from, to] : logs.term_ranges_of_files[server])
             if (span.first < to && from < last.term)
-                excuse(this_line("several-runs",
-                                 "terms that this server also has in another file, so these may be "
-                                 "several runs"));
-        logs.terms_of_files[server].emplace_back(span.first, last.term);
+                note_false_alarm_risk(
+                    this_line("several-runs",
+                              "terms that this server also has in another file, so these may be "
+                              "several runs"));
+        logs.term_ranges_of_files[server].emplace_back(span.first, last.term);
     }
-    if (logs.without_group && !logs.groups.empty()) doubt(*logs.without_group);
+    if (logs.first_line_without_group && !logs.groups.empty())
+        doubt(*logs.first_line_without_group);
 }
 
 }  // namespace whitewater::tools

@@ -25,14 +25,14 @@ class LogFile {
     // Returns the latest event in this file of the same server and group, or nullptr.
     ServerEvent* before(const ServerEvent& event);
     // Returns true if the event's term may have lost digits, as in "at term 1" after term 12.
-    bool has_cut_term(const ServerEvent& event) const;
+    bool may_have_truncated_term(const ServerEvent& event) const;
     // Adds an event at the current line.
     void add(ServerEvent event);
     // Notes that an event of this server may be missing here or, without one, of any server.
     void add_gap(const std::string& server = "");
 
-    // These describe the current line, or a field of it, for doubt() and excuse(). `name` is the
-    // word for --ignore, and `what` is for the message.
+    // These describe the current line, or a field of it, for doubt() and note_false_alarm_risk().
+    // `name` is the word for --ignore, and `what` is for the message.
     IgnoredInLogs this_line(std::string_view name, std::string what = "") const;
     IgnoredInLogs this_field(std::string_view name, std::string what = "") const;
     bool may_ignore(std::string_view name) const;
@@ -41,7 +41,9 @@ class LogFile {
     bool doubt(IgnoredInLogs ignored) { return note(std::move(ignored), logs.doubts); }
     // Notes something that could make a violation a false alarm, such as two runs in one file. A
     // violation then makes the verdict undecided.
-    void excuse(IgnoredInLogs ignored) { note(std::move(ignored), logs.excuses); }
+    void note_false_alarm_risk(IgnoredInLogs ignored) {
+        note(std::move(ignored), logs.false_alarm_risks);
+    }
     // Notes that the current line is damaged, and may have been an event of any server. Does
     // nothing for a last line that was cut off.
     void doubt_damage();

@@ -38,13 +38,13 @@ std::optional<LogKind> server_event_named(std::string_view name) {
 
 std::optional<LogKind> server_event_of(const Datum& name,
                                        const linearizability::Renamings& renamings) {
-    return server_event_named(our_word(name, renamings, server_event_named));
+    return server_event_named(standard_name_of(name, renamings, server_event_named));
 }
 
 const Datum* take_event_name(linearizability::FieldFinder& record) {
     const auto* const field = record.find({"event"});
     if (field == nullptr) return nullptr;
-    record.make_home(*field);
+    record.prefer_map_of(*field);
     return record.take({"event"});
 }
 

@@ -31,9 +31,9 @@ std::string server_name(const Datum* datum) {
 }
 
 // Reads the events that tools/docs/formats.md describes, and etcd's trace.
-class EventLines {
+class EventLineReader {
   public:
-    explicit EventLines(LogFile& file)
+    explicit EventLineReader(LogFile& file)
         : file_(file),
           record_(file.options.renamings),
           records_{file.options.renamings, [this](const Datum& map) { return take_record(map); },
@@ -132,10 +132,12 @@ class EventLines {
         if (kind >= LogKind::append) take_entry(event);
         event.group = take_group(node);
         if (!record_.ambiguity().empty()) fail(*map_, record_.ambiguity());
-        if (may_be_cut_off() && (problem_ || file_.has_cut_term(event))) return problem_.reset();
+        if (may_be_cut_off() && (problem_ || file_.may_have_truncated_term(event)))
+            return problem_.reset();
         if (problem_) return;
         if (may_be_cut_off() && kind > LogKind::leader)
-            file_.excuse(file_.this_line("cut-off", "no end, so its last value may be incomplete"));
+            file_.note_false_alarm_risk(
+                file_.this_line("cut-off", "no end, so its last value may be incomplete"));
         file_.add(event);
         unknown_.clear();
         record_.add_unused(unknown_);
@@ -179,7 +181,7 @@ class EventLines {
         const Datum* group = record_.take({"group"}, Reach::home);
         for (const auto& field : record_.fields())
             if (group == nullptr && field.value == node) {
-                record_.make_home(field);
+                record_.prefer_map_of(field);
                 group = record_.take({"group"}, Reach::home);
             }
         return group == nullptr || group->is_nil() ? 0 : file_.group_named(text_of(*group));
@@ -210,7 +212,7 @@ class EventLines {
 
     LogFile& file_;
     linearizability::FieldFinder record_;
-    LineRecords records_;
+    LineRecordReader records_;
     EtcdTrace trace_;
     const Datum* map_ = nullptr;  // the object that `record_` is reading
     std::vector<Datum> unknown_;
@@ -235,12 +237,12 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
     const bool has_last_newline = text.ends_with('\n');
     const bool is_of_library = style_of_log(text, options.renamings) == LogStyle::library;
     const std::size_t events_before = logs.events.size();
-    EventLines events(file);
-    LibraryLines library(file);
-    for (WholeLines lines(text); lines.are_left();) {
+    EventLineReader events(file);
+    LibraryLineReader library(file);
+    for (WholeLineReader lines(text); lines.has_more_lines();) {
         const std::string_view line = lines.take();
         file.line = lines.number();
-        file.may_be_cut_off = !lines.are_left() && (!has_last_newline || lines.is_partial());
+        file.may_be_cut_off = !lines.has_more_lines() && (!has_last_newline || lines.is_partial());
         if (lines.is_partial() && !file.may_be_cut_off) {
             file.doubt_damage();
             continue;
@@ -254,7 +256,7 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
     judge_unknown_fields(file);
     file.finish();
     for (const auto& [ours, theirs] : options.renamings)
-        if (ours == "group" && logs.groups.empty() && logs.without_group)
+        if (ours == "group" && logs.groups.empty() && logs.first_line_without_group)
             file.doubt(file.this_line("no-group", fmt::format("no field \"{}\"", theirs)));
     for (const IgnoredInLogs& doubt : logs.doubts)
         if (logs.events.size() == events_before && doubt.file + 1 == logs.files.size())

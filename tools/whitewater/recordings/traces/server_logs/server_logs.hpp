@@ -76,9 +76,9 @@ struct UnknownFieldValues {
     IgnoredInLogs first;
     bool is_time = false;
     bool is_in_start = false;
-    bool is_of_logger = false;  // true if votes or roles have it, so it is no entry's data
-    bool is_shared = false;     // true if two servers have the same value
-    bool differs = false;       // true if one entry has two values
+    bool is_logger_metadata = false;  // true if votes or roles have it, so it is no entry's data
+    bool is_shared = false;           // true if two servers have the same value
+    bool differs = false;             // true if one entry has two values
     std::map<std::uint64_t, Group> groups{};  // by the hash of the value
     std::map<std::tuple<std::uint32_t, ServerEvent::Kind, raft::EntryId>, std::uint64_t> contents{};
 };
@@ -106,7 +106,7 @@ struct ServerLogs {
     IgnoredInLogs fields;                            // the ignored fields of events
     std::vector<IgnoredInLogs> doubts;  // the first few ignored things that could hide a violation
     // The first few signs that a violation may be a false alarm.
-    std::vector<IgnoredInLogs> excuses;
+    std::vector<IgnoredInLogs> false_alarm_risks;
     std::map<std::string, std::uint32_t> groups;  // the number of each Raft group, from 1
     std::set<std::string_view> styles;  // the formats seen, such as "KRaft"; ours isn't listed
     std::uint64_t index_shift = 0;  // 1 if the logs count from 0, because the events count from 1
@@ -115,8 +115,8 @@ struct ServerLogs {
     std::set<std::pair<ServerInGroup, raft::Term>> wins;  // elections that hashicorp/raft logged
     std::map<std::string, UnknownFieldValues, std::less<>> unknown;
     std::map<ServerInGroup, FlaggedVote> votes;  // each server's latest vote
-    std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> terms_of_files;
-    std::optional<IgnoredInLogs> without_group;
+    std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> term_ranges_of_files;
+    std::optional<IgnoredInLogs> first_line_without_group;
     std::string cluster;  // the first cluster-id that etcd has logged
     bool has_start = false;
     bool has_leader = false;

@@ -13,7 +13,7 @@ namespace {
 using linearizability::Datum;
 using LogKind = ServerEvent::Kind;
 
-constexpr std::int64_t small_numbers = 1'000'000;  // times and checksums are larger
+constexpr std::int64_t small_number_limit = 1'000'000;  // times and checksums are larger
 
 bool is_date_or_fraction(const Datum& value) {
     return linearizability::date_in(value.text) ||
@@ -23,16 +23,16 @@ bool is_date_or_fraction(const Datum& value) {
 void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent& event) {
     constexpr std::size_t enough_values = 4'096;
     field.is_in_start |= event.kind == LogKind::start;
-    field.is_of_logger |= event.kind < LogKind::append &&
-                          (value.integer != 0 || value.is_word() || !value.items.empty());
+    field.is_logger_metadata |= event.kind < LogKind::append &&
+                                (value.integer != 0 || value.is_word() || !value.items.empty());
     const bool lacks_content = event.kind == LogKind::apply
                                    ? !event.data || !event.state
                                    : event.kind == LogKind::append && !event.data;
     // If the event already has its data, an unknown field only matters if it is a checksum of the
     // state. A small number, as in "took_us":14, is none.
-    const bool is_measure = event.data && value.integer > 0 && value.integer < small_numbers;
+    const bool is_measure = event.data && value.integer > 0 && value.integer < small_number_limit;
     const bool may_be_content =
-        lacks_content && !is_measure && !field.is_of_logger && !field.differs;
+        lacks_content && !is_measure && !field.is_logger_metadata && !field.differs;
     if (!may_be_content && field.groups.size() == enough_values) return;
     const std::uint64_t hash = value.kind == Datum::Kind::integer
                                    ? static_cast<std::uint64_t>(value.integer)
@@ -67,7 +67,7 @@ void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, LogFil
             };
             if (flag.second) file.doubt(meaning("\"durable\""));
             if (before.flags.contains(flag) != now.flags.contains(flag))
-                file.excuse(meaning("that this is no vote"));
+                file.note_false_alarm_risk(meaning("that this is no vote"));
         }
 }
 
@@ -105,18 +105,19 @@ void judge_unknown_fields(LogFile& file) {
             "the field \"{0}\", which differs for one entry and may be its data or the state "
             "(--field data={0} or state={0})",
             name);
-        if (field.differs && !field.is_of_logger) file.doubt(ignored);
+        if (field.differs && !field.is_logger_metadata) file.doubt(ignored);
         std::size_t led = 0;
         for (const auto& [value, group] : field.groups)
             led += group.has_leader || !file.logs.has_leader ? 1 : 0;
         const bool is_numbering =
-            !field.groups.empty() && field.groups.rbegin()->first < small_numbers;
+            !field.groups.empty() && field.groups.rbegin()->first < small_number_limit;
         const bool is_of_server =
             !field.is_shared && (field.is_in_start || !file.logs.has_start || !is_numbering);
         ignored.what = fmt::format(
             "the field \"{0}\", which may mean that these are several Rafts (--field group={0})",
             name);
-        if (led > 1 && 2 * led > field.groups.size() && !is_of_server) file.excuse(ignored);
+        if (led > 1 && 2 * led > field.groups.size() && !is_of_server)
+            file.note_false_alarm_risk(ignored);
     }
 }
 

@@ -16,7 +16,7 @@ struct ContainerLine {
     std::string_view stream;
     std::size_t begin = 0;
     std::size_t end = 0;
-    bool goes_on = false;  // true if the next line of its stream continues it
+    bool is_continued = false;  // true if the next line of its stream continues it
 };
 
 // Reads {"log":"TEXT\n","stream":"stderr"} or TIME stderr F TEXT. A line that goes on lacks the \n,
@@ -29,8 +29,9 @@ std::optional<ContainerLine> container_line(std::string_view line) {
     if (line.starts_with(opening)) {
         const std::size_t end = line.rfind(closing);
         if (end == std::string_view::npos || end < opening.size()) return std::nullopt;
-        const bool goes_on = end >= longest_part && !line.substr(0, end).ends_with("\\n");
-        return ContainerLine{line.substr(end + closing.size(), 6), opening.size(), end, goes_on};
+        const bool is_continued = end >= longest_part && !line.substr(0, end).ends_with("\\n");
+        return ContainerLine{line.substr(end + closing.size(), 6), opening.size(), end,
+                             is_continued};
     }
     if (!line.starts_with("20")) return std::nullopt;
     const std::size_t time_ends = std::min(line.find(' '), line.size());
@@ -63,7 +64,7 @@ std::optional<std::string> message_of_bytes(std::string_view line) {
 
 }  // namespace
 
-std::string_view WholeLines::take() {
+std::string_view WholeLineReader::take() {
     const std::string_view line = take_line(text_);
     number_ = ++taken_;
     is_partial_ = false;
@@ -74,11 +75,11 @@ std::string_view WholeLines::take() {
 
 // Joins the parts of a line that a container has cut up, and returns them within one wrapper.
 // Returns any other line as it is.
-std::string_view WholeLines::joined_with_rest(std::string_view line) {
+std::string_view WholeLineReader::joined_with_rest(std::string_view line) {
     std::optional<ContainerLine> part = container_line(line);
-    if (!part || !part->goes_on) return line;
+    if (!part || !part->is_continued) return line;
     restored_ = line.substr(0, part->end);
-    while (part->goes_on) {
+    while (part->is_continued) {
         const auto next = container_line(text_.substr(0, text_.find('\n')));
         is_partial_ = !next || next->stream != part->stream;
         if (is_partial_) break;

@@ -9,11 +9,11 @@ namespace whitewater::tools {
 
 // Docker and CRI cut a long line into several, and `journalctl -o json` writes a line with colors
 // as a list of bytes. The text must outlive this object.
-class WholeLines {
+class WholeLineReader {
   public:
-    explicit WholeLines(std::string_view text) : text_(text) {}
+    explicit WholeLineReader(std::string_view text) : text_(text) {}
 
-    bool are_left() const { return !text_.empty(); }
+    bool has_more_lines() const { return !text_.empty(); }
     // Returns the next line without its newline. It is valid until the next call.
     std::string_view take();
     // Returns where the line that take() has returned begins in the file, counted from 1.

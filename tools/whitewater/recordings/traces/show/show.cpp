@@ -50,9 +50,9 @@ EventFilter with_remarks(EventFilter filter) {
     return filter;
 }
 
-class Show {
+class EventPrinter {
   public:
-    Show(const Trace& trace, const ShowOptions& options, const sim::TextOut& out)
+    EventPrinter(const Trace& trace, const ShowOptions& options, const sim::TextOut& out)
         : trace_(trace),
           options_(options),
           formatter_(trace),
@@ -87,7 +87,7 @@ class Show {
             const Fact& each = trace_.facts[fact];
             columns_.follow(each);
             if (!options_.why) continue;
-            Seq& setter = setters_[{each.entity, each.field}];
+            Seq& setter = last_set_by_[{each.entity, each.field}];
             if (setter != 0) set_before_[fact] = setter;
             setter = seq;
         }
@@ -140,8 +140,8 @@ class Show {
 
     void event(const Record& record) {
         const std::string text = fitted(
-            fmt::format("{:>12} {:>{}}  {} {}", full_time(record.time), record.seq, seq_width_,
-                        columns_.cells(record.node), formatter_.describe(record)),
+            fmt::format("{:>12} {:>{}}  {} {}", time_with_six_decimals(record.time), record.seq,
+                        seq_width_, columns_.cells(record.node), formatter_.describe(record)),
             words_column());
         out_.text() += options_.has_colors ? in_colors(text, style_of(record, formatter_)) : text;
         out_.text() += '\n';
@@ -201,7 +201,8 @@ class Show {
     std::map<std::uint64_t, Seq> active_faults_;  // by ordinal: the event with which each began
     std::map<NodeId, Seq> down_since_;
     std::size_t seq_width_;
-    std::map<std::pair<NodeId, std::uint8_t>, Seq> setters_;  // of the current value of each field
+    std::map<std::pair<NodeId, std::uint8_t>, Seq>
+        last_set_by_;                        // of the current value of each field
     std::map<std::size_t, Seq> set_before_;  // by fact: the event that had set the old value
     TextBuffer out_;
 };
@@ -211,7 +212,7 @@ class Show {
 void write_events(const Trace& trace, const ShowOptions& options, const sim::TextOut& out) {
     CHECK(!options.why || (*options.why >= 1 && *options.why <= trace.records.size()),
           "there is no event {}", options.why.value_or(0));
-    Show(trace, options, out).write();
+    EventPrinter(trace, options, out).write();
 }
 
 }  // namespace whitewater::tools
