@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
-#include "tools/whitewater/project/blame.hpp"
 #include "tools/whitewater/project/known_causes.hpp"
+#include "tools/whitewater/project/new_failure_filter.hpp"
 #include "tools/whitewater/project/test_plan.hpp"
 
 namespace whitewater::tools {

@@ -11,7 +11,7 @@
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/adapters/guest/captured_output.hpp"
-#include "tools/whitewater/campaign/base/twin.hpp"
+#include "tools/whitewater/campaign/base/side_by_side.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/support/text_lines.hpp"

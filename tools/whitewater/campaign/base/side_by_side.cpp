@@ -1,5 +1,5 @@
 // Passes each call to both versions, and compares the words for their actions.
-#include "tools/whitewater/campaign/base/twin.hpp"
+#include "tools/whitewater/campaign/base/side_by_side.hpp"
 
 #include <algorithm>
 #include <exception>

@@ -1,6 +1,6 @@
 // Has each failure compared with the version before the change, and keeps only the new ones in the
 // runs' records.
-#include "tools/whitewater/project/blame.hpp"
+#include "tools/whitewater/project/new_failure_filter.hpp"
 
 #include <fmt/format.h>
 
