@@ -52,7 +52,7 @@ struct Event {
     }
 };
 
-// One occasion on which a server should have acted in some way. It is bad if the server didn't.
+// One occasion on which a duty applied to a server. It is bad if the server broke the duty.
 struct DutyCase {
     bool is_bad = false;
 };

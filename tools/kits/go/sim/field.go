@@ -38,8 +38,8 @@ func Field[T any](object any, path string) *T {
 //
 //	termOf, err := sim.FindField[raft.Raft, uint64]("state.currentTerm")
 //
-// The path may pass pointers, but no interfaces. The function returns nil while one of them is nil.
-// It uses no reflection, so it is fast enough for Status.
+// The path may pass pointers, but no interfaces. The returned function gives nil while one of them
+// is nil. It uses no reflection, so it is fast enough for Status.
 func FindField[Struct, T any](path string) (func(*Struct) *T, error) {
 	outer, wanted := reflect.TypeOf((*Struct)(nil)).Elem(), reflect.TypeOf((*T)(nil)).Elem()
 	place := fieldPlace{fieldType: outer}

@@ -30,7 +30,8 @@ func (n *Node) HasFiles() bool { return n.disk != nil }
 // returns everything: term, vote, keys, the latest snapshot, and the log after its last gap. It
 // only inspects, so no fault of the disk hits it. If it returns an error, the server halts.
 //
-// If n.Entries isn't empty, it holds the adapter's FirstEntry. Store that and n.Term before.
+// If n.Entries isn't empty, it holds the entry that every new disk must begin with
+// (ww.Raft.FirstEntry). Write it and n.Term to the store before you call Recover.
 func (n *Node) Recover(read func() (ww.Save, error)) {
 	n.requireFiles("Recover")
 	if n.hasRecovered {

@@ -43,8 +43,8 @@ impl Log {
         in_log.or((index == self.snapshot.index).then_some(self.snapshot.term))
     }
 
-    /// Removes the entries that the snapshot covers. If the log lacks the snapshot's last entry, or
-    /// has another term there, removes the later entries too.
+    /// Removes the entries that the snapshot covers. Keeps the later ones only if the log has the
+    /// snapshot's last entry with the same term, or begins right after it.
     pub fn begin_after_snapshot(&mut self) {
         let Snapshot { index, term, .. } = self.snapshot;
         if self.first_index > index + 1 || self.term_at(index) != Some(term) {

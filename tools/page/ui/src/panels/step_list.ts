@@ -49,8 +49,8 @@ export class StepList {
     new ResizeObserver(() => this.reveal()).observe(element);
   }
 
-  // Shows the first `count` rows. `current` is -1 before the first one. Returns false if nothing
-  // has changed, which is cheap enough for every frame.
+  // Shows a list of `count` rows, of which at most `most` around `current` get elements. `current`
+  // is -1 before the first row. Returns false at once if nothing has changed.
   show(steps: Steps, count: number, current: number): boolean {
     const { most, shown } = this;
     const stride = most / 3; // small moves don't change which rows exist
