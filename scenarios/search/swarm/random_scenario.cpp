@@ -71,7 +71,7 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
         script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
         return campaign_with_old_members(script);
     }
-    const NodeSet slow = script.filled({}, script.servers(), draws.between(1, 3));
+    const NodeSet slow = script.random_superset({}, script.servers(), draws.between(1, 3));
     const Duration by = draws.any_of({script.trip(), script.timeout(), script.timeout() * 3});
     script.add("apply {} slow by {}", names_of(slow), to_text(two_digits(by)));
     play_game(script);
