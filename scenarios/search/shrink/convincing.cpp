@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/safety/logged_read.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
@@ -89,6 +90,15 @@ const Finding* wrong_answer_in(const RunResult& result) {
     for (const Finding& each : result.findings)
         if (each.verdict == Verdict::not_linearizable) return &each;
     return nullptr;
+}
+
+bool fails_any_raft(Scenario scenario, const Finding& finding) {
+    if (finding.where.line == 0) return false;
+    drop_mutation(scenario);
+    RunOptions options;
+    options.seed = scenario.setup.seed;
+    const RunResult result = run(scenario, options);
+    return !result.findings.empty() && result.findings.front().id == finding.id;
 }
 
 void make_put(ClientOperation& operation, const Draft& draft) {

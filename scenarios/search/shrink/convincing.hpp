@@ -23,6 +23,9 @@ std::string first_hazard_in(const RunResult& result);
 // Returns the finding about a client's wrong answer, or null.
 const Finding* wrong_answer_in(const RunResult& result);
 
+// Returns true if `finding` is a failed step, and a correct Raft fails in the same way, too.
+bool fails_any_raft(Scenario scenario, const Finding& finding);
+
 // Turns the operation into a `put` of a value that no step of the draft writes.
 void make_put(ClientOperation& operation, const Draft& draft);
 

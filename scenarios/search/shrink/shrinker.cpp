@@ -402,7 +402,13 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Scenario>& ca
     const Executor::Bounds bounds{.events = most_events_, .time = {}};
     executor_.run(candidates, bounds, [&](const RunResult& result) {
         ++best_.runs;
-        if (is_same_failure(result)) {
+        // A scenario restarts n1, and awaits that it catches up. Without the restart, that step
+        // still times out, but no longer because of the bug.
+        const auto blames_scenario = [&] {
+            return fails_any_raft(candidates[i], best_.finding) &&
+                   !fails_any_raft(best_.scenario, best_.finding);
+        };
+        if (is_same_failure(result) && !blames_scenario()) {
             adopt(candidates[i], result);
             found = i;
         }

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/search/shrink/convincing.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/search/shrink/shrunk_text.hpp"
@@ -31,6 +32,19 @@ Scenario failing(const std::string& bug) {
         scenario_in(testing::read_project_file("scenarios/library/bugs/" + bug + ".scenario"));
     while (judge_must(scenario, run_alone(scenario)) != MustResult::expected) ++scenario.setup.seed;
     return scenario;
+}
+
+TEST(Shrinker, KeepsWhatACorrectRaftNeedsToPassTheFailedStep) {
+    const Scenario original = scenario_in(
+        "nodes 3\nmutation lost_append_not_resent\nliveness off\nelect n1\nwait 100ms\n"
+        "crash n3\nc1 put x 1 -> ok\nrestart n3\nawait store of n3 holds x = 1 within 2s\n");
+    LocalExecutor executor;
+    const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(original);
+    ASSERT_TRUE(shrunk);
+    EXPECT_EQ(shrunk->finding.name, "await");
+    Scenario correct = shrunk->scenario;
+    ASSERT_TRUE(drop_mutation(correct));
+    EXPECT_EQ(run_alone(correct).verdict, Verdict::passed) << to_text(*shrunk);
 }
 
 class ShrinksABug : public ::testing::TestWithParam<const char*> {};
