@@ -35,7 +35,7 @@ class ActionRecorder {
     void report(When when);
     void report_status(const ww_status& status, When when);
 
-    // Fails if a message waits for a save that the server hasn't made.
+    // Fails if a message waits for a save, but the server hasn't made it.
     void require_awaited_saves();
 
   private:
@@ -54,7 +54,7 @@ class ActionRecorder {
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // the count of messages to each server
     std::vector<RetransmittableMessage>
         retransmittable_;                // filled only if the adapter declares WW_RETRANSMITS
-    std::uint64_t awaited_save_id_ = 0;  // the highest ID of a save that a message waits for
+    std::uint64_t awaited_save_id_ = 0;  // the highest ID for which a message waits
 };
 
 }  // namespace whitewater::raft::guest

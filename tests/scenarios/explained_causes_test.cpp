@@ -126,7 +126,7 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     kv::TraceIndex index(trace);
     const raft::Findings findings;
     const kv::decisions::TraceQueries run(trace, index, findings);
-    const kv::Statement decision = kv::decisions::omission(run).value();
+    const kv::Statement decision = kv::decisions::missing_action(run).value();
     EXPECT_TRUE(is_confirmed(decision, trace));
     for (std::size_t i = 0; i < decision.cited_facts.size(); ++i) {
         kv::Statement altered = decision;

@@ -58,7 +58,7 @@ class OwnStore final : public Store {
         ListedSave lists;
         ww_save save{};
     };
-    // A save that the library has begun, and whose result it hasn't got from its store yet.
+    // A save in progress: the library hasn't got its result from the store yet.
     struct PendingSave {
         explicit PendingSave(const ww_save& of) : change(of) {}
         Copy change;

@@ -58,8 +58,7 @@ class Promises {
     std::optional<DataLoss> check_read(std::uint64_t index, Value found) const;
 
   private:
-    // A value that the store may or may not hold, because the save that wrote it was never
-    // confirmed.
+    // A value that the store may or may not hold, because its save was never confirmed.
     struct PossibleValue {
         std::uint64_t intent = 0;
         Value value;

@@ -92,8 +92,8 @@ class LogTable {
         std::string state = term_words(view.term);
         // n1 votes for itself, and waits for that save. A trace of another Raft shows it as a
         // candidate only afterwards, so "follower" could be false.
-        const bool may_stand =
-            view.role == raft::Role::follower && view.vote == id && view.leader == nobody;
+        const bool may_stand = !trace_.raft.empty() && view.role == raft::Role::follower &&
+                               view.vote == id && view.leader == nobody;
         if (!unreported_.contains(raft::Evidence::roles) && !may_stand)
             state = fmt::format("{}, {}", name_of(view.role), state);
         std::replace(state.begin(), state.end(), '_', '-');

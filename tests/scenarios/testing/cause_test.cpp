@@ -37,7 +37,7 @@ using Ids = std::set<std::string>;
 
 // Returns a line for each failure. `runs` has the result for each set of known IDs; a repetition
 // with any other set fails the test.
-std::string separated(const std::map<Ids, RunResult>& runs, Reach reach) {
+std::string separated(const std::map<Ids, RunResult>& runs, SeparationScope reach) {
     const auto repeat = [&runs](const Ids& known, std::uint64_t) {
         return ObservedRun{runs.at(known)};
     };
@@ -97,16 +97,17 @@ TEST(Symptom, LosesOnlyTheStepsOfItsScenarioAsAnId) {
 TEST(Separation, JoinsTwoFindingsOnlyIfTheJudgeExcusesTheSecond) {
     const RunResult both = result_with({finding(lost, 9), finding(unsaved, 5)});
     const RunResult follows = result_with({}, {{finding(lost, 9), unsaved, true}});
-    EXPECT_EQ(separated({{{}, both}, {{unsaved}, follows}}, Reach::as_run),
+    EXPECT_EQ(separated({{{}, both}, {{unsaved}, follows}}, SeparationScope::as_run),
               lost + " from " + unsaved + " behind []\n");
-    EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({finding(lost, 9)})}}, Reach::as_run),
+    EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({finding(lost, 9)})}},
+                        SeparationScope::as_run),
               unsaved + " from " + unsaved + " behind [" + lost + "]\n" +  //
                   lost + " from " + lost + " behind []\n");
 }
 
 TEST(Separation, KeepsAFindingThatARepetitionLacksWithoutAnExcuse) {
     const RunResult both = result_with({finding(lost, 9), finding(unsaved, 5)});
-    EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({})}}, Reach::as_run),
+    EXPECT_EQ(separated({{{}, both}, {{unsaved}, result_with({})}}, SeparationScope::as_run),
               unsaved + " from " + unsaved + " behind []\n" +  //
                   lost + " from " + lost + " behind []\n");
 }
@@ -119,17 +120,18 @@ TEST(Separation, LimitsTheEventsAfterLogsHaveDivergedAndListsNoFailureForThat) {
         return ObservedRun{cut};
     };
     const ObservedRun run{result_with({finding("log_matching.different_contents", 5)})};
-    EXPECT_EQ(failures_in(run, endless, Reach::whole_run).size(), 1U);
+    EXPECT_EQ(failures_in(run, endless, SeparationScope::whole_run).size(), 1U);
 }
 
 TEST(Separation, LooksBehindAFailureOnlyOnRequestAndNotBehindACrash) {
     const std::string crash = "failure.panic";
     const RunResult first = result_with({finding(stale, 5)});
-    EXPECT_EQ(separated({{{}, first}}, Reach::as_run), stale + " from " + stale + " behind []\n");
-    EXPECT_EQ(
-        separated({{{}, first}, {{stale}, result_with({finding(crash, 9)})}}, Reach::whole_run),
-        stale + " from " + stale + " behind []\n" +  //
-            crash + " from " + crash + " behind [" + stale + "]\n");
+    EXPECT_EQ(separated({{{}, first}}, SeparationScope::as_run),
+              stale + " from " + stale + " behind []\n");
+    EXPECT_EQ(separated({{{}, first}, {{stale}, result_with({finding(crash, 9)})}},
+                        SeparationScope::whole_run),
+              stale + " from " + stale + " behind []\n" +  //
+                  crash + " from " + crash + " behind [" + stale + "]\n");
 }
 
 TEST(Rate, RisesOnlyBeyondChanceAndByTheFactor) {

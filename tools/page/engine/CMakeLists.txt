@@ -55,10 +55,12 @@ foreach(name history perfetto shiviz)
 endforeach()
 
 # Each page carries the module, so code that runs only before or after a run is made small. So are
-# the steps of a scenario, which are few beside its events, and the audit, which few runs use.
+# the steps of a scenario, which are few beside its events, the audit, which few runs use, and what
+# serves only other Rafts.
 string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/
   /tools/whitewater/ /raft/audit/ /raft/judge/ /raft/safety/known/ /raft/safety/findings
-  /raft/safety/old_signatures /kv/trace_schema /sim/trace/upgrade/ /sim/trace/header /sim/trace/names)
+  /raft/safety/old_signatures /kv/trace_schema /sim/trace/upgrade/ /sim/trace/header
+  /sim/trace/names /sim/disk/files/ /kv/connections /raft/safety/sequences)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})

@@ -209,7 +209,7 @@ void add_adapter_entries(Glossary& all) {
     }
 }
 
-// Returns the entries for the terms in terms.md. A term such as "exemption" gets each entry of that
+// Returns the entries of page_of_terms(). A term such as "exemption" gets each entry of that
 // kind in `others` under "See also".
 Glossary entries_of_terms(const Glossary& others) {
     Glossary terms;

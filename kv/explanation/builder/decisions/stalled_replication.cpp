@@ -154,7 +154,7 @@ class FollowerExchange {
             said.add(" A correct leader goes on after what a follower has acknowledged, and "
                      "retries until it has every entry (§3.5).")
                 .with_summary(
-                    "From here on, the leader {0.node} never sent {0.peer} the first entry "
+                    "The leader {0.node} did not go on to send {0.peer} the first entry "
                     "for which it had no acknowledgment, although {0.peer} kept answering."));
     }
 

@@ -37,8 +37,8 @@ public final class Adapter implements Server {
             .supports(Supports.ALWAYS_PRE_VOTE, Supports.ALWAYS_CHECK_QUORUM)
             .needs(Needs.NEW_IDS, Needs.NO_DEMOTION)
             .obeys(Obeys.BATCH, Obeys.CHUNK);
-    // Of 4 voters, the library needs 3 to elect, but only 2 to commit. That is safe, because any 3
-    // include one of the 2.
+    // With 4 voters, the library needs 3 to elect, but only 2 to commit. That is safe, because any
+    // 3 include one of the 2.
     for (int voters = 4; voters <= MOST_VOTERS; voters += 2) {
       raft.quorum(voters, voters / 2 + 1, voters / 2);
     }

@@ -78,7 +78,7 @@ final class DiskState {
     entries.addAll(added.subList(covered, added.size()));
   }
 
-  /** Queues the callback of a save that runs in the background, and returns the ID of that save. */
+  /** Queues the callback of a save in the background, and returns the save's ID. */
   long beginSave(Runnable whenDurable) {
     waiting.add(whenDurable);
     return lastDurable + waiting.size();
