@@ -16,8 +16,8 @@
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
-#include "scenarios/runner/substance.hpp"
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/test_project.hpp"
 

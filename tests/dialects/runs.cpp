@@ -11,7 +11,7 @@
 
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "scenarios/search/budgets/run_meter.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"

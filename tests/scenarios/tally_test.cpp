@@ -1,5 +1,5 @@
 // Many runs are counted by the IDs of their failures and exemptions, in any order.
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 
 namespace whitewater::scenarios {
 

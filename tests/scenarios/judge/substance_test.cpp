@@ -1,5 +1,5 @@
 // Runs in which nothing was answered, or in which a feature never worked, are vacuous together.
-#include "scenarios/runner/substance.hpp"
+#include "scenarios/runner/totals/substance.hpp"
 
 #include <gtest/gtest.h>
 

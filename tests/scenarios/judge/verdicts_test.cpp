@@ -6,7 +6,7 @@
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/campaign/source_hash.hpp"

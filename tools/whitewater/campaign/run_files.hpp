@@ -7,7 +7,7 @@
 
 #include "kv/explanation/explanation.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 
 namespace whitewater::tools {

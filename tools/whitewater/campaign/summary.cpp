@@ -7,7 +7,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/substance.hpp"
+#include "scenarios/runner/totals/substance.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "scenarios/runner/observers/own_files.hpp"
-#include "scenarios/runner/substance.hpp"
+#include "scenarios/runner/totals/substance.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/text_lines.hpp"

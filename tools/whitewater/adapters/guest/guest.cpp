@@ -9,7 +9,7 @@
 #include <sstream>
 #include <utility>
 
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/adapters/guest/pipe.hpp"
 #include "tools/whitewater/support/files.hpp"

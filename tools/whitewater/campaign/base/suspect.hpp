@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 
 namespace whitewater::tools {
 

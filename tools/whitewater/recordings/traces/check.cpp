@@ -9,7 +9,7 @@
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
-#include "scenarios/runner/substance.hpp"
+#include "scenarios/runner/totals/substance.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
 #include "tools/whitewater/support/files.hpp"

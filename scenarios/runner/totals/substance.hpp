@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Adds runs to their groups, and lets runs pass whose failures don't count.
-#include "scenarios/runner/tally.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,5 +1,5 @@
 // Finds the checks and features that no run has exercised, and describes them.
-#include "scenarios/runner/substance.hpp"
+#include "scenarios/runner/totals/substance.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
