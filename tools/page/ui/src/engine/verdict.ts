@@ -8,7 +8,7 @@ export interface VerdictText {
 
 // The title for each verdict, for the findings that have no title of their own.
 const titles: Record<string, string> = {
-  safety: 'A server stopped itself', liveness: 'The cluster is stuck',
+  safety: 'A server failed', liveness: 'The cluster is stuck',
   expectation: 'A step of the scenario failed',
 };
 const maxLength = 260; // the most characters of the verdict in the top bar

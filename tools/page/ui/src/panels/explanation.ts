@@ -16,5 +16,5 @@ export function explanationRow(run: Run, report: Report, step: TourStep): StepRo
   };
   if (!opening) return row;
   const heading = opening.heading.replace(/^./, (first) => first.toUpperCase());
-  return { ...row, words: heading, detail: opening.gist };
+  return { ...row, icon: 'violation', words: heading, detail: opening.gist };
 }
