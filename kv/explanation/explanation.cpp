@@ -196,10 +196,9 @@ decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
     if (told.gist.empty()) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
     if (!last && told.gist.empty()) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
     const sim::Record& later = run[last ? last->seq : told.cause];
-    decisions::WrongDecision wrong = wrong_message(run, later.seq + 1);
-    if (wrong && (run[wrong->seq].node == later.node || run[wrong->seq].peer == later.node))
-        return wrong;
-    return last;
+    if (later.node == nobody) return last;
+    const decisions::WrongDecision wrong = wrong_message(run, later.seq + 1, later.node);
+    return wrong ? wrong : last;
 }
 
 // The decision says what matters about the servers' states and messages. Of the loop at the end,

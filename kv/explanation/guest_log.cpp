@@ -42,8 +42,8 @@ std::string GuestLog::most_frequent_warning() const {
             const std::size_t count = ++counts[{event.node, without_digits(line)}];
             if (count <= most) continue;
             most = count;
-            complaint = fmt::format("{} logged this at least {} times: {}", name_of(event.node),
-                                    count, line);
+            complaint = fmt::format("{} logged at least {} lines like this: {}",
+                                    name_of(event.node), count, line);
         }
     }
     return complaint;

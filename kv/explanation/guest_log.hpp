@@ -20,8 +20,8 @@ class GuestLog {
     // event.
     std::vector<std::string> take_lines_of(sim::Seq seq);
 
-    // Returns "n1 logged this at least 57 times: ..." for the most frequent warning or error in the
-    // second half of the run's time, or an empty string.
+    // Returns "n1 logged at least 57 lines like this: ..." for the most frequent warning or error
+    // in the second half of the run's time, or an empty string.
     std::string most_frequent_warning() const;
 
   private:

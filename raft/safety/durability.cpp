@@ -176,7 +176,7 @@ std::string Checkers::remaining_copies(EntryId entry) const {
     const NodeSet holders = durable_holders(entry, configurations_.back().configuration.voters());
     return holders.is_empty()
                ? " The write is now on no voter's disk."
-               : fmt::format(" The write is now on disk only at {}.", list_of(holders));
+               : fmt::format(" The voters have it on disk only at {}.", list_of(holders));
 }
 
 NodeSet Checkers::durable_holders(EntryId entry, NodeSet among) const {

@@ -74,7 +74,7 @@ TEST(Complaint, IsTheErrorThatAServerStillRepeatsAtTheEnd) {
     EXPECT_EQ(kv::GuestLog(trace).most_frequent_warning(), "");
     log(1, "[ERROR] log not found at ");
     EXPECT_EQ(kv::GuestLog(trace).most_frequent_warning(),
-              "n2 logged this at least 3 times: [ERROR] log not found at 41");
+              "n2 logged at least 3 lines like this: [ERROR] log not found at 41");
 }
 
 }  // namespace

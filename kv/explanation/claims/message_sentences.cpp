@@ -129,10 +129,13 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
         case WaitClaim::Answer::Fate::silent:
             break;
     }
-    return "no answer came from " + who;
+    // etcd answers a snapshot with the message that otherwise answers an append.
+    return (kind == MessageKind::install_snapshot ? "no snapshot reply came from "
+                                                  : "no answer came from ") +
+           who;
 }
 
-// Returns "asked for votes 12 times, and in the end n2 refused; n3 was down".
+// Returns "asked for votes 12 times; the last time, n2 refused; n3 was down".
 std::string requests_phrase(const WaitClaim::Requests& requests) {
     std::uint64_t count = 0;
     std::string fates;
@@ -156,7 +159,7 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
     const bool is_uneven = requests.kind != MessageKind::request &&
                            std::any_of(requests.answers.begin(), requests.answers.end(),
                                        [count](const auto& each) { return each.sent != count; });
-    return fmt::format("{} {}{} times{}, and in the end {}", verb, is_uneven ? "up to " : "", count,
+    return fmt::format("{} {}{} times{}; the last time, {}", verb, is_uneven ? "up to " : "", count,
                        is_uneven ? " per server" : "", fates);
 }
 

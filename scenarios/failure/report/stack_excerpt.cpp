@@ -70,7 +70,8 @@ std::string stuck_threads(std::string_view stacks) {
             if (!is_idle && !listens) stuck.emplace_back(*first);
     }
     if (stuck.empty()) return {};
-    return "Waiting at the end (calls.txt has all threads):\n" + first_lines(stuck, most_lines);
+    return "Waiting at each server's last call (calls.txt has all threads):\n" +
+           first_lines(stuck, most_lines);
 }
 
 }  // namespace

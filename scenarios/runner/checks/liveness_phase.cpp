@@ -282,7 +282,7 @@ std::string healing_words(Time healed, const kv::Cluster& cluster) {
     const bool is_lossy = cluster.world().network_effects().lost > 0;
     return fmt::format("all faults were healed at {}{}{}", to_text(healed),
                        is_lossy ? ", apart from the setup's network loss" : "",
-                       down.is_empty() ? "" : ", with " + list_of(down) + " left down");
+                       down.is_empty() ? "" : ", with " + list_of(down) + " down at the end");
 }
 
 Finding LivenessPhase::failure() const {

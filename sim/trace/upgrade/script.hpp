@@ -38,7 +38,8 @@ std::vector<std::string_view> split_at_spaces(std::string_view text);
 // Parses "-5ms" as microseconds, "0.25%" as parts per million, and "#3" as 3. A negative amount is
 // in two's complement. Returns nullopt for any other word.
 std::optional<std::uint64_t> amount_in(std::string_view word);
-// Returns the label of the first old fault that begins with this word, or 0.
+// Returns the Record::label of the first kind of fault whose text in old traces begins with this
+// word, such as "crash". Returns 0 if there is none.
 std::uint8_t fault_with_verb(std::string_view verb);
 
 }  // namespace whitewater::sim

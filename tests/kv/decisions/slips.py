@@ -9,7 +9,7 @@ import pipe
 
 with mock.patch("pipe.serve"):
     from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, FOLLOWER, LEADER, REJECTED,
-                      REQUEST_VOTE_REPLY, Server)
+                      REQUEST_VOTE, REQUEST_VOTE_REPLY, Server)
 
 PRE_CANDIDATE = 2
 
@@ -105,6 +105,17 @@ class StaysPreCandidate(Server):
 class NeverVotes(Server):
     def answer_candidate(self, peer, m):
         pipe.send(peer, REQUEST_VOTE_REPLY, REJECTED, term=self.term)
+
+
+class OverstatesItsLog(Server):
+    def tick(self):
+        def send(peer, kind, *rest, real=pipe.send, **fields):
+            if kind == REQUEST_VOTE and self.log:
+                fields["last_term"] = self.term
+            real(peer, kind, *rest, **fields)
+
+        with mock.patch("pipe.send", send):
+            super().tick()
 
 
 class NeverCounts(Server):

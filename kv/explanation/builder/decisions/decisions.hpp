@@ -14,8 +14,9 @@ namespace whitewater::kv::decisions {
 using WrongDecision = std::optional<Statement>;
 
 // Returns the first message before the event `before` that contradicts its server's own state, such
-// as a rejection of an append that fits the log.
-WrongDecision wrong_message(const TraceQueries& run, Seq before);
+// as a rejection of an append that fits the log. If `involving` names a server, only its messages
+// count, sent or received.
+WrongDecision wrong_message(const TraceQueries& run, Seq before, NodeId involving = nobody);
 
 // Returns something that a server should have done but never did, such as answering a vote request.
 // Finds one only if the run failed because the cluster didn't recover.

@@ -123,7 +123,7 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
                         "than its log had."));
         return stall.blame(
             run.on_arrival(arrival)
-                .add(" It refused, {0.times} in all. But its own log {1.log}, and {2.node}'s "
+                .add(" It refused, {0.times} from then on. But its own log {1.log}, and {2.node}'s "
                      "{2.log}. Without a leader, a correct voter says yes to a later term and a "
                      "log as good as its own (§3.6.1).",
                      {run.count(replies.with_answer(no), arrival),
@@ -252,6 +252,8 @@ void find_lost_leadership(Stall& stall) {
     const EventPattern news =
         EventPattern{Kind::deliver, won.node}.where(&EventPattern::min_term, won.term + 1);
     const Seq later = run.last(news.labeled(append_entries_reply), lost.seq);
+    // n2 wins, and at once hands its leadership to n1. It leaves before a heartbeat is due.
+    const bool has_handed_over = run.last(sends(won.node, timeout_now), lost.seq) > won.seq;
     if (lost.term == won.term && later > won.seq) {
         said.add(
                 ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
@@ -267,7 +269,7 @@ void find_lost_leadership(Stall& stall) {
                 {run.cite(lost.seq), run.majority(acks, recently, lost.seq)})
             .with_summary(
                 "{0.node} stepped down as leader, although a majority still answered it.");
-    } else if (sent.count == 0 &&
+    } else if (sent.count == 0 && !has_handed_over &&
                stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
         said.add(
                 ", but sent no heartbeat in the {0.span} before it lost that role. A correct "

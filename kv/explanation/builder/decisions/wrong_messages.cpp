@@ -32,6 +32,7 @@ class WrongMessageFinder {
         // The original message was already checked.
         if (details.find(TraceDetail::retransmission)) return {};
         if (kind == append_entries) return wrong_append(event);
+        if (kind == request_vote) return overstated_log(event);
         if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
         if (kind == append_entries_reply && is_refusal(details)) return wrong_rejection(event);
         return {};
@@ -145,6 +146,23 @@ class WrongMessageFinder {
                 "{0.node} granted {0.peer} a vote in a term for which {0.peer} had not asked.");
     }
 
+    // n1's log ends with entry 2 of term 2, but its request says term 4. A voter with a better log
+    // then says yes, and is not to blame.
+    WrongDecision overstated_log(const Record& sent) const {
+        const ServerView& view = view_at(sent);
+        const Term own = view.term_at(view.last);
+        if (sent.a != view.last.value || own == Term{}) return {};
+        if (run_.detail(sent.seq, TraceDetail::last_term) <= own.value) return {};
+        return Statement{sent.seq}
+            .add(
+                "{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct candidate "
+                "names its last entry (§3.6.1).",
+                {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
+            .with_summary(
+                "{0.node} asked {0.peer} for a vote, but named a later term than its last entry "
+                "had.");
+    }
+
     WrongDecision wrong_append(const Record& sent) const {
         const ServerView& view = view_at(sent);
         const Index previous{run_.detail(sent.seq, TraceDetail::prev_index)};
@@ -173,11 +191,15 @@ class WrongMessageFinder {
 
 }  // namespace
 
-WrongDecision wrong_message(const TraceQueries& run, Seq before) {
+WrongDecision wrong_message(const TraceQueries& run, Seq before, NodeId involving) {
     if (!run.sees({raft::Evidence::log, raft::Evidence::roles})) return {};
     WrongMessageFinder reader(run);
-    for (Seq seq = 1; seq < before; ++seq)
-        if (WrongDecision wrong = reader.read(run[seq])) return wrong;
+    for (Seq seq = 1; seq < before; ++seq) {
+        WrongDecision wrong = reader.read(run[seq]);
+        if (!wrong) continue;
+        const Record& event = run[wrong->seq];
+        if (involving == nobody || event.node == involving || event.peer == involving) return wrong;
+    }
     return {};
 }
 

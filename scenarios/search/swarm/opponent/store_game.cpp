@@ -83,7 +83,8 @@ class StoreRound {
         write(nobody, draws_.between(1, 4), awaited);
         await_convergence();
         disturb(8, [&] { script_.add("snapshot {}", name_); });
-        script_.wait(script_.setup().disk.sync.max * 8);  // no condition can await its end
+        // No condition says that the snapshot is saved, so this waits for several syncs.
+        script_.wait(script_.setup().disk.sync.max * 8);
     }
 
     void install_snapshot() {
