@@ -23,12 +23,15 @@ function(install_files folder pattern destination)
 endfunction()
 
 # Installs the headers that match PATTERN but not EXCEPTION, out of these: the public ones, those of
-# earlier releases, and all that they include. MOVED is the folder of the forwarding headers.
+# earlier releases, the old paths of moved ones, and all that they include. MOVED is the folder of
+# the forwarding headers.
 function(install_headers pattern exception)
   file(STRINGS "${root}/tools/cmake/install/public_headers.txt" open REGEX "^[a-z]")
   file(STRINGS "${root}/tests/stored/headers.txt" released REGEX "^header whitewater/")
   list(TRANSFORM released REPLACE "^header whitewater/" "")
-  list(APPEND open ${released})
+  file(STRINGS "${root}/tools/cmake/install/moved_headers.txt" old_paths REGEX "^[a-z]")
+  list(TRANSFORM old_paths REPLACE " .*" "")
+  list(APPEND open ${released} ${old_paths})
   set(done)
   while(open)
     list(POP_FRONT open path)
