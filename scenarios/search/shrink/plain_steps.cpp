@@ -46,9 +46,8 @@ class RunWriter {
     bool has_ended() const { return has_ended_; }
 
   private:
-    // Finds the duration of each fault that ended by itself or through its chaos clause, to write
-    // it as `for`. A pending crash that the liveness phase canceled also gets one, because no step
-    // can cancel it.
+    // The end of a fault needs no step if its cause is the fault itself, or the chaos that drew it.
+    // No step can call off a crash that still waits for its moment, as the liveness phase does.
     void find_durations() {
         std::map<std::uint64_t, const Record*> beginnings;  // by ordinal
         for (const Record& event : trace_.records) {
@@ -139,7 +138,7 @@ class RunWriter {
         return !has_step || kept_loads_.contains(event.cause);
     }
 
-    StepSequence steps_;  // matches the trace's events to the scenario's steps
+    StepSequence steps_;  // follows the events of steps
     const sim::Trace& trace_;
     const Finding& failure_;
     Loads loads_;

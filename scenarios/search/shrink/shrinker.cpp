@@ -17,8 +17,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// How many other seeds a simpler scenario may try before it is rejected. Large simplifications get
-// more, and so do all once the scenario is short.
+// The most other seeds that are tried for a simpler scenario. Big steps are worth more tries, and
+// so is everything once the scenario is short.
 constexpr std::uint64_t few_seeds = 8;
 constexpr std::uint64_t many_seeds = 40;
 
@@ -30,15 +30,15 @@ constexpr std::size_t readable_steps = 10;
 // The last attempt to do without the liveness phase tries this many seeds for each draft.
 constexpr std::uint64_t most_seeds_without_phase = 1'000;
 
-// A run may grow by this many events if it then ends with a read that gets a wrong answer.
+// A run may grow by this much to show a wrong answer.
 constexpr std::uint64_t events_of_final_read = 10'000;
 
 // The number of candidates that are prepared at a time. Those after the first success are wasted.
 constexpr std::size_t batch = 16;
 
-// Parses a draft's text. Returns nullopt if it is invalid, or if more than `unwritten` steps expect
-// a value that no step writes. Such a step would fail only because we removed its write.
-std::optional<Scenario> parse_draft(const std::string& text, std::size_t unwritten) {
+// Returns the scenario of a draft's text, or nullopt if it isn't valid. A check of a value would
+// fail for another reason without the write, so at most `unwritten` checks may lack one.
+std::optional<Scenario> checked(const std::string& text, std::size_t unwritten) {
     Result<Scenario> parsed = parse(text, "the shrunk scenario");
     if (!parsed || !missing_features(parsed.value()).empty()) return std::nullopt;
     if (unwritten_values(parsed.value()).size() > unwritten) return std::nullopt;
@@ -58,9 +58,9 @@ bool is_lost_write(const Finding& finding) {
     return raft::check_named(finding.name) == raft::Check::durability;
 }
 
-// Returns true if the liveness phase must stay while shrinking: the finding is a stall, or concerns
-// the whole run. Without the phase's time to recover, such a finding would prove little.
-bool needs_liveness_phase(const Finding& finding) {
+// Returns true if the finding says that something didn't happen, or is about the whole run. Then it
+// would mean less if the run ended with its steps.
+bool needs_phase(const Finding& finding) {
     return finding.verdict == Verdict::liveness || finding.verdict == Verdict::vacuous ||
            finding.event == 0;
 }
@@ -99,15 +99,13 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
     find_earlier_failure();
     const bool has_other_seed = best_.scenario.setup.seed != original.scenario.setup.seed;
     shrink_best();
-    // The seed that fails earliest is often a lucky one that needs all of its many operations. If
-    // the result is still long, shrink the original seed, too.
+    // The earliest failure is often a lucky one, which needs each of its many operations.
     if (has_other_seed && best_.scenario.steps.size() > 2 * readable_steps) {
         Shrunk first = std::exchange(best_, original);
         needs_wrong_answer_ = false;
         shrink_best();
         first.runs = best_.runs += first.runs;
-        // Prefer the first result if the second still has a load or chaos, which stands for many
-        // steps.
+        // A load or a chaos that is left stands for many steps.
         if (is_random(best_.scenario) || first.scenario.steps.size() <= best_.scenario.steps.size())
             best_ = std::move(first);
     }
@@ -124,8 +122,7 @@ void Shrinker::shrink_best() {
     // that is left then would look like a part of the cause, so the options go first.
     while (adopt_first(with_fewer_options(draft()), 1)) {
     }
-    // Replace initial logs and wiped disks early, while the run has many faults that can reach the
-    // same state.
+    // The run still has many faults that can take the place of these.
     while (adopt_first(without_preset_logs_or_wipes(draft()), few_seeds)) {
     }
     simplify(few_seeds);
@@ -168,8 +165,7 @@ void Shrinker::adopt(const Scenario& scenario, const RunResult& result) {
     if (report_) report_(best_);
 }
 
-// Looks for a seed that fails earlier, so that there is less to remove. This helps only if the
-// scenario has a load or chaos.
+// With random faults, other seeds may fail much earlier, and then there is less to remove.
 void Shrinker::find_earlier_failure() {
     if (best_.finding.verdict == Verdict::liveness || best_.finding.verdict == Verdict::vacuous ||
         !is_random(best_.scenario))
@@ -189,7 +185,7 @@ void Shrinker::find_earlier_failure() {
             return false;
         });
     }
-    // The trial runs ended early and had no liveness phase, so whole runs may fail differently.
+    // Those runs ended early and had no liveness phase, so the whole ones may fail differently.
     most_events_ = default_max_events;
     adopt_first(earlier);
 }
@@ -217,8 +213,8 @@ void Shrinker::write_plainly(Loads loads) {
 
 // Replaces the liveness phase by steps. Returns whether that has worked.
 bool Shrinker::write_phase(std::uint64_t other_seeds) {
-    if (best_.scenario.setup.liveness == LivenessScope::off ||
-        needs_liveness_phase(best_.finding) || executor_.is_interrupted())
+    if (best_.scenario.setup.liveness == LivenessScope::off || needs_phase(best_.finding) ||
+        executor_.is_interrupted())
         return false;
     const sim::Trace trace = executor_.record(best_.scenario);
     const Finding failure = at_its_last_event(best_.finding, trace);
@@ -228,20 +224,20 @@ bool Shrinker::write_phase(std::uint64_t other_seeds) {
     drafts.insert(drafts.begin(), draft())->setup.liveness = LivenessScope::off;
     for (Draft& each : drafts) each = with_cautious_repairs(each);
     if (adopt_first(drafts, 0)) return true;
-    drafts.resize(std::min<std::size_t>(drafts.size(), 3));  // the rest write other values
+    drafts.resize(std::min<std::size_t>(drafts.size(), 3));  // the others only have other values
     const std::uint64_t affordable = executor_.events_for_other_seeds() / (best_.events + 1);
     return adopt_first(drafts, std::min(other_seeds, affordable)).has_value();
 }
 
-// Writes the repairs of the liveness phase as steps, so that a reader sees them. Call it last,
-// because the shrinker would remove steps that the phase makes redundant.
+// If the failure needs the liveness phase, its repairs still belong to the story. They come last,
+// because the shrinker would remove what the phase does anyway.
 void Shrinker::write_repairs() {
     if (best_.scenario.setup.liveness == LivenessScope::off || executor_.is_interrupted()) return;
-    if (best_.finding.name != "recovery" && needs_liveness_phase(best_.finding)) return;
+    if (best_.finding.name != "recovery" && needs_phase(best_.finding)) return;
     const Draft before = draft();
     const auto repaired = with_repairs(best_.scenario, executor_.record(best_.scenario));
     if (!repaired) return;
-    tried_.clear();  // allow candidates that were tried earlier, such as the original
+    tried_.clear();  // the original may have had these steps
     if (!adopt_first({*repaired}, many_seeds)) return;
     const std::size_t first = before.steps.size();
     if (repaired->steps[first].after == before.rest) return;
@@ -250,15 +246,15 @@ void Shrinker::write_repairs() {
 }
 
 void Shrinker::drop_cautions() {
-    tried_.clear();  // allow candidates that were tried earlier, such as the original
+    tried_.clear();  // the original may have had none
     if (Draft strict = draft(); std::exchange(strict.setup.is_lenient, false))
         adopt_first({strict}, 0);
     for (std::size_t i = draft().steps.size(); i-- > 0;)
         adopt_first(without_caution(draft(), i), 0);
 }
 
-// Simplifies with the current seed until that yields nothing more, since most progress comes that
-// way. Then it tries other seeds, and repeats all this if they removed a step or a machine.
+// Nearly all progress comes with the current seed, so that goes first, until it gives no more.
+// Other seeds then get another round only if the last one has removed a step or a machine.
 void Shrinker::simplify(std::uint64_t other_seeds) {
     const auto size = [this] {
         return best_.scenario.steps.size() + best_.scenario.setup.machines();
@@ -280,8 +276,7 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
         while (adopt_first(variants_of(draft(), step...), seeds)) {
         }
     };
-    // Small changes of single steps are numerous, so each gets at most one other seed.
-    const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);
+    const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);  // they are many
     remove_steps(other_seeds);
     exhaust(other_seeds, with_fewer_machines);
     if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_crashes);
@@ -294,9 +289,9 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
     exhaust(for_details, with_plain_keys);
 }
 
-// Returns how many other seeds a candidate should try: as many as the current scenario needs to
-// fail three times. A simpler scenario that can fail will hardly need more. If the failure is
-// rarer, nearly all runs would be wasted, so only a scenario that is too long to read gets many.
+// Returns how many other seeds the present scenario needs to fail a few times. A simpler one that
+// can fail at all will hardly need more. A rarer failure wastes nearly all runs, so it gets many
+// only if its scenario is still too long to read.
 std::uint64_t Shrinker::seeds_worth_trying(std::uint64_t most) {
     constexpr std::uint64_t enough_failures = 3;
     if (executor_.is_interrupted()) return 0;
@@ -336,19 +331,17 @@ void Shrinker::remove_steps(std::uint64_t other_seeds) {
     }
 }
 
-// Makes the scenario look handwritten: it first waits for a leader, and has the default `liveness`.
-// This comes late, because it makes each run longer.
+// Adds what costs time in every run, but makes the scenario look like one that somebody wrote.
 void Shrinker::make_readable() {
     adopt_first(with_leader_first(draft()), many_seeds);
-    if (!needs_liveness_phase(best_.finding)) return;
+    if (!needs_phase(best_.finding)) return;
     Draft usual = draft();
     usual.setup.liveness = Setup().liveness;
     adopt_first({usual}, 0);
 }
 
-// Tries to end the scenario with a read that misses the lost write. The checker knows of the loss
-// as soon as a leader lacks the entry, but a maintainer believes it when a client reads the old
-// value.
+// The checker knows that a write is lost as soon as a leader lacks it. A maintainer believes it
+// when a client reads the old value.
 void Shrinker::end_with_wrong_answer() {
     if (needs_wrong_answer_ || !is_lost_write(best_.finding) || executor_.is_interrupted()) return;
     const NodeId lacking = best_.finding.servers.empty() ? nobody : best_.finding.servers.front();
@@ -383,7 +376,7 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& draft
             const std::uint64_t seed = other == 0 ? drafts[i].setup.seed : other;
             if (tried_.insert(combine(hash, seed)).second) seeds.push_back(seed);
         }
-        const auto scenario = seeds.empty() ? std::nullopt : parse_draft(text, unwritten);
+        const auto scenario = seeds.empty() ? std::nullopt : checked(text, unwritten);
         if (scenario && executor_.is_applicable(*scenario))
             for (const std::uint64_t seed : seeds) candidates.push_back(with_seed(*scenario, seed));
         origins.resize(candidates.size(), i);

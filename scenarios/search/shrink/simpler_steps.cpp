@@ -14,7 +14,7 @@ namespace whitewater::scenarios {
 namespace {
 
 // Returns simpler durations: zero, rounder ones near `d`, or shorter ones that are as round.
-std::vector<Duration> rounder_durations(Duration d) {
+std::vector<Duration> rounder(Duration d) {
     std::vector<Duration> simpler;
     if (d > Duration{}) simpler.push_back({});
     for (const std::int64_t unit : {1'000'000, 100'000, 10'000, 1'000, 100}) {
@@ -67,7 +67,7 @@ struct StepVariants {
         return std::get<Kind>(drafts.emplace_back(draft).steps[step].action);
     }
 
-    // Like add(), but returns the fault of the copied step.
+    // Does the same, but returns the fault of the step.
     template <class On>
     decltype(On::fault)& add_fault() {
         return std::get<On>(add<FaultStep>().fault).fault;
@@ -116,8 +116,7 @@ void simplify_operation(const ClientOperation& operation, StepVariants& variants
     if (const std::size_t size = operation.value.size(); size > 100)
         for (const std::size_t kept : {std::size_t{4}, size / 2, size * 3 / 4})
             variants.add<ClientOperation>().value.erase(0, size - kept);
-    // Turn a `get` into a `put`. Some Rafts append reads to their logs, so a failure may need the
-    // `get` only for its entry, which would puzzle a reader.
+    // Some Rafts put reads into their logs, but nobody expects a `get` to make an entry.
     if (operation.kind == OperationKind::get && operation.outcomes.empty() &&
         operation.name.empty())
         make_put(variants.add<ClientOperation>(), variants.draft);
@@ -151,7 +150,7 @@ void round_fault(const On& on, StepVariants& variants) {
 template <class Kind>
 void shorten_step(const Kind& step, StepVariants& variants) {
     const std::optional<Duration> before = step.lasting;
-    for (const Duration lasting : rounder_durations(before.value_or(Duration{})))
+    for (const Duration lasting : rounder(before.value_or(Duration{})))
         if (lasting > Duration{} && lasting < before) variants.add<Kind>().lasting = lasting;
 }
 
@@ -175,7 +174,7 @@ std::vector<Draft> with_simpler_step(const Draft& draft, std::size_t step) {
 std::vector<Draft> with_rounder_times(const Draft& draft, std::size_t step) {
     StepVariants variants{draft, step};
     const bool is_rest = step == draft.steps.size();
-    for (const Duration pause : rounder_durations(is_rest ? draft.rest : draft.steps[step].after)) {
+    for (const Duration pause : rounder(is_rest ? draft.rest : draft.steps[step].after)) {
         Draft& rounded = variants.drafts.emplace_back(draft);
         (is_rest ? rounded.rest : rounded.steps[step].after) = pause;
     }
@@ -183,7 +182,7 @@ std::vector<Draft> with_rounder_times(const Draft& draft, std::size_t step) {
 
     // Rounds everything that has an amount.
     if (const auto* fault = variants.as<FaultStep>()) {
-        for (const Duration lasting : rounder_durations(fault->lasting.value_or(Duration{})))
+        for (const Duration lasting : rounder(fault->lasting.value_or(Duration{})))
             if (lasting > Duration{}) variants.add<FaultStep>().lasting = lasting;
         if (const auto* on = std::get_if<OnMachines>(&fault->fault)) round_fault(*on, variants);
         if (const auto* on = std::get_if<OnLinks>(&fault->fault)) round_fault(*on, variants);

@@ -1,4 +1,4 @@
-// Combines a random setup and random steps with the base, the scenario that the user gave.
+// Puts a random setup, random steps, and the steps of the base together.
 #include "scenarios/search/swarm/random_scenario.hpp"
 
 #include <fmt/format.h>
@@ -14,14 +14,13 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns the user's steps, `base`, with the random ones inserted at the end, or between two
-// top-level steps.
+// The random steps either follow those of the base, or begin between two of them.
 std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
                               const Draws& draws) {
     const auto size = static_cast<std::uint32_t>(base.size());
     std::uint32_t at = draws.one_in(2) ? size : draws.between(0, size);
     while (at < size && base[at].depth > 0) ++at;
-    if (at < size) random.pop_back();  // so the user's steps go on during the last faults
+    if (at < size) random.pop_back();  // so the base goes on during the last faults
     base.insert(base.begin() + at, random.begin(), random.end());
     return base;
 }
@@ -32,21 +31,20 @@ bool supports(const Swarm& swarm, Feature feature) {
 
 // Marks the setting as fixed, so that random_setup() leaves it alone. Returns true if it wasn't
 // fixed before, in which case the caller may choose its value.
-bool fix_if_free(Swarm& swarm, Setting setting) {
+bool claim(Swarm& swarm, Setting setting) {
     return swarm.fixed.insert(setting).second;
 }
 
-// Returns a setup for a scripted attack: three to five voters, and clients that soon give up on a
-// lost leader.
+// An opponent needs a few servers to choose from, and clients that soon give up on a lost leader.
 Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
-    if (fix_if_free(swarm, Setting::nodes))
+    if (claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["voters"].any_of({3U, 3U, 3U, 4U, 5U, 5U});
-    if (fix_if_free(swarm, Setting::clients)) swarm.base.setup.clients = clients_of_opponent;
+    if (claim(swarm, Setting::clients)) swarm.base.setup.clients = clients_of_opponent;
     // A learner matters most if a voter never returns.
     if (uses(Feature::learners, draws, swarm) && draws["needs learner"].one_in(3) &&
         swarm.base.setup.machines() < max_nodes) {
-        if (fix_if_free(swarm, Setting::learners)) swarm.base.setup.learners = 1;
-        if (fix_if_free(swarm, Setting::liveness)) swarm.base.setup.liveness = LivenessScope::core;
+        if (claim(swarm, Setting::learners)) swarm.base.setup.learners = 1;
+        if (claim(swarm, Setting::liveness)) swarm.base.setup.liveness = LivenessScope::core;
     }
     Setup setup = random_setup(draws, swarm);
     if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
@@ -63,8 +61,7 @@ Scenario game_of(const Script& script) {
     return std::move(game.value());
 }
 
-// Writes a game in which some servers apply slowly, so they vote and lead with entries still to
-// apply.
+// Some servers lag during the whole game, so they vote and lead with entries still to apply.
 void play_with_slow_applying(Script& script, const Draws& draws) {
     if (script.may_use(Feature::membership) && script.setup().nodes >= 3 &&
         draws["old members"].one_in(3)) {
@@ -77,17 +74,17 @@ void play_with_slow_applying(Script& script, const Draws& draws) {
     play_game(script);
 }
 
-// Returns an empty script that may use all of the Raft's features at once. That suits short games,
-// which have too few steps for one feature to hide the bug of another.
+// Returns the start of a game that may use all features, because it has too few steps for one to
+// hide another.
 Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
     if (base.machines() + 7 <= max_nodes) {
-        if (supports(swarm, Feature::learners) && fix_if_free(swarm, Setting::learners))
+        if (supports(swarm, Feature::learners) && claim(swarm, Setting::learners))
             base.learners = draws["learners"].between(0, 1);
-        if (supports(swarm, Feature::membership) && fix_if_free(swarm, Setting::spares))
+        if (supports(swarm, Feature::membership) && claim(swarm, Setting::spares))
             base.spares = draws["spares"].between(0, 1);
     }
-    if (supports(swarm, Feature::snapshots) && fix_if_free(swarm, Setting::raft_keep))
+    if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -96,28 +93,25 @@ Script script_with_all_features(const Draws& draws, Swarm swarm, std::uint64_t s
     return {draws["game"], setup, swarm.missing};
 }
 
-// Returns a short game. A quarter of them have one or two voters, because libraries have shortcuts
-// for one voter, and two voters need each other for everything.
+// Libraries have shortcuts for one voter, and two voters need each other for everything.
 Script short_game(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     if (draws["few voters"].one_in(4) && supports(swarm, Feature::two_voters) &&
-        fix_if_free(swarm, Setting::nodes))
+        claim(swarm, Setting::nodes))
         swarm.base.setup.nodes = draws["few voters"].between(fewest_voters(swarm.missing), 2);
     Script script = script_with_all_features(draws, swarm, seed);
     play_short_game(script);
     return script;
 }
 
-// Returns a script with one fault. It keeps the given `liveness` setting, because checking service
-// under a lasting fault would take longer than the script.
+// A check of a lasting fault would take longer than the game.
 Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (fix_if_free(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
+    if (claim(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 3U, 5U});
     // A leader with two learners has three of five members, which a Raft may take for a quorum.
     if (draws["two learners"].one_in(6) && supports(swarm, Feature::learners) && base.nodes == 3 &&
-        fix_if_free(swarm, Setting::learners))
+        claim(swarm, Setting::learners))
         base.learners = 2;
-    if (supports(swarm, Feature::follower_reads) &&
-        fix_if_free(swarm, Setting::raft_follower_reads))
+    if (supports(swarm, Feature::follower_reads) && claim(swarm, Setting::raft_follower_reads))
         base.raft.follower_reads = draws["follower reads"].one_in(2);
     swarm.fixed.insert(Setting::liveness);
     Script script = script_with_all_features(draws, swarm, seed);
@@ -125,16 +119,15 @@ Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t see
     return script;
 }
 
-// Returns a game against a guest's storage code. It has three servers and keeps the chunk size,
-// because more servers, or large values in tiny chunks, would only cost time.
+// More servers would only cost time. Large values in tiny chunks would, too.
 Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (fix_if_free(swarm, Setting::nodes)) base.nodes = 3;
+    if (claim(swarm, Setting::nodes)) base.nodes = 3;
     swarm.fixed.insert(
         {Setting::learners, Setting::spares, Setting::raft_chunk, Setting::liveness});
     if (swarm.fixed.contains(Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
-    if (supports(swarm, Feature::snapshots) && fix_if_free(swarm, Setting::raft_keep))
+    if (supports(swarm, Feature::snapshots) && claim(swarm, Setting::raft_keep))
         base.raft.keep = draws["keep"].any_of({0U, 0U, 1U, 3U});
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -143,22 +136,21 @@ Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) 
     return script;
 }
 
-// Returns a game against a guest's state machine. A third of them have one server, which takes
-// other code paths, and has no peer to repair what it loses.
+// A single server has shortcuts of its own, and nobody repairs what it loses.
 Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
-    if (fix_if_free(swarm, Setting::nodes))
+    if (claim(swarm, Setting::nodes))
         base.nodes = supports(swarm, Feature::single_voter) && draws["alone"].one_in(3) ? 1 : 3;
-    if (fix_if_free(swarm, Setting::clients)) base.clients = 3;
-    if (fix_if_free(swarm, Setting::spares) && supports(swarm, Feature::membership) &&
+    if (claim(swarm, Setting::clients)) base.clients = 3;
+    if (claim(swarm, Setting::spares) && supports(swarm, Feature::membership) &&
         draws["spare"].one_in(5) && base.machines() < max_nodes)
         base.spares = 1;
     swarm.fixed.insert({Setting::learners, Setting::raft_chunk, Setting::liveness});
-    if (!fix_if_free(swarm, Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
+    if (!claim(swarm, Setting::raft_snapshot_every) || draws["whole log"].one_in(3))
         swarm.missing.insert(Feature::snapshots);
     if (supports(swarm, Feature::snapshots)) {
         base.raft.snapshot_every = draws["every"].any_of({3U, 10U, 30U});
-        if (fix_if_free(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
+        if (claim(swarm, Setting::raft_keep)) base.raft.keep = draws["keep"].any_of({1U, 3U});
     }
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
@@ -167,18 +159,15 @@ Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t s
     return script;
 }
 
-// Returns the game as a scenario, sometimes with a last write whose messages are lost. For our own
-// Raft, it adds that write only with `liveness each-voter`, since nothing else checks that it
-// commits.
-Scenario with_optional_last_write(Script script, const Draws& draws, const Swarm& swarm) {
+// Our own Raft is checked for an uncommitted write only with `each-voter`.
+Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
         is_for_guest(swarm) || script.setup().liveness == LivenessScope::each_voter;
     if (is_checked && draws["last write"].one_in(5)) lose_last_write(script);
     return game_of(script);
 }
 
-// Returns false if the user's scenario has steps or forbids `lenient`. A scripted attack would
-// change what those steps mean, so such a swarm draws only random faults.
+// Games would change what the steps of a base mean, so a swarm with such steps draws only chaos.
 bool allows_games(const Swarm& swarm) {
     return swarm.base.steps.empty() &&
            (!swarm.fixed.contains(Setting::lenient) || swarm.base.setup.is_lenient);
@@ -199,13 +188,12 @@ std::optional<Scenario> game_against_own_code(const Draws& draws, const Swarm& s
     return std::nullopt;
 }
 
-// Returns a game against the Raft algorithm, or nullopt if this seed gets chaos instead. Only
-// guests get short games, which were made for bugs that libraries have.
+// Returns nullopt for chaos. Libraries have more of the bugs for which the short games were made.
 std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm,
                                           std::uint64_t seed) {
     const bool is_chaos = draws["only chaos"].one_in(2);
     if (is_for_guest(swarm) && draws["short game"].one_in(is_chaos ? 2 : 8))
-        return with_optional_last_write(short_game(draws, swarm, seed), draws, swarm);
+        return with_ending(short_game(draws, swarm, seed), draws, swarm);
     if (is_chaos) return std::nullopt;
     if (!has_own_state(swarm) && draws["has opening"].one_in(4))
         if (std::optional<Scenario> varied = varied_opening(draws, swarm, seed)) return varied;
@@ -216,7 +204,7 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
         play_with_slow_applying(script, draws["slow apply"]);
     else
         play_game(script);
-    return with_optional_last_write(std::move(script), draws, swarm);
+    return with_ending(std::move(script), draws, swarm);
 }
 
 Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
@@ -232,9 +220,8 @@ Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t see
     return parse(print(head), name);
 }
 
-// Fixes the cluster's size and timeouts if the user gives one server its own election timeout,
-// since that was chosen to fit them. It also rules out leases, which such a timeout breaks.
-Swarm fitted_to_server_timeout(Swarm swarm) {
+// A server's own timeout was chosen for this cluster and its other timeouts. It breaks every lease.
+Swarm around_own_election(Swarm swarm) {
     using enum Setting;
     if (!swarm.base.setup.raft.has_own_election()) return swarm;
     swarm.fixed.insert({nodes, learners, spares, raft_election, raft_own_election});
@@ -247,7 +234,7 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
         return std::move(*game);
-    // The remaining scripted attacks need a Raft that shows its elections and kinds of messages.
+    // The other games need elections and kinds of messages.
     if (swarm.missing.contains(Feature::visible_log)) return chaos(draws, swarm, seed);
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
@@ -258,12 +245,11 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 
 }  // namespace
 
-// A user's scenario with its own steps may name voters or change clocks, so it gets neither changes
-// of members nor leases.
+// The steps of a base may name voters or change clocks, so they get neither churn nor leases.
 bool uses(Feature feature, const Draws& draws, const Swarm& swarm) {
     if (swarm.missing.contains(feature)) return false;
     if (feature == Feature::snapshots) return draws["snapshots"].one_in(3);
-    if (feature == Feature::transfers)  // only a transfer can replace a leader during its lease
+    if (feature == Feature::transfers)  // they are the one way around a lease
         return draws["transfers"].one_in(uses(Feature::leases, draws, swarm) ? 2 : 4);
     if (!swarm.base.steps.empty()) return false;
     return feature == Feature::leases ? draws["leases"].one_in(6) : draws["members"].one_in(3);
@@ -285,9 +271,9 @@ Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Featur
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
-    Swarm fitted = fitted_to_server_timeout(swarm);
+    Swarm fitted = around_own_election(swarm);
     Result<Scenario> scenario = draw(seed, fitted);
-    if (!scenario) {  // the user's scenario names a machine that the random cluster lacks
+    if (!scenario) {  // the base names a machine that the random cluster lacks
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
         scenario = draw(seed, fitted);
     }

@@ -17,7 +17,7 @@ namespace {
 using Among = SettingRow::Among;
 using Times = Range<Duration>;
 
-// Longer heartbeats are rounded to this unit, because some Rafts count time only in such ticks.
+// Some Rafts can only count time in such steps.
 constexpr Duration tick = milliseconds(10);
 
 // Draws the value that `row` points to, or leaves it as it is.
@@ -28,8 +28,7 @@ void draw_value(const SettingRow& row, const Draws& draws) {
     if (!is_drawn || draw.values.empty()) return;
     const LexedLine values = lex_line(draw.values, 1);
     const auto count = static_cast<std::uint32_t>(values.tokens.size() - 1);
-    // between() and index_below() give different numbers. Both stay, so that each seed keeps its
-    // scenario.
+    // The two functions draw differently, and a seed must keep its scenario.
     const std::size_t chosen =
         draw.among == Among::unreliable ? draws.between(0, count - 1) : draws.index_below(count);
     Scope scope;
@@ -58,8 +57,7 @@ class SetupDraw {
         draw_leases();
         draw_service_check(draws_["service"]);
         draw_options(draws_["options"]);
-        // If the user has set a timeout, don't draw latencies or sync times, which might not fit
-        // it.
+        // Given timeouts were chosen for a certain network and disk, so those stay, too.
         if (!is_fixed(Setting::raft_election) && !is_fixed(Setting::raft_heartbeat) &&
             !is_fixed(Setting::client_attempt) && !is_fixed(Setting::client_timeout))
             draw_times();
@@ -68,7 +66,7 @@ class SetupDraw {
         avoid_overload();
         if (draws_["own election"].one_in(8)) draw_own_election(draws_["own election"]);
         if (swarm_.has_threads) draw_interruptions();
-        // The time limit of the user's scenario doesn't allow for the random steps, so extend it.
+        // The limit was chosen without the random steps.
         const Duration random_steps = setup_.raft.election.max * 150 + seconds(150);
         if (is_fixed(Setting::limit) || random_steps > setup_.limit)
             setup_.limit = std::min(setup_.limit + random_steps, longest_duration);
@@ -129,8 +127,7 @@ class SetupDraw {
             set(Setting::raft_session_expiry, raft.session_expiry, clients * expiry.between(3, 5));
     }
 
-    // Draws what the liveness phase checks after recovery. Faulty links come only with pre-vote and
-    // check-quorum, if the Raft has them, or the result would just be advice to switch those on.
+    // If a Raft has pre-vote and check-quorum, nobody needs the advice to switch them on.
     void draw_service_check(const Draws& draws) {
         using enum LivenessScope;
         if (setup_.liveness == one_way || setup_.liveness == partial ||
@@ -154,8 +151,7 @@ class SetupDraw {
                 setup_.options.emplace(name, values[drawn]);
     }
 
-    // Draws how often threads yield and stall. Stalls go on during the liveness phase, so they must
-    // be much shorter than an election timeout.
+    // Stalls go on during the liveness phase, so an election timeout must outlast several.
     void draw_interruptions() {
         RaftSettings& raft = setup_.raft;
         draw_rows(Among::with_threads, draws_);
@@ -167,8 +163,7 @@ class SetupDraw {
             two_digits(raft.election.min / (is_long ? 3 : 8)));
     }
 
-    // Decides whether reads use leases. If so, it turns on CheckQuorum, and keeps clock drift
-    // within the bound.
+    // Leases need CheckQuorum, and clocks within their bound.
     void draw_leases() {
         RaftSettings& raft = setup_.raft;
         const bool cannot_switch = lacks(Feature::check_quorum) || lacks(Feature::no_check_quorum);
@@ -182,7 +177,7 @@ class SetupDraw {
         draw_rows(Among::with_leases, draws_);
     }
 
-    // Gives each voter a random prefix of one log, as if the cluster had been running.
+    // Each server starts with some part of a long log, as if the cluster had been running.
     void draw_logs(const Draws& draws) {
         if (is_fixed(Setting::log)) return;
         for (const NodeId id : NodeSet::first(setup_.nodes))
@@ -190,8 +185,8 @@ class SetupDraw {
                 setup_.logs[id].push_back(1 + i / 6);
     }
 
-    // Draws latencies, sync times, and an election timeout of 2 to 20 round trips. A third of the
-    // scenarios keep the defaults, which make a failure easier to read.
+    // Timeouts go from generous to two round trips. A third of the scenarios keep the defaults,
+    // which make a failure easier to read.
     void draw_times() {
         RaftSettings& raft = setup_.raft;
         const bool are_defaults_fine =
@@ -226,8 +221,7 @@ class SetupDraw {
         setup_.timeout = two_digits(setup_.attempt * 4 + election * 8);
     }
 
-    // Makes the election timeout at least three heartbeats. If the user has set only one of the
-    // two, the default of the other may not fit it.
+    // If only one of the two is given, the default of the other may not work with it.
     void fit_timeouts_together() {
         RaftSettings& raft = setup_.raft;
         if (raft.heartbeat * 3 <= raft.election.min) return;
@@ -235,9 +229,9 @@ class SetupDraw {
         set(Setting::raft_heartbeat, raft.heartbeat, two_digits(raft.election.min / 3));
     }
 
-    // Gives one server an election timeout 1.5 times as long, in a cluster of at most three. The
-    // ranges must overlap: etcd's raft restarts its timer in each new term, so a much slower server
-    // with the best log would never become a candidate.
+    // The ranges overlap, and there are few rivals. etcd's raft restarts its timer in each new
+    // term, and asks for equal timeouts, so a much slower server with the best log would never
+    // stand.
     void draw_own_election(const Draws& draws) {
         RaftSettings& raft = setup_.raft;
         if (setup_.machines() > 3 || raft.reads == ReadMode::lease) return;
@@ -250,12 +244,12 @@ class SetupDraw {
                              two_digits(raft.election.max * 3 / 2)};
     }
 
-    // Slows the clients' retries to a rate that the leader can commit. Each retry is another entry,
-    // so with a small window, the log could grow faster than it drains, and no Raft would recover.
-    // A Raft that doesn't obey `inflight` is assumed to have a window of one message.
+    // Each retry is another entry. If clients retry faster than a small window lets the leader
+    // commit, the log grows faster than it drains, and no Raft ever recovers from that. A
+    // Raft that doesn't obey `inflight` may wait for the answer to each message.
     void avoid_overload() {
         RaftSettings& raft = setup_.raft;
-        const Duration round = longest_trip() + raft.heartbeat / 4;  // allows for lost messages
+        const Duration round = longest_trip() + raft.heartbeat / 4;  // after a loss, it waits
         const std::uint64_t window =
             lacks(Feature::inflight) ? 1 : std::min(raft.inflight, 1 + raft.inflight_bytes / 200);
         const Duration least =

@@ -186,7 +186,7 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     for (const std::string name : {"raft-version", "raft-source"})
         if (parsed.has(name.c_str()) && text_of(parsed, name.c_str()).empty())
             errors.push_back(about("--" + name, "its value is empty"));
-    options.terms = {.ignores_declared_needs = parsed.has("beyond-needs"),
+    options.terms = {.is_beyond_needs = parsed.has("beyond-needs"),
                      .saves_first = parsed.has("saves-first")};
     options.strict = parsed.has("strict");
     options.fail_on = fail_on_given(parsed, errors);

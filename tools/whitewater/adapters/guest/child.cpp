@@ -18,7 +18,7 @@ namespace whitewater::tools {
 
 namespace {
 
-constexpr int usual_startup_s = 5;
+constexpr int usual_start_s = 5;
 constexpr std::size_t longest_quote = 300;
 
 // Returns true if the end of a program's standard error says why this signal has ended it.
@@ -36,8 +36,7 @@ Child::Child(const std::string& command, const Executable* executable, std::stri
     if (is_worker && executable != nullptr) {
         const bool was_silent = errors_->text().empty();
         transport_ = start_in_our_memory(*executable);
-        // The program couldn't start in our memory. Drop what it printed about that, or a later
-        // crash would quote it as its reason.
+        // Its complaints about this way to start would pass for the reason of a later crash.
         if (transport_ == nullptr && was_silent) errors_->take();
     }
     if (transport_ == nullptr) transport_ = start_with_pipes(command, errors_->file());
@@ -47,7 +46,7 @@ void Child::write(ByteView bytes) {
     if (!transport_->write(bytes)) report_end();
 }
 
-// Drops the bytes that read() has returned, and waits for more.
+// Waits for more bytes. Keeps only those that weren't returned.
 void Child::receive() {
     if (activity().program == Activity::Program::starting) await_start();
     received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(taken_));
@@ -59,7 +58,7 @@ void Child::receive() {
 void Child::await_start() const {
     for (int waited = 1; !transport_->wait_for_output(); ++waited) {
         errors_->trim();
-        if (waited == usual_startup_s && own_errors_)
+        if (waited == usual_start_s && own_errors_)
             print_err("waiting for the hello of '{}'; does it flush its output?\n", name_);
         if (waited == startup_timeout_s)
             throw raft::ConsensusFailure{
@@ -77,11 +76,11 @@ void Child::report_end() {
     const std::optional<scenarios::CrashReport> printed = scenarios::crash_at_end_of(words);
     std::string reason =
         printed ? printed->reason : std::string(scenarios::last_own_line_in(words));
-    if (reported_crash_) {
-        const std::string& message = reported_crash_->message;
+    if (told_crash_) {
+        const std::string& message = told_crash_->message;
         words.insert(0, message.substr(0, message.find('\n')) + "\n");
-        failure.kind = reported_crash_->kind;
-        failure.frames = reported_crash_->frames;
+        failure.kind = told_crash_->kind;
+        failure.frames = told_crash_->frames;
         reason = scenarios::crash_reason(failure.kind, message);
     }
     const std::string how = signal != 0 ? fmt::format("was ended by signal {}", signal)

@@ -1,4 +1,4 @@
-// The process of an adapter that is a separate program, as a stream of bytes in each direction.
+// A program that runs beside us and answers what we write.
 #pragma once
 
 #include <memory>
@@ -12,21 +12,18 @@
 
 namespace whitewater::tools {
 
-// A crash that the program has described in a frame, such as a panic that its kit has caught. It
-// has the fields of ww_crash.
-struct ReportedCrash {
+// The fields of ww_crash.
+struct ToldCrash {
     std::string message;
     std::string kind;
     std::vector<std::string> frames{};
 };
 
-// A running program. Reading or writing throws raft::ConsensusFailure if the program has ended,
-// with the reason that it has reported or printed. Reading also throws if the program takes longer
-// than `longest_start_s` to start. The pool of workers detects later hangs.
+// Throws raft::ConsensusFailure if the program ends, with the reason that it has told or printed,
+// or if it takes very long to start. After that, the pool watches for hangs.
 class Child {
   public:
-    // Starts the command, which the destructor ends. If there is an `executable`, a worker first
-    // tries to load it into its own memory, which is faster than pipes.
+    // Starts the command, which ends with this object. `executable` is the command's, or null.
     Child(const std::string& command, const Executable* executable, std::string name);
 
     void write(ByteView bytes);
@@ -41,23 +38,21 @@ class Child {
         while (received_.size() - taken_ < size) receive();
         return ByteView(received_).subspan(taken_);
     }
-    // Returns the crash that the program has reported in its current answer, if any. The caller
-    // sets it, and it becomes the reason if the program then exits.
-    std::optional<ReportedCrash>& reported_crash() { return reported_crash_; }
+    // Returns the reason for an end of the program within its current answer, if it has told one.
+    std::optional<ToldCrash>& told_crash() { return told_crash_; }
 
   private:
     void receive();
     void await_start() const;
     [[noreturn]] void report_end();
 
-    std::string name_;  // what messages call the program
-    // The program's standard error, unless a worker already captures that.
-    std::optional<CapturedOutput> own_errors_;
+    std::string name_;                          // for messages
+    std::optional<CapturedOutput> own_errors_;  // unless this process captures its own
     const CapturedOutput* errors_ = CapturedOutput::of_this_process();
     std::unique_ptr<Transport> transport_;
-    std::optional<ReportedCrash> reported_crash_;
+    std::optional<ToldCrash> told_crash_;
     Bytes received_;
-    std::size_t taken_ = 0;  // bytes of `received_` that read() has returned
+    std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };
 
 }  // namespace whitewater::tools

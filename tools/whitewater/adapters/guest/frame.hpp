@@ -20,7 +20,7 @@ class FrameWriter {
   public:
     // Begins a frame. end() must follow.
     void begin(char letter) {
-        frame_start_ = size_;
+        begin_ = size_;
         extend(5)[4] = static_cast<std::uint8_t>(letter);
     }
     void number(std::uint64_t value) { store_le(value, extend(8)); }
@@ -32,24 +32,21 @@ class FrameWriter {
         std::copy_n(static_cast<const std::uint8_t*>(value.data), value.size, extend(value.size));
     }
     void text(std::string_view value) { bytes({value.data(), value.size()}); }
-    void end() {
-        store_le(static_cast<std::uint32_t>(size_ - frame_start_ - 4),
-                 buffer_.data() + frame_start_);
-    }
+    void end() { store_le(static_cast<std::uint32_t>(size_ - begin_ - 4), room_.data() + begin_); }
 
-    ByteView frames() const { return {buffer_.data(), size_}; }
+    ByteView frames() const { return {room_.data(), size_}; }
     void clear() { size_ = 0; }
 
   private:
     std::uint8_t* extend(std::size_t more) {
         size_ += more;
-        if (size_ > buffer_.size()) buffer_.resize(2 * size_);
-        return buffer_.data() + size_ - more;
+        if (size_ > room_.size()) room_.resize(2 * size_);
+        return room_.data() + size_ - more;
     }
 
-    Bytes buffer_;
+    Bytes room_;
     std::size_t size_ = 0;
-    std::size_t frame_start_ = 0;
+    std::size_t begin_ = 0;
 };
 
 // Reads the fields of a frame. Fields that are missing at its end are 0 or empty.
@@ -67,10 +64,10 @@ class FrameReader {
         rest_ = rest_.subspan(8);
         return value;
     }
-    std::uint32_t number32() { return static_cast<std::uint32_t>(number()); }
-    // Reads a byte string, which points into the frame.
+    std::uint32_t short_number() { return static_cast<std::uint32_t>(number()); }
+    // The bytes are valid as long as the frame.
     ww_bytes bytes() {
-        const std::size_t size = read_length(1);
+        const std::size_t size = count_of(1);
         const ww_bytes result{rest_.data(), size};
         rest_ = rest_.subspan(size);
         return result;
@@ -79,10 +76,10 @@ class FrameReader {
         const ww_bytes read = bytes();
         return {static_cast<const char*>(read.data), read.size};
     }
-    // Reads a list into `items`. `read` reads one item, which must have at least one field.
+    // Replaces `items` by a list. `read` reads one item, which has at least one field.
     template <class Item, class Read>
     void list(std::vector<Item>& items, Read read) {
-        items.resize(read_length(8));
+        items.resize(count_of(8));
         for (Item& item : items) item = read();
     }
 
@@ -91,9 +88,9 @@ class FrameReader {
     bool ok() const { return ok_; }
 
   private:
-    // Reads the length of a list whose items have at least `size` bytes each. If the rest of the
-    // frame is too short for that many, marks the frame as cut off, and returns 0.
-    std::size_t read_length(std::size_t size) {
+    // Reads how many things follow, each of at least `size` bytes. Returns 0 if they can't be
+    // there.
+    std::size_t count_of(std::size_t size) {
         const std::uint64_t count = number();
         if (count <= rest_.size() / size) return static_cast<std::size_t>(count);
         ok_ = false;

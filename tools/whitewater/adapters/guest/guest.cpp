@@ -1,4 +1,4 @@
-// Loads or starts an adapter, and selects the scenarios that it can run.
+// Opening an adapter, and what it can run.
 #include "tools/whitewater/adapters/guest/guest.hpp"
 
 #include <dlfcn.h>
@@ -19,7 +19,7 @@ namespace whitewater::tools {
 
 namespace {
 
-std::string short_hex(std::uint64_t hash) {
+std::string digits_of(std::uint64_t hash) {
     return fmt::format("{:08x}", hash >> 32);
 }
 
@@ -33,29 +33,26 @@ std::string hash_of_files_in(const std::string& command, const std::filesystem::
         if (const Result<Bytes> file = read_file(directory / word))
             hash = combine(hash, hash_text(as_text(ByteView(file.value()))));
     }
-    return short_hex(hash);
+    return digits_of(hash);
 }
 
-// A suffix for the Raft's name in saved results. --saves-first hides bugs, so a result with it must
-// not pass for one without.
+// Ends the name of a Raft in saved results, because they prove less.
 constexpr std::string_view saves_first_mark = ", with --saves-first";
 
-// Returns the adapter's description as the flags change it. --beyond-needs clears all needs but
-// WW_NEEDS_SAVES_FIRST: that one only says in which order the adapter reports its actions, and
-// rules out no fault.
-ww_raft with_terms(const ww_raft& raft, Guest::Terms terms) {
+// The order of its actions is a property of the adapter, and no promise of the Raft, so it stays.
+ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
     ww_raft changed = raft::guest::complete(raft);
     if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
-    if (!terms.ignores_declared_needs) return changed;
+    if (!terms.is_beyond_needs) return changed;
     changed.needs &= WW_NEEDS_SAVES_FIRST;
-    // Version 1 of whitewater.h implies WW_NEEDS_NEW_IDS, so claim version 2 to clear that need.
+    // Version 1 implies a need: see GuestRaft::has().
     if (changed.header_version == 1) changed.header_version = 2;
     changed.min_election_timeout_ms = 0;
     changed.min_heartbeat_interval_ms = 0;
     return changed;
 }
 
-// Loads the adapter in a shared object, and checks it. The object is never unloaded.
+// The object stays loaded until the program ends.
 Result<const ww_raft*> load_shared_object(const std::string& file) {
     const std::string path = std::filesystem::absolute(file);
     void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
@@ -75,15 +72,13 @@ Result<const ww_raft*> load_shared_object(const std::string& file) {
     return raft;
 }
 
-// Returns the version to write into printed commands and failure folders. For --raft-version main,
-// that is the exact version that was built. So they still run the same code once "main" has moved
-// on, or a later Whitewater pins another version.
+// Commands and folders name the version that was built. Then they still run the same code once
+// "main" has moved on, or a later Whitewater pins another version.
 std::string version_to_save(const Manifest& manifest, const BuildRequest& request,
                             const ww_raft& raft) {
     const bool is_by_version =
         request.checkout.empty() && (manifest.is_shipped() || !request.version.empty());
-    // A version such as 0.7 looks inexact, but counts if it is the pinned one. MicroRaft's releases
-    // have only two numbers.
+    // The pinned version is exact even with two numbers, as MicroRaft's releases have.
     const bool is_told = raft.version != nullptr &&
                          (is_exact_version(raft.version) || raft.version == manifest.version);
     return is_by_version && is_told ? raft.version : request.version;
@@ -93,20 +88,20 @@ std::string version_to_save(const Manifest& manifest, const BuildRequest& reques
 
 Words Guest::Terms::flags() const {
     Words flags;
-    if (ignores_declared_needs) flags.emplace_back("--beyond-needs");
+    if (is_beyond_needs) flags.emplace_back("--beyond-needs");
     if (saves_first) flags.emplace_back("--saves-first");
     return flags;
 }
 
 void Guest::Terms::add(const Words& flags) {
     for (const std::string& flag : flags) {
-        ignores_declared_needs |= flag == "--beyond-needs";
+        is_beyond_needs |= flag == "--beyond-needs";
         saves_first |= flag == "--saves-first";
     }
 }
 
 Guest::Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source, Terms terms)
-    : raft_(with_terms(raft, terms)),
+    : raft_(on_terms(raft, terms)),
       hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
       source_(std::move(source)),
       option_(raft_words(source_)) {
@@ -121,7 +116,7 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     const Result<const ww_raft*> raft = load_shared_object(file);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
-        new Guest(*raft.value(), short_hex(hash_text(as_text(ByteView(content.value())))),
+        new Guest(*raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
                   {.file = file}, terms));
 }
 
@@ -140,7 +135,7 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
         .version = version_to_save(manifest.value(), request, *raft.value()),
         .checkout = request.checkout};
     std::shared_ptr<Guest> guest(
-        new Guest(*raft.value(), short_hex(built.value().hash), source, terms));
+        new Guest(*raft.value(), digits_of(built.value().hash), source, terms));
     guest->built_ = built.value();
     return guest;
 }
@@ -177,8 +172,7 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         }
         if (drop_mutation(scenario))
             changes.insert("'mutation' lines are ignored: they only apply to Whitewater's Raft");
-        // Fit a copy, only to learn which settings change for this Raft. Each run fits its own.
-        scenarios::Scenario fitted = scenario;
+        scenarios::Scenario fitted = scenario;  // each run fits it again
         changes.merge(raft_.fit(fitted));
         return false;
     });

@@ -18,15 +18,14 @@ namespace whitewater::tools {
 
 class Guest {
   public:
-    // The flags --beyond-needs and --saves-first, which override what the adapter declares.
+    // How the command line changes what the adapter declares.
     struct Terms {
-        bool ignores_declared_needs =
-            false;                 // also inject faults that it rules out, such as reordering
-        bool saves_first = false;  // treat the adapter as if it declared WW_NEEDS_SAVES_FIRST
+        bool is_beyond_needs = false;  // it doesn't get what it needs, such as ordered links
+        bool saves_first = false;      // as if it had WW_NEEDS_SAVES_FIRST
 
-        // Returns the flags that are set, as on a command line. Saved results store them so.
+        // Returns the flags that ask for these terms. Saved results hold them.
         Words flags() const;
-        // Sets the fields whose flags are among these words, and ignores other words.
+        // Adds the terms that these flags ask for, and ignores other words.
         void add(const Words& flags);
         friend bool operator==(const Terms&, const Terms&) = default;
     };
@@ -45,7 +44,7 @@ class Guest {
     static Result<std::shared_ptr<Guest>> build(const std::string& name,
                                                 const BuildRequest& request, Terms terms);
 
-    // Returns the Raft's name and version, such as "libmine 1.4.0".
+    // Returns "libmine 1.4.0".
     std::string title() const { return raft_.title(); }
     // Returns "libmine 1.4.0, 5f0c21ab". The digits identify the file, or the files that the
     // command names.
@@ -57,16 +56,15 @@ class Guest {
         return built_ ? built_->file.extension() != ".so" : source_.file.empty();
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
-    // Asks the adapter to save its coverage counters in the folder. REQUIRES: built().
+    // Lets the adapter of this process save its counters in the folder. REQUIRES: built().
     void save_coverage(const std::string& folder) const;
 
     const scenarios::GuestRaft& raft() const { return raft_; }
-    // Returns the function that creates this Raft's servers. The guest must outlive them.
+    // Creates its servers. The guest must outlive them.
     kv::ConsensusFactory factory() { return raft_.factory(); }
 
-    // Removes the scenarios that this Raft can't run, and returns the reason for each. Drops
-    // `mutation` lines (planted bugs) from the others, and prints which settings are adjusted for
-    // this Raft.
+    // Removes the scenarios that this Raft can't run, and returns an exemption for each. Removes
+    // the planted bugs of the others, and prints what changes for them.
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:

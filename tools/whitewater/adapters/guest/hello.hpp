@@ -21,22 +21,22 @@ class Hello {
         raft_.version = keep(frame.text());
         raft_.supports = frame.number();
         raft_.needs = frame.number();
-        raft_.min_election_timeout_ms = frame.number32();
+        raft_.min_election_timeout_ms = frame.short_number();
         has_first_entry_ = frame.number() != 0;
-        raft_.header_version = std::max(frame.number32(), 1U);
+        raft_.header_version = std::max(frame.short_number(), 1U);
         raft_.obeys = frame.number();
-        raft_.min_heartbeat_interval_ms = frame.number32();
+        raft_.min_heartbeat_interval_ms = frame.short_number();
         frame.list(options_, [&] { return ww_option{keep(frame.text()), keep(frame.text())}; });
         frame.list(quorums_, [&] {
-            return ww_quorum{frame.number32(), frame.number32(), frame.number32()};
+            return ww_quorum{frame.short_number(), frame.short_number(), frame.short_number()};
         });
         if (raft_.header_version >= 6)
             if (const std::string option = frame.text(); !option.empty())
                 raft_.files_option = keep(option);
         if (raft_.header_version >= 7) {
-            raft_.requests = frame.number32();
+            raft_.requests = frame.short_number();
             raft_.operations = keep(frame.text());
-            raft_.min_heartbeats_per_election = frame.number32();
+            raft_.min_heartbeats_per_election = frame.short_number();
         }
         raft_.options = options_.data();
         raft_.option_count = static_cast<std::uint32_t>(options_.size());

@@ -1,4 +1,4 @@
-// Implements the functions of whitewater.h by sending frames to a program.
+// The functions of whitewater.h, as frames.
 #include "tools/whitewater/adapters/guest/pipe.hpp"
 
 #include <fmt/format.h>
@@ -20,20 +20,19 @@ namespace whitewater::tools {
 
 namespace {
 
-// An open program and its adapter. ww_raft::start is a plain function pointer without a context, so
-// each slot has its own instance of that function. There are two slots, because --base compares two
-// versions.
-struct ProgramSlot {
+// The functions of an adapter don't know what they belong to. So there are two sets of them, one
+// for a change and one for its base.
+struct Slot {
     std::shared_ptr<Program> program;
     ww_raft raft{};
 };
-std::array<ProgramSlot, 2> slots;
+std::array<Slot, 2> slots;
 std::size_t latest_slot = 1;
 std::uint64_t servers_started = 0;
-std::string counters_folder;  // for coverage counters; empty: don't save them
+std::string counters_folder;  // empty: nobody wants the coverage
 
-bool needs_own_process(const Program& program) {
-    return (program.description().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
+bool starts_apart(const Program& program) {
+    return (program.described().raft().needs & WW_NEEDS_NEW_PROCESS) != 0;
 }
 
 // Writes a list of ww_member or of ww_change.
@@ -43,7 +42,7 @@ void write_pairs(FrameWriter& out, const Pair* pairs, std::size_t count) {
     for (const auto& [id, what] : std::span(pairs, count)) out.numbers({id, what});
 }
 
-// Writes the `data` of an event that is an array of ww_member or of ww_change.
+// Writes an event's data that holds such a list.
 template <class Pair>
 void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
     const std::size_t count = data.size / sizeof(Pair);
@@ -51,7 +50,7 @@ void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
     write_pairs(out, static_cast<const Pair*>(data.data), count);
 }
 
-// Writes the fields of ww_start, in the order of the frame `B` in formats.md.
+// The order is that of the frame `B` in formats.md.
 void write_start(FrameWriter& out, const ww_start& from) {
     out.numbers({from.id, from.incarnation, from.seed, from.now_us});
     write_pairs(out, from.members, from.member_count);
@@ -84,8 +83,7 @@ void write_start(FrameWriter& out, const ww_start& from) {
     out.numbers({from.next_file, from.disk_faults, from.snapshot_every});
 }
 
-// Asks the program for the first log entry of a cluster with these members. The entry's bytes stay
-// valid until the next call.
+// The bytes stay valid until the next call.
 template <std::size_t slot>
 ww_entry first_entry(const ww_member* members, std::uint32_t count) {
     const std::shared_ptr<Program>& running = slots[slot].program;
@@ -102,7 +100,7 @@ template <std::size_t slot>
 void* start(ww_harness* harness, const ww_start* from) {
     const std::shared_ptr<Program>& running = slots[slot].program;
     auto server = std::make_unique<PipeServer>();
-    server->program = needs_own_process(*running) ? running->for_one_server(from->seed) : running;
+    server->program = starts_apart(*running) ? running->sibling(from->seed) : running;
     server->program->ensure_started();
     server->number = ++servers_started;
     server->harness = harness;
@@ -127,10 +125,9 @@ void step(void* to, const ww_event* event) {
         write_as_pairs<ww_change>(out, event->data);
     else
         out.bytes(event->data);
-    // The frame's last two fields go only to programs whose features use them. The frames of other
-    // programs stay short.
+    // An event has its last fields only for programs that ask, so the others pay nothing.
     const auto asks_for = [&server](std::uint64_t features) {
-        return (server.program->description().raft().supports & features) != 0;
+        return (server.program->described().raft().supports & features) != 0;
     };
     if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
         out.number(event->apply_delay_us);
@@ -143,7 +140,7 @@ void status(void* of, ww_status* out) {
     *out = static_cast<PipeServer*>(of)->status;
 }
 
-// Asks the program for the stacks of a server's threads. The text stays valid until the next call.
+// The text stays valid until the next call.
 const char* stacks(void* of) {
     static std::string lines;
     const auto& server = *static_cast<PipeServer*>(of);
@@ -167,11 +164,10 @@ void save_counters(Program& program) {
     }
 }
 
-// Tells the program that the server has crashed. The frame `C` gets no answer, so it is only
-// queued, and is sent with the next frame.
+// There is no answer, so the frame leaves with the next question.
 void crash(void* of) {
     const std::unique_ptr<PipeServer> server(static_cast<PipeServer*>(of));
-    if (needs_own_process(*server->program)) {  // destroying the server ends its process
+    if (starts_apart(*server->program)) {  // its process ends with it
         if (!counters_folder.empty() && server->program->is_running())
             save_counters(*server->program);
         return;
@@ -187,7 +183,7 @@ void crash(void* of) {
 void save_coverage(const std::string& folder) {
     counters_folder = folder;
     Program& program = *slots[latest_slot].program;
-    if (!needs_own_process(program) && activity().program != Activity::Program::ended)
+    if (!starts_apart(program) && activity().program != Activity::Program::ended)
         save_counters(program);
 }
 
@@ -201,13 +197,13 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
         return about("--raft-command", failure.sentence);
     }
     running->stop();
-    raft = running->description().raft();
+    raft = running->described().raft();
     raft.start = slot == 0 ? start<0> : start<1>;
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
     if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
-    if (running->description().has_first_entry())
+    if (running->described().has_first_entry())
         raft.bootstrap_entry = slot == 0 ? first_entry<0> : first_entry<1>;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         return about("--raft-command", fmt::format("'{}': {}", command, problem));

@@ -13,8 +13,8 @@ namespace whitewater::tools {
 // Findings call the program `name` or, if that is empty, by its command.
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name = "");
 
-// Asks the program of the last open_pipe() to save its coverage counters in the folder. Does
-// nothing if that program has just ended.
+// Asks the program that was opened last to save its counters of coverage in the folder, unless it
+// has just ended.
 void save_coverage(const std::string& folder);
 
 }  // namespace whitewater::tools

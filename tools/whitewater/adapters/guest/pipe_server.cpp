@@ -1,4 +1,4 @@
-// Reads the frames with which a program answers an event, and calls the harness for each.
+// Executing the frames of an answer.
 #include "tools/whitewater/adapters/guest/pipe_server.hpp"
 
 #include <fmt/format.h>
@@ -8,21 +8,21 @@
 namespace whitewater::tools {
 
 ww_entry read_entry(FrameReader& frame) {
-    // The fields are read in order, because braces evaluate their items from left to right.
+    // Braces evaluate their items in order.
     return {.term = frame.number(),
-            .kind = frame.number32(),
-            .tag = frame.number32(),
+            .kind = frame.short_number(),
+            .tag = frame.short_number(),
             .data = frame.bytes()};
 }
 
 namespace {
 
-// Reads a ww_save, and passes it to `function`: the harness's save, recovered, or intend.
+// Three functions take a save.
 void save(Program& program, FrameReader& frame, ww_harness& harness,
           void (*function)(ww_harness*, const ww_save*)) {
     ww_save save{};
     save.struct_size = sizeof save;
-    save.voted_for = frame.number32();
+    save.voted_for = frame.short_number();
     save.term = frame.number();
     save.id = frame.number();
     save.first_index = frame.number();
@@ -34,7 +34,7 @@ void save(Program& program, FrameReader& frame, ww_harness& harness,
     save.snapshot.metadata = frame.bytes();
     std::vector<ww_key> keys;
     frame.list(keys, [&] { return ww_key{frame.bytes(), frame.bytes()}; });
-    save.keeps_log = frame.number32();
+    save.keeps_log = frame.short_number();
     save.compact_index = frame.number();
     program.expect_end(frame);
     save.keys = keys.data();
@@ -47,9 +47,9 @@ void save(Program& program, FrameReader& frame, ww_harness& harness,
 void send(Program& program, FrameReader& frame, ww_harness& harness) {
     ww_message message{};
     message.struct_size = sizeof message;
-    message.to = frame.number32();
-    message.kind = frame.number32();
-    message.accepted = frame.number32();
+    message.to = frame.short_number();
+    message.kind = frame.short_number();
+    message.accepted = frame.short_number();
     message.data = frame.bytes();
     message.term = frame.number();
     message.index = frame.number();
@@ -63,13 +63,13 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.chunk_offset = frame.number();
     message.chunk_end = frame.number();
     message.snapshot_size = frame.number();
-    message.is_retransmission = frame.number32();
+    message.is_retransmission = frame.short_number();
     program.expect_end(frame);
     harness.send(&harness, &message);
 }
 
 void fail(Program& program, FrameReader& frame, ww_harness& harness) {
-    ReportedCrash told{frame.text(), frame.text()};
+    ToldCrash told{frame.text(), frame.text()};
     frame.list(told.frames, [&] { return frame.text(); });
     if (told.kind.empty() && told.frames.empty())
         return harness.fail(&harness, told.message.c_str());
@@ -83,8 +83,7 @@ void fail(Program& program, FrameReader& frame, ww_harness& harness) {
     harness.crashed(&harness, &crash);
 }
 
-// Answers a program's request for the state at an index. The program blocks until then, so it gets
-// an empty state if the harness has none.
+// The program waits for the state, so it gets an answer even if the harness has none.
 void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::uint64_t index = frame.number();
     program.expect_end(frame);
@@ -98,15 +97,17 @@ void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness
 void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     ww_status& status = server.status;
     status.struct_size = sizeof status;
-    status.role = frame.number32();
-    status.leader = frame.number32();
+    status.role = frame.short_number();
+    status.leader = frame.short_number();
     status.term = frame.number();
     status.commit_index = frame.number();
     status.applied_index = frame.number();
     status.next_tick_us = frame.number();
     frame.list(server.match_index, [&] { return frame.number(); });
     frame.list(server.votes_received, [&] { return frame.number() != 0; });
-    frame.list(server.members, [&] { return ww_member{frame.number32(), frame.number32()}; });
+    frame.list(server.members, [&] {
+        return ww_member{frame.short_number(), frame.short_number()};
+    });
     status.lease_end_us = frame.number();
     status.members_index = frame.number();
     program.expect_end(frame);
@@ -126,8 +127,8 @@ void read_status(Program& program, FrameReader& frame, PipeServer& server) {
 void change_file(Program& program, FrameReader& frame, ww_harness& harness) {
     ww_file_change change{};
     change.struct_size = sizeof change;
-    change.kind = frame.number32();
-    change.error = frame.number32();
+    change.kind = frame.short_number();
+    change.error = frame.short_number();
     change.file = frame.number();
     change.offset = frame.number();
     change.data = frame.bytes();
@@ -143,7 +144,7 @@ void change_file(Program& program, FrameReader& frame, ww_harness& harness) {
 }
 
 // Reads the result of a store's write ('K') or read ('U').
-void read_store_result(Program& program, FrameReader& frame, ww_harness& harness) {
+void end_call_of_store(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::uint64_t number = frame.number();
     const std::string text = frame.text();
     const char* error = text.empty() ? nullptr : text.c_str();
@@ -155,7 +156,7 @@ void read_store_result(Program& program, FrameReader& frame, ww_harness& harness
 }
 
 void answer_request(Program& program, FrameReader& frame, ww_harness& harness) {
-    const ww_answer answer{sizeof answer, frame.number32(), frame.number(), frame.bytes(),
+    const ww_answer answer{sizeof answer, frame.short_number(), frame.number(), frame.bytes(),
                            frame.number()};
     program.expect_end(frame);
     harness.answer(&harness, &answer);
@@ -163,14 +164,14 @@ void answer_request(Program& program, FrameReader& frame, ww_harness& harness) {
 
 void observe_position(Program& program, FrameReader& frame, ww_harness& harness) {
     const std::string sequence = frame.text();
-    const ww_observation seen{sizeof seen,    sequence.c_str(), frame.number(),  frame.bytes(),
-                              frame.number(), frame.number(),   frame.number32()};
+    const ww_observation seen{sizeof seen,    sequence.c_str(), frame.number(),      frame.bytes(),
+                              frame.number(), frame.number(),   frame.short_number()};
     program.expect_end(frame);
     harness.observe(&harness, &seen);
 }
 
-// Executes the frames of adapters that keep their own files or state, or form their own cluster.
-void execute_storage_frame(Program& program, FrameReader& frame, ww_harness& harness) {
+// Executes a frame about the server's own files, state, or cluster.
+void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
     switch (frame.letter()) {
         case 'W':
             return answer_request(program, frame, harness);
@@ -184,7 +185,7 @@ void execute_storage_frame(Program& program, FrameReader& frame, ww_harness& har
             return save(program, frame, harness, harness.intend);
         case 'K':
         case 'U':
-            return read_store_result(program, frame, harness);
+            return end_call_of_store(program, frame, harness);
         case 'B':
             return harness.halt(&harness, frame.text().c_str());
         case 'E':
@@ -216,7 +217,7 @@ void execute_frames(Program& program, PipeServer& server) {
             }
             case 'X': {
                 const std::uint64_t id = frame.number();
-                harness.refuse(&harness, id, frame.number32());
+                harness.refuse(&harness, id, frame.short_number());
                 break;
             }
             case 'R': {
@@ -257,7 +258,7 @@ void execute_frames(Program& program, PipeServer& server) {
                 read_status(program, frame, server);
                 return program.end_answer();
             default:
-                execute_storage_frame(program, frame, harness);
+                execute_own(program, frame, harness);
         }
     }
 }

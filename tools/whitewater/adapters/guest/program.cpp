@@ -1,4 +1,4 @@
-// Exchanges frames with a program, and explains bytes that are no frame.
+// Talking to a program in frames.
 #include "tools/whitewater/adapters/guest/program.hpp"
 
 #include <fmt/format.h>
@@ -18,25 +18,22 @@ using raft::ConsensusFailure;
 namespace {
 
 // Returns the text that the bytes start with.
-std::string_view leading_text(ByteView bytes) {
+std::string_view text_in_front(ByteView bytes) {
     const auto end = std::find_if(bytes.begin(), bytes.end(), [](std::uint8_t byte) {
         return byte < ' ' && byte != '\n' && byte != '\t' && byte != '\r' && byte != '\033';
     });
     return as_text(bytes.first(static_cast<std::size_t>(end - bytes.begin())));
 }
 
-// The limit on a frame's size. Four printable characters, read as a size, always exceed it, so
-// stray text can't pass for a frame.
-constexpr std::uint32_t largest_frame = 1U << 27;
+constexpr std::uint32_t largest_frame = 1U << 27;  // four bytes of text are more
 
 bool starts_too_large_frame(ByteView bytes) {
     return load_le<std::uint32_t>(bytes.data()) > largest_frame && bytes.size() > 4 &&
-           bytes[4] >= 'A' && bytes[4] <= 'Z' && leading_text(bytes.first(4)).size() < 4;
+           bytes[4] >= 'A' && bytes[4] <= 'Z' && text_in_front(bytes.first(4)).size() < 4;
 }
 
-// Returns false if the bytes can't begin a frame. A program that prints "hello" to its standard
-// output seems to announce a frame of 1.8 GB, and we must not wait for that. REQUIRES: at least
-// four bytes.
+// REQUIRES: at least four bytes. Nobody may wait for the rest of a frame whose size is really a
+// piece of text.
 bool may_start_frame(ByteView bytes) {
     const auto size = load_le<std::uint32_t>(bytes.data());
     const bool has_letter = bytes.size() == 4 || (bytes[4] >= 'A' && bytes[4] <= 'Z');
@@ -46,7 +43,7 @@ bool may_start_frame(ByteView bytes) {
 // Returns why no frame starts with these bytes.
 std::string problem_with_frame(ByteView bytes) {
     constexpr std::size_t longest_text = 200;
-    std::string_view text = leading_text(bytes);
+    std::string_view text = text_in_front(bytes);
     const std::size_t line_end = text.rfind('\n');
     if (line_end != std::string_view::npos || text.size() >= 4)
         return fmt::format(
@@ -61,7 +58,7 @@ std::string problem_with_frame(ByteView bytes) {
 }  // namespace
 
 // A program may draw random numbers before it reads a frame, so its environment has the seed.
-std::shared_ptr<Program> Program::for_one_server(std::uint64_t seed) const {
+std::shared_ptr<Program> Program::sibling(std::uint64_t seed) const {
     std::shared_ptr<Program> made(new Program());
     made->command_ = fmt::format("export WHITEWATER_START_SEED={}; {}{}", seed,
                                  executable_ != nullptr ? "exec " : "", command_);
@@ -90,17 +87,16 @@ void Program::hello() {
     out_.number(pipe_version);
     out_.number(WW_HEADER_VERSION);
     FrameReader frame = ask('H');
-    // Check the protocol's version first, because a hello of another version may have other fields.
+    // The version comes first, because another one may have other fields.
     const std::uint64_t spoken = frame.is_at_end() ? pipe_version : frame.number();
     if (frame.ok() && spoken != pipe_version)
         fail(
             fmt::format("speaks version {} of the pipe protocol, but this Whitewater knows only "
                         "version {}",
                         spoken, pipe_version));
-    if (description_) return;
-    // A hello for a newer whitewater.h may have more fields. Don't complain about its length:
-    // open_pipe() refuses it for its version, which is the more helpful message.
-    if (description_.emplace(frame).raft().header_version <= WW_HEADER_VERSION) expect_end(frame);
+    if (described_) return;
+    // A later version may have more fields, and is refused for its number.
+    if (described_.emplace(frame).raft().header_version <= WW_HEADER_VERSION) expect_end(frame);
 }
 
 void Program::send() {
@@ -142,15 +138,14 @@ FrameReader Program::next() {
     fail(problem_with_frame(child_->peek(4)));
 }
 
-void Program::note_crash(const ReportedCrash& crash) {
-    if (!child_->reported_crash()) child_->reported_crash() = crash;
+void Program::note_crash(const ToldCrash& crash) {
+    if (!child_->told_crash()) child_->told_crash() = crash;
 }
 
-// The frame `D` ends an answer. If a program wrote two, each later answer would pass for that of
-// the next event, and the checks would blame the Raft. A late log line (`N`) does no harm, so it
-// may stay for the next answer.
+// After a second `D`, each answer would pass for that of the next event, and the checks would blame
+// the Raft. A late line of the log does no harm, so it may stay for the next answer.
 void Program::end_answer() {
-    child_->reported_crash().reset();
+    child_->told_crash().reset();
     for (ByteView rest = child_->peek(0); rest.size() > 4 && may_start_frame(rest);) {
         if (rest[4] != 'N')
             fail(fmt::format("wrote a frame '{:c}' after 'D'; end each answer with exactly one 'D'",

@@ -24,19 +24,19 @@ class Program {
           name_(std::move(name)),
           executable_(Executable::named_by(command_)) {}
 
-    // Returns a copy that runs only one server until that crashes, for WW_NEEDS_NEW_PROCESS. The
-    // copy always uses pipes, because only one program can share our memory.
-    std::shared_ptr<Program> for_one_server(std::uint64_t seed) const;
+    // Returns the same program for one start of one server. It has pipes, because only one program
+    // can share our memory.
+    std::shared_ptr<Program> sibling(std::uint64_t seed) const;
 
-    // Starts the program and exchanges hellos, unless this process has already started it.
+    // Starts the program and says hello, unless this process already has.
     void ensure_started();
     // Ends the program.
     void stop();
     bool is_running() const { return child_.has_value(); }
     // Returns what the program said about itself at its first start.
-    const Hello& description() const { return *description_; }
+    const Hello& described() const { return *described_; }
 
-    // Returns the buffer of outgoing frames. The next ask() or send() sends them.
+    // The frames for the program. They leave with the next ask() or send().
     FrameWriter& out() { return out_; }
     void send();
     // Ends the frame that was begun, sends it, and returns the answer, which must have the same
@@ -45,10 +45,9 @@ class Program {
     // Returns the next frame, valid until the next call.
     FrameReader next();
 
-    // Remembers the first crash that the program reports during an answer. If the program exits
-    // before it completes that answer, the finding gives this crash as the reason.
-    void note_crash(const ReportedCrash& crash);
-    // Checks that only log lines follow the frame `D`, which ends an answer and was just read.
+    // Keeps the first crash of an answer. It is the reason if the program ends before the answer.
+    void note_crash(const ToldCrash& crash);
+    // Checks that nothing follows the frame `D`, which was just read.
     void end_answer();
 
     // Checks that all fields of the frame were read.
@@ -61,12 +60,12 @@ class Program {
     void hello();
 
     std::string command_;
-    std::string name_;                        // what messages call the program
-    std::unique_ptr<Executable> executable_;  // null if it can't be loaded into our memory
+    std::string name_;                        // for messages
+    std::unique_ptr<Executable> executable_;  // null: only a shell can start it
     std::optional<Child> child_;
     pid_t started_by_ = 0;
     FrameWriter out_;
-    std::optional<Hello> description_;
+    std::optional<Hello> described_;
 };
 
 }  // namespace whitewater::tools

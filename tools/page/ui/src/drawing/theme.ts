@@ -14,14 +14,12 @@ export interface Theme {
   faint: string;
   violation: string;
   fault: string;
-  bad: string; // the color of text about a violation
+  bad: string; // text about a violation
   message: Record<Sort, string>;
   commit: string;
   accent: string;
-  // The color that covers the events after the current one. It is light, so that a later failure
-  // stays visible.
-  shade: string;
-  terms: string[]; // the fill color of each term, used in rotation from term 1 on
+  shade: string; // lies over later events; it is light, because a failure comes after its cause
+  terms: string[]; // used in rotation, from term 1 on
 }
 
 export const light: Theme = {
@@ -48,8 +46,7 @@ export const dark: Theme = {
   terms: ['#114e6e', '#5e4b00', '#4d3a96', '#7a2a52', '#4d4942'],
 };
 
-// Returns the color of a term. Term 0 gets the panel's background, because it has no leader and no
-// entries.
+// Term 0 has no color, because it has no leader and no entries.
 export function termColor({ panel, terms }: Theme, term: number): string {
   return terms[(term - 1) % terms.length] ?? panel;
 }

@@ -13,7 +13,7 @@ export class CrashedLogs {
   private readonly crashes: ByNode;
   private readonly recoveries: ByNode;
   private readonly persists: ByNode;
-  private readonly lasts = new Map<Seq, number>(); // the last index on disk, by the crash's event
+  private readonly lasts = new Map<Seq, number>(); // by crash
 
   constructor(
     private readonly events: Events, private readonly names: Names, private readonly kinds: Kinds) {
@@ -26,9 +26,8 @@ export class CrashedLogs {
     return lastUpTo(this.crashes(node), seq);
   }
 
-  // Returns what a crash has left of the server's log on disk, or undefined if the trace has no
-  // facts about the disk, because it is that of another Raft. REQUIRES: the server is down after
-  // `seq`.
+  // Returns what is left of the log, or undefined if the trace has no facts about the disk, because
+  // it is that of another Raft. REQUIRES: the server is down after `seq`.
   at(node: number, seq: Seq): Remains | undefined {
     const recoveries = this.recoveries(node);
     if (this.persists(node).length + recoveries.length === 0) return undefined;
@@ -40,8 +39,7 @@ export class CrashedLogs {
     return { last, recovery: 0 };
   }
 
-  // Returns the last index on disk after a crash, without the help of a later recovery. An
-  // unsynced write counts if it fits into the bytes that survived.
+  // Without a recovery, counts the unsynced writes that fit into the bytes that survived.
   private lastAfter(crash: Seq, node: number): number {
     const { a, b, cause, label, node: nodes } = this.events;
     const log = this.names.label('file', 'log');

@@ -17,14 +17,14 @@ export interface Pending {
 }
 
 export class Disks {
-  private readonly hardStates: HardState[][] = []; // each server's durable terms and votes, by seq
+  private readonly hardStates: HardState[][] = []; // by server, by increasing seq
   private readonly files: ByNode; // the events that concern a server's files
 
   constructor(private readonly events: Events, private readonly names: Names, kinds: Kinds) {
     const { b, node: nodes, peer, term } = events;
     this.files = kinds.byNode('disk_write', 'sync_done', 'crash');
     const begun: Seq[][] = []; // by server: the writes that are not durable yet
-    const crashes: Seq[] = []; // the event of each server's last crash
+    const crashes: Seq[] = []; // by server: the last one
     for (const seq of kinds.of('persisting', 'persisted', 'recovered', 'crash')) {
       const kind = names.kindName(events.kind[seq]);
       const node = nodes[seq];
@@ -39,7 +39,7 @@ export class Disks {
         begun[node] = [];
         crashes[node] = seq;
       } else {
-        // The server reads back its term and vote. They were on its disk from the crash on.
+        // The crash decided what the server reads back now.
         this.note(node, { term: term[seq], vote: peer[seq], seq: crashes[node] ?? seq });
       }
     }

@@ -2,29 +2,28 @@
 import type { Source } from './source.js';
 import type { Seq } from './trace.js';
 
-// A fault of the run. kv/trace_schema.cpp says which kinds of fault use which fields.
+// kv/trace_schema.cpp says which kinds have which details.
 export interface Fault {
   on: Seq;
-  off: Seq; // the event that ends the fault; 0: it lasts to the end, or is instantaneous
-  kind: string; // such as "partition"
+  off: Seq; // 0: active until the end of the run, or instantaneous
+  kind: string; // "partition"
   text: string; // only for display: "partition n1 n2 | n3 n4 n5"
   lasts: boolean;
-  // True if the step `elect` caused the fault. `elect n1` drops the other servers' requests for
-  // votes, and changes clocks, until n1 has won. Such faults affect the links like any other, but
-  // the page's lists leave them out.
+  // `elect n1` drops the other servers' requests for votes, and changes clocks, until n1 has won.
+  // Such tricks affect the links like any fault. But they only set the scene, so no list has them.
   isTrick: boolean;
   nodes: number[];
   groups: number[][];
   from: number[];
   to: number[];
   isBothWays: boolean;
-  messages: string; // the kind of message that it hits, or "any"
-  nth: number; // it hits only the nth such message; 0: each one
-  answer: string; // which replies it hits: 'accepted', 'rejected', or '' for any
-  share: number; // the percentage of the messages that it hits
-  rate: number; // by how many percent a clock runs too fast; negative: too slow
-  by: number; // the length of a delay, or of a clock's jump (µs)
-  before: string | undefined; // the I/O action just before which the fault strikes
+  messages: string; // their kind, or "any"
+  nth: number; // 0: each
+  answer: string; // of the replies: 'accepted', 'rejected', or '' for any
+  share: number; // percent
+  rate: number; // percent
+  by: number; // µs
+  before: string | undefined; // the I/O action at which it happens, as is the next
   after: string | undefined;
 }
 
@@ -52,9 +51,8 @@ function faultAt(run: Source, on: Seq): Fault {
 
 export class Faults {
   readonly all: Fault[] = [];
-  readonly tricks = new Set<Seq>(); // the events of the faults that `elect` causes
-  // All `heal` faults. One that names nodes frees only those. One without nodes ends the faults.
-  private readonly heals: Fault[] = [];
+  readonly tricks = new Set<Seq>(); // the events at which one begins, ends, or changes a clock
+  private readonly heals: Fault[] = []; // one without nodes ends the faults instead
   private readonly byEvent = new Map<Seq, Fault>();
   private known = { seq: -1, active: [] as Fault[], groups: [] as number[][] };
 
@@ -89,8 +87,7 @@ export class Faults {
     return this.stateAt(seq).active;
   }
 
-  // Returns the faults that were active or happened between two events, except for those that the
-  // step `elect` causes.
+  // Returns the faults that were active or happened between two events, without the tricks.
   between(first: Seq, last: Seq): Fault[] {
     return this.all.filter((f) => !f.isTrick &&
       f.on <= last && (f.off === 0 ? f.lasts || f.on >= first : f.off >= first));
@@ -108,8 +105,7 @@ export class Faults {
     return this.stateAt(seq).groups;
   }
 
-  // Returns the active faults and the partition's groups after `seq`. Caches the last result,
-  // because drawing one moment asks for it many times.
+  // Remembers the last result, because drawing one moment asks for it many times.
   private stateAt(seq: Seq): { seq: Seq; active: Fault[]; groups: number[][] } {
     if (this.known.seq === seq) return this.known;
     const active = this.all.filter((f) => f.lasts && f.on <= seq && (f.off === 0 || f.off > seq));

@@ -6,14 +6,13 @@ import { Events, Facts, type Header, type Seq, type Trace } from './trace.js';
 
 const utf8 = new TextDecoder();
 
-// An instance of the WebAssembly module can describe the events of one trace at a time. Short
-// traces share an instance, and are read again if another one has taken their place. A long trace
-// has an instance of its own.
-const longFile = 1 << 20; // in bytes; a longer trace gets its own instance
+// An instance can describe the events of one trace at a time. Short traces share an instance, and
+// are read again if another one has taken their place. A long trace has an instance of its own.
+const longFile = 1 << 20; // bytes
 let shared: { instance: Instance; file?: Uint8Array } | undefined;
 let compiled: Promise<WebAssembly.Module>;
 
-// Sets the WebAssembly module that reads traces. Call it once, before readTrace().
+// Call it once, before readTrace().
 export function readTracesWith(module: Promise<WebAssembly.Module>): void {
   compiled = module;
 }
@@ -81,9 +80,8 @@ function contentsOf(instance: Instance, file: Uint8Array): Omit<Trace, 'words' |
   return { header, events, facts, details, texts, wide: new BigUint64Array(rest[3]) };
 }
 
-// Returns the text of each event. A value that grows by appends is read many times, and in the
-// module all those texts begin at one address. They share one copy here, too, or a small trace
-// could need gigabytes.
+// A value that grows by appends is read many times, and all these texts begin at one address. They
+// share one copy here, too, or a small trace could need gigabytes.
 function textsOf(instance: Instance, columns: Uint32Array[]): Map<Seq, Uint8Array> {
   const [seqs, addresses, sizes] = columns;
   const longest = new Map<number, number>();

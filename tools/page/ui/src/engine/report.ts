@@ -10,7 +10,7 @@ export interface Finding {
   verdict: string;
   name: string;
   id: string;
-  severity: 'property' | 'rule' | ''; // a broken guarantee, or a broken rule of Raft; '': neither
+  severity: 'property' | 'rule' | ''; // '': not a violation
   title: string;
   sentence: string;
   summary: string; // the sentence without its details
@@ -22,18 +22,18 @@ export interface Finding {
 
 // One step of the explanation. The page jumps to its first event.
 export interface TourStep {
-  title: string; // the title of the check whose violation this step tells, or ''
+  title: string; // of the check that it reports as violated, or ''
   text: string;
   events: Seq[];
   entries: EntryName[];
   remarks: { server: string; words: string }[];
-  log?: string[]; // the lines that an external Raft logged at this step
+  log?: string[]; // what another Raft logged at this step
 }
 
-// The summary of a failure, with which the report and the terminal's output also begin.
+// The words with which the report and the terminal begin, too.
 export interface Opening {
   loss: string;
-  heading: string; // the heading above `gist`, in lowercase
+  heading: string; // of the gist, in lowercase
   gist: string; // one sentence about the cause, or ''
   evidence: Seq[];
   complaint: string; // a warning that a stalled Raft keeps logging, or ''
@@ -46,11 +46,11 @@ export interface Report {
   findings: Finding[];
   explanation: TourStep[];
   cause: Seq; // the first wrong decision; 0: unknown
-  opening?: Opening; // missing unless the run failed
+  opening?: Opening; // only of a failure
   reproduction: string;
 }
 
-// Returns the failure's summary if this step is the failure's cause, and else undefined.
+// Returns the opening if it sums up this step.
 export function openingOf(report: Report, step: TourStep): Opening | undefined {
   const { opening, explanation, cause } = report;
   const isCause = step === explanation.find(({ events }) => events[0] === cause);

@@ -35,7 +35,7 @@ export interface Header {
 }
 
 // Columns are indexed by event number, which starts at 1. Slot 0 is the start of the run. `term`,
-// `a`, `b`, and `op` are negative if they stand for a large number, which exact() returns.
+// `a`, `b`, and `op` may be negative: see exact().
 export class Events {
   readonly time = new Float64Array(this.count + 1);
   readonly kind = new Uint8Array(this.count + 1);
@@ -47,7 +47,7 @@ export class Events {
   readonly term = new Float64Array(this.count + 1);
   readonly a = new Float64Array(this.count + 1);
   readonly b = new Float64Array(this.count + 1);
-  readonly op = new Int32Array(this.count + 1); // the code of a client's operation; 0: none
+  readonly op = new Int32Array(this.count + 1); // 0: none
 
   constructor(readonly count: number) {}
 }
@@ -79,7 +79,7 @@ export interface Trace {
   exported(format: ExportFormat): Blob;
 }
 
-// The details of all events, as columns. They are sorted by event, then by key.
+// Sorted by event, then by key.
 export interface DetailList {
   seq: Uint32Array;
   key: Uint8Array;

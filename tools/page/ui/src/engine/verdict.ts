@@ -6,12 +6,12 @@ export interface VerdictText {
   details: string[];
 }
 
-// The title for each verdict, for the findings that have no title of their own.
+// By verdict, for the findings that have no title of their own.
 const titles: Record<string, string> = {
   safety: 'A server failed', liveness: 'The cluster is stuck',
   expectation: 'A step of the scenario failed',
 };
-const maxLength = 260; // the most characters of the verdict in the top bar
+const maxLength = 260; // characters in the bar
 
 // Returns what went wrong in a few words, or '' if the run didn't fail.
 export function failureTitle({ exit, findings: [first] }: Report): string {
@@ -19,7 +19,7 @@ export function failureTitle({ exit, findings: [first] }: Report): string {
   return first.title || (titles[first.verdict] ?? '');
 }
 
-// Returns a short summary of the failure, and details with whatever the summary leaves out.
+// The details have whatever the summary leaves out.
 export function verdictText({ findings, opening }: Report): VerdictText {
   if (findings.length === 0) return { summary: '', details: [] };
   const [first, ...others] = findings;

@@ -29,7 +29,7 @@ export function eventText(run: Run, seq: Seq): string {
   return seq === 0 ? '' : run.trace.words(seq)[0];
 }
 
-// Describes the end of a lease. A negative time is the trace's code for a huge one.
+// Describes the end of a lease. A huge time is a negative number: see exact().
 export function untilText(time: number): string {
   return time > 0 && time < Infinity ? `until ${formatTime(time)}` : 'without an end';
 }

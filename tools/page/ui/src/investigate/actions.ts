@@ -1,4 +1,4 @@
-// Lists all commands of the view Investigate, for its keys, buttons, command palette, and help.
+// All commands of Investigate. The keys, the buttons, the command palette, and the help use them.
 import { byId } from '../drawing/dom.js';
 import type { Landmark } from '../engine/landmarks.js';
 import { nameOf } from '../engine/names.js';
@@ -101,7 +101,7 @@ function goToEffect(model: Model): Outcome {
   if (run.trace.events.cause[next] !== seq) return 'Next event in the same step';
 }
 
-// Goes to the next or previous match of the search. Wraps around at the ends of the run.
+// Wraps around at the ends of the run.
 function goToMatch(model: Model, direction: 1 | -1): Outcome {
   const { search, view: { seq } } = model;
   search.advance(Infinity);

@@ -1,4 +1,4 @@
-// Connects the model of a run to the panels and commands of Investigate, the view for debugging.
+// Investigate: connects the model of a run to the panels and the commands.
 import { byId, h, setText } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { shortened } from '../engine/text.js';
@@ -17,8 +17,8 @@ import { SpaceTimeView } from './spacetime_view.js';
 import { TableView } from './table.js';
 import { showVerdict } from './verdict_bar.js';
 
-const farJump = 500; // a jump by this many events or more delays the update of the lists
-const longestLag = 200; // the longest that the lists may lag behind the current event (ms)
+const farJump = 500; // events
+const longestLag = 200; // ms
 
 export class App implements Page {
   private readonly element = byId('page');
@@ -126,9 +126,9 @@ export class App implements Page {
     this.table.render();
   }
 
-  // Updates the logs and the inspector for the current event. A drag across a long run would
-  // replace all their text in each frame, which costs more than all canvases together. So after a
-  // far jump, they wait for a frame without one, but at most for `longestLag`.
+  // A drag across a long run replaces all text of the logs and the inspector in each frame. That
+  // costs more than all canvases together, and nobody can read it. So after a far jump, they wait
+  // for a frame without another one, but not for long.
   private followWithLists(): void {
     const { seq } = this.model.view;
     const isDue = performance.now() > this.listed.at + longestLag;

@@ -22,7 +22,7 @@ export class Inspector {
       click: () => this.model.set({ tab }),
       keydown: (event) => this.arrow(event as KeyboardEvent, i),
     }, tab[0].toUpperCase() + tab.slice(1)));
-  private shown = ''; // identifies the panel's current content
+  private shown = ''; // identifies the content shown now
 
   constructor(private readonly model: Model) {
     byId('tabs').append(...this.buttons);

@@ -4,7 +4,7 @@ import type { EntryName } from '../engine/report.js';
 import { LogsPanel } from '../panels/logs_panel.js';
 import type { Model } from './model.js';
 
-const narrowest = 64; // the smallest width of an entry's column (px)
+const narrowest = 64; // px of a column
 const roomy = 100;
 
 export class LogsView {
@@ -13,7 +13,7 @@ export class LogsView {
   private columns = 0;
   private width = 0;
 
-  // `explained` returns the log entries that the failure's explanation mentions.
+  // `explained` returns the entries that the explanation speaks of.
   constructor(private readonly model: Model, private readonly explained: () => EntryName[]) {
     const { panel } = this;
     this.box.append(panel.element, panel.key);

@@ -2,13 +2,13 @@
 import type { Theme } from '../drawing/theme.js';
 import type { Model, View } from './model.js';
 
-// The page around Investigate, which owns the URL and shows messages.
+// The frame around the view.
 export interface Host {
   readonly theme: Theme;
   chooseTheme(choice: View['theme']): void;
   toggleTheme(): void;
   help(): void;
-  moved(): void; // tells the page that its URL is out of date
+  moved(): void; // the URL is out of date
   writeAddress(): Promise<void>;
   showMessage(words: string): void; // disappears after a few seconds
 }

@@ -1,4 +1,4 @@
-// Plays the run forwards or backwards at a steady speed, and shows the playback controls.
+// Plays the run forwards or backwards at a steady speed along the axis, and shows the transport.
 import { byId } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { formatTime } from '../engine/time_format.js';
@@ -8,14 +8,14 @@ import type { Moment } from '../stage/moment.js';
 import { type Speed, speedFactors, speeds } from '../stage/pace.js';
 import type { Model } from './model.js';
 
-const windowTime = 14_000; // the ms to play the diagram's visible span at normal speed
+const windowTime = 14_000; // ms to play one window at normal speed
 const reduced = matchMedia('(prefers-reduced-motion: reduce)');
 
 export class Player {
   direction: 1 | 0 | -1 = 0; // 0: paused
   private speed: Speed = 'normal';
   private progress = 0; // the position on the axis, which may lie between two events
-  private request = 0; // the ID from requestAnimationFrame()
+  private request = 0; // of the next frame
   private bar = barOf(this.model);
   private readonly transport: Transport;
 
@@ -53,7 +53,7 @@ export class Player {
     return this.isPlaying ? { ...moment, time: axis.timeAt(this.progress) } : moment;
   }
 
-  // Starts or pauses playback. Asking for backwards while it plays forwards reverses it instead.
+  // Pauses if the run is playing, but “backwards” reverses a run that plays forwards.
   toggle(direction: 1 | -1): void {
     const isPausing = this.isPlaying && direction >= this.direction;
     this.pause();
@@ -89,7 +89,7 @@ export class Player {
     const { axis, view } = model;
     const width = view.to - view.from;
     this.progress += (direction * speedFactors[this.speed] * span * width) / windowTime;
-    // The diagram's visible span scrolls smoothly. With reduced motion, goTo() moves it in jumps.
+    // The window moves along smoothly. With reduced motion, goTo() turns it like a page.
     const from = this.progress - width * (0.5 + 0.22 * direction);
     if (reduced.matches) model.goTo(axis.seqAt(this.progress));
     else if ((from - view.from) * direction > 0) model.set({ from, to: from + width });

@@ -14,7 +14,7 @@ import { StepList, type Steps } from '../panels/step_list.js';
 import type { StepRow } from '../stage/facts.js';
 import type { Model } from './model.js';
 
-// The icon for each kind of event.
+// By the kind of event.
 const icons: Record<string, Icon> = {
   step: 'wait', role: 'leader', fault_on: 'fault', fault_off: 'heal', clock_changed: 'fault',
   crash: 'fault', pause: 'fault', resume: 'heal', recovered: 'heal', truncate: 'fault',
@@ -55,8 +55,7 @@ export class TimelinePanel implements Steps {
 function matters(run: Run, seq: Seq): boolean {
   const kind = run.kindName(seq);
   if (run.faults.tricks.has(seq)) return false;
-  // Skips the servers' first start, at time 0.
-  if (kind === 'recovered') return run.trace.events.time[seq] > 0;
+  if (kind === 'recovered') return run.trace.events.time[seq] > 0; // all start when the run does
   if (kind === 'disk_lost') return hasLostData(run, seq);
   return kind !== 'role' || run.isElection(seq);
 }

@@ -32,8 +32,7 @@ export class TourPanel implements Steps {
     return own.length > 0 ? own : this.model.report.findings[0]?.entries ?? [];
   }
 
-  // True if the user hasn't started the tour, and the page still shows the event at which it
-  // opened.
+  // True while the page is where it opened. That alone doesn't start the tour.
   get isWaiting(): boolean {
     return this.step < 0 && this.model.view.seq === this.model.openingEvent;
   }

@@ -17,7 +17,7 @@ export interface Problem {
   hint: string; // the line of the scenario with carets below the mistake; may be empty
 }
 
-// The result of a run. If the scenario has problems, the other fields are empty.
+// If there are problems, the other parts are empty.
 export interface RunAnswer {
   trace: Uint8Array;
   report: string;
@@ -25,8 +25,7 @@ export interface RunAnswer {
   problems: Problem[];
 }
 
-// The calls of the simulator. Each throws an error if the simulator itself fails, but the next
-// request works again.
+// These throw an error if the simulator itself fails. The next request works again.
 export interface Module {
   run(request: RunRequest): RunAnswer;
   // Answers with only the report about a binary trace, in any format that Whitewater has written.

@@ -13,7 +13,7 @@ export const bugs: Bug[] = planted.map((bug) => {
   return { ...bug, run };
 });
 
-// The planted bugs that the menu “Add a bug” offers, in its order.
+// The bugs of the menu “Add a bug”.
 export const listed = bugs.filter(({ menu }) => menu > 0).sort((a, b) => a.menu - b.menu);
 
 export const museumWords = `We planted ${bugs.length} bugs in Whitewater’s own Raft, so that you ` +

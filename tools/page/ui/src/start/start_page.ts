@@ -25,7 +25,7 @@ export class StartPage {
 
   constructor(private readonly box: HTMLElement, private readonly host: StartHost) {
     this.drawing = new LiveDrawing(host, busy);
-    // Keyboard users get the same action from the button “Start with a healthy cluster”.
+    // The button “Start with a healthy cluster” does the same for the keyboard.
     this.drawing.picture.addEventListener('click', () => host.open(healthy));
     this.pictures = new Pictures(host, (reason) => this.say(reason));
   }
@@ -43,7 +43,7 @@ export class StartPage {
       this.header(), this.introduction(), h('div', { class: 's-pair' }, libraryBug(), tour()),
       this.runs(), museum());
     this.listenForFiles(page);
-    // The page's text shows at once. Only the pictures need the simulator, so they start later.
+    // The text is there first. Only the pictures need the simulator.
     whenIdle(() => void this.drawing.begin().catch((problem: Error) => this.say(problem.message)));
     return page;
   }

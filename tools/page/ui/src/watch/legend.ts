@@ -1,4 +1,4 @@
-// Explains the symbols in the picture of the cluster.
+// Explains the symbols of the stage.
 import { h } from '../drawing/dom.js';
 import type { Run } from '../engine/run.js';
 

@@ -41,13 +41,12 @@ export function violationCaptions(run: Run, report: Report): Caption[] {
   return captions;
 }
 
-// Returns the steps of the failure's explanation up to the violation.
+// Returns the steps of the explanation up to the conflict.
 export function howItHappened(run: Run, report: Report, conflict: Conflict): StepRow[] {
   return stepsUntil(run, report, conflict.time).map((step) => explanationRow(run, report, step));
 }
 
-// Returns the findings to show as violations. A failure of liveness counts only if the scenario has
-// `must violate liveness`.
+// A failure of liveness counts if it is what the scenario wants to show.
 function violationsOf(run: Run, { findings }: Report): Finding[] {
   const wantsStop = /^must +violate +liveness\b/m.test(run.trace.header.scenario);
   const isStop = ({ verdict }: Finding) => wantsStop && verdict === 'liveness';
@@ -67,8 +66,8 @@ function wordsOf({ summary, title }: Finding): [string, string] {
   return [`${title}.`, summary];
 }
 
-// Returns the finding's servers, and the client that got the answer or wrote the main entry. If the
-// finding is about an answer, that client comes second, after the first server.
+// Returns the finding's servers, and the client that got the answer or wrote the main entry. An
+// answer is a matter between the first server and its client.
 function partiesOf(run: Run, { entries: [entry], event, servers }: Finding): number[] {
   const parties = servers.map(addressOf);
   if (run.kindName(event) === 'result')

@@ -66,8 +66,7 @@ export function strandedWords(run: Run, leader: number, seq: Seq, what: string):
     `${capitalized(share)}, so it can’t safely commit ${what}.`];
 }
 
-// Says for how long a server hasn't heard from a leader. The time matters, because a fast clock or
-// a bug can start an election right after a heartbeat.
+// Says for how long, because a fast clock or a bug starts an election right after a heartbeat.
 function silenceWords(run: Run, node: number, seq: Seq): string {
   const { time } = run.trace.events;
   const own = run.eventsAt(node);
@@ -147,9 +146,8 @@ function attemptCaption(run: Run, seq: Seq): Caption {
   return caption(run, seq, 'vote', words);
 }
 
-// Returns a caption for each round of pre-votes. It goes by the messages, because a server's role
-// stays the same if it asks again. hashicorp/raft also has that role while it saves the term of a
-// real election.
+// Only its messages show that a server asks for pre-votes. Its role stays the same if it asks
+// again, and hashicorp/raft also has that role while it saves the term of a real election.
 function preVoteCaptions(run: Run): Caption[] {
   const { cause, node } = run.trace.events;
   return [...run.kinds.of('send').filter((seq) => run.label(seq) === 'pre_vote')]

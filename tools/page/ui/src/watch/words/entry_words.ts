@@ -22,9 +22,7 @@ export function refusalsForOldLogs(run: Run): Seq[] {
     (run.label(seq) === 'request_vote' || run.label(seq) === 'pre_vote') && mustRefuse(run, seq));
 }
 
-// Returns true if a voter gets a request from a candidate whose log is behind its own, and doesn't
-// grant it. Compares the logs, because replies have no content in old traces and those of other
-// Rafts.
+// Compares the logs, for old traces and other Rafts, whose replies have no content.
 function mustRefuse(run: Run, asked: Seq): boolean {
   const { node, peer } = run.trace.events;
   const [own, other] = [node[asked], peer[asked]].map((server) => lastEntry(run, server, asked));

@@ -3,7 +3,7 @@ import type { Fault } from '../../engine/faults.js';
 import { isServer, nameOf } from '../../engine/names.js';
 import { countWord, durationWords, nodeList } from './phrases.js';
 
-// Words for a fault. `servers` is the number of servers in the cluster.
+// `servers` is the number of servers in the cluster.
 type Phrase = (fault: Fault, servers: number) => string;
 type Phrases = [begins: Phrase, ends?: Phrase];
 
@@ -80,7 +80,7 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   clock_mends: [clockMends],
 }));
 
-// Returns a sentence about what a fault does, without a period.
+// Returns the words without a period.
 export function faultWords(fault: Fault, servers: number): string {
   return phrases.get(fault.kind)?.[0](fault, servers) ?? fault.text;
 }
@@ -197,7 +197,7 @@ function momentWords({ after, before, nth }: Fault): string {
   return action === 'stall' ? `during ${deed}` : `right ${before ? 'before' : 'after'} ${deed}`;
 }
 
-// Returns "next" for 1, "second" for 2, and so on.
+// Counted from now, so the first is the next.
 function ordinal(nth: number): string {
   return ['', 'next', 'second', 'third', 'fourth', 'fifth', 'sixth'][nth] ?? `${nth}th`;
 }

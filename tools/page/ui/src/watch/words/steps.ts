@@ -9,14 +9,13 @@ import { effectsAtOnce, electionsOf } from './cluster.js';
 import { faultEndWords, faultWords, mergedFault } from './fault_words.js';
 import { deedOf, durationWords, nodeList } from './phrases.js';
 
-// The kinds of step that only wait or check, so a viewer needn't see them.
+// These only wait or check, so a viewer needn't see them.
 const noise = new Set(['at', 'wait', 'await', 'expect', 'let', 'watch']);
 
 const repairs = new Set(['heal', 'restart', 'resume', 'release', 'disk_mends', 'clock_mends',
   'apply_mends']);
 
-// Returns a row for each step, in order. Leaves out the final check that the healed cluster
-// recovers (the liveness phase), because the view Watch doesn't show it.
+// Returns the rows in order. Leaves out the liveness phase, which Watch doesn't show.
 export function stepsOf(run: Run, report: Report): StepRow[] {
   const end = endOfSteps(run);
   const idle = new Set(report.findings
@@ -46,8 +45,8 @@ function eventRow(run: Run, seq: Seq, icon: StepRow['icon'], words: string): Ste
   return { time, seq, line: 0, icon, words, source: '', hasNoEffect: false };
 }
 
-// Returns the row for a step, or undefined if the step only waits or checks. A step that the page
-// doesn't know, or that failed, is shown by its text.
+// Returns undefined for a step that only waits or checks. A step that the page doesn't know, or
+// that failed, is shown by its text.
 function stepRow(run: Run, seq: Seq): StepRow | undefined {
   if (noise.has(run.label(seq))) return undefined;
   const source = run.printableText(seq);
@@ -55,8 +54,7 @@ function stepRow(run: Run, seq: Seq): StepRow | undefined {
   return { ...eventRow(run, seq, icon, words), source };
 }
 
-// Returns the icon and the sentence for a step. Takes the nodes from the step's effects, because
-// its text may have selectors such as `leader`.
+// Takes the nodes from the step's effects, because the step itself may have selectors.
 function stepWords(run: Run, seq: Seq): [StepRow['icon'], string] | undefined {
   const lasting = run.details.number(seq, 'lasting_us');
   const span = lasting === undefined ? '' : ` for ${durationWords(lasting)}`;
@@ -112,7 +110,7 @@ function requestWords(run: Run, requests: Seq[]): string {
     run.printableText(requests[0]);
 }
 
-// Returns rows for the administrator's requests that a random `chaos` step has made.
+// Returns the requests of the administrator that have no step of their own.
 function chaosRequests(run: Run): StepRow[] {
   const { cause } = run.trace.events;
   return [...run.kinds.of('requested')].filter((seq) => run.isStep(cause[seq], 'chaos'))
