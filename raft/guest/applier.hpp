@@ -47,7 +47,7 @@ class Applier {
     void jump_to(Index applied) { applied_ = offered_snapshot_ = applied; }
     // Catches up with the applied index that the server reports at the end of a call.
     virtual void follow_status(Index applied);
-    void remember_status(const ww_status& status) { reported_applied_ = {status.applied_index}; }
+    void remember_reported(Index applied) { reported_applied_ = applied; }
 
     void take_snapshot(Index index) { wanted_snapshot_ = index; }
     bool wants_snapshot() const;
@@ -66,8 +66,8 @@ class Applier {
     // machine should see.
     virtual EntryKind pass(const Log& log) { return log.at(applied_).kind; }
 
-    Context& context_;
-    Index reported_applied_;  // the applied index in the server's last status
+    Context& context() const { return context_; }
+    Index reported_applied() const { return reported_applied_; }
 
   private:
     std::optional<Mismatch> find_entry(Call::Applying& applying);
@@ -76,6 +76,8 @@ class Applier {
     bool has_applied(Index index) const;
 
     // The applied commands whose entries are unknown, as positions in Call::actions.
+    Context& context_;
+    Index reported_applied_;  // the applied index in the server's last status
     std::vector<std::size_t> unmatched_commands_;
     Index applied_;
     Index last_command_;

@@ -267,7 +267,7 @@ void Guest::end_call() {
                                    "WW_TERM(round, candidate), also those of entries and messages",
                                    status.term));
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
-    applier_->remember_status(status);
+    applier_->remember_reported({status.applied_index});
     playback_->end_call();
 }
 

@@ -46,8 +46,8 @@ class Playback {
     void play(const Call::Sending& sending);
     void play(const Call::Restoring& restoring);
     void play(const Call::Applying& applying);
-    void play(const Refused& refused) { context_.effects->refused.push_back(refused); }
-    void play(const ReadAnswer& answer) { context_.effects->reads.push_back(answer); }
+    void play(const Refused& refused) const { context_.effects->refused.push_back(refused); }
+    void play(const ReadAnswer& answer) const { context_.effects->reads.push_back(answer); }
     void play(const Call::Reporting& reporting);
     void play_state_machine_output(std::size_t position);
     void place_commands(Call::Part changes);

@@ -44,47 +44,48 @@ ww_save Store::checked(ww_save change) {
 }
 
 std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
-    if (auto corruption = context_.disk.recover(image, *context_.effects)) return corruption;
-    if (const auto first = context_.adapter.first_entry(context_.first_members)) {
-        context_.reporter.set_bootstrapped({1});
-        context_.disk.write_first_entry(*first, *context_.effects);
+    if (auto corruption = context().disk.recover(image, *context().effects)) return corruption;
+    if (const auto first = context().adapter.first_entry(context().first_members)) {
+        context().reporter.set_bootstrapped({1});
+        context().disk.write_first_entry(*first, *context().effects);
     }
-    context_.observer.recovered(context_.disk.hard_state(), context_.disk.log());
-    context_.observer.missing(Evidence::recovery);
+    context().observer.recovered(context().disk.hard_state(), context().disk.log());
+    context().observer.missing(Evidence::recovery);
     return std::nullopt;
 }
 
 void SimulatedStore::save(const ww_save& change) {
     if (change.id != 0 && change.id <= last_save_id_)
-        return context_.fail(
+        return context().fail(
             "adapter", "save_id",
             fmt::format("save() got the ID {} after {}", change.id, last_save_id_));
     const ww_save whole = checked(change);
-    if (whole.snapshot.index != 0 || whole.compact_index != 0) applier_.match_applied_entries();
+    if (whole.snapshot.index != 0 || whole.compact_index != 0) applier().match_applied_entries();
     last_save_id_ = std::max(last_save_id_, whole.id);
-    Call& call = context_.call;
+    Call& call = context().call;
     const std::size_t first_change = call.changes.size();
-    Call::Saving saving{context_.disk.change(whole, call.bytes, call.changes),
-                        whole.id == 0 || context_.adapter.needs(WW_NEEDS_BLOCKING_WRITES),
+    Call::Saving saving{context().disk.change(whole, call.bytes, call.changes),
+                        whole.id == 0 || context().adapter.needs(WW_NEEDS_BLOCKING_WRITES),
                         {first_change, call.changes.size() - 1}};
-    saves_.push_back({saving.write.token, whole.id, context_.disk.log().last().index});
-    if (saving.blocks && !context_.adapter.needs(WW_NEEDS_SAVES_FIRST)) mark_sent_before_save(call);
+    saves_.push_back({saving.write.token, whole.id, context().disk.log().last().index});
+    if (saving.blocks && !context().adapter.needs(WW_NEEDS_SAVES_FIRST))
+        mark_sent_before_save(call);
     call.actions.emplace_back(std::move(saving));
 }
 
 void SimulatedStore::play(std::size_t position, const Call::Saving& saving) {
-    context_.reporter.saves(position, saving);
-    context_.disk.write(saving.write, context_.call.bytes, *context_.effects);
+    context().reporter.saves(position, saving);
+    context().disk.write(saving.write, context().call.bytes, *context().effects);
     if (saving.blocks) blocked_until_ = saving.write.token;
 }
 
 Store::Wakeup SimulatedStore::synced(const Synced& sync) {
     if (sync.outcome == SyncOutcome::failed) {
-        context_.effects->halted = true;
+        context().effects->halted = true;
         return Wakeup::none;
     }
-    Disk& disk = context_.disk;
-    disk.synced(sync, *context_.effects);
+    Disk& disk = context().disk;
+    disk.synced(sync, *context().effects);
     if (disk.durable() <= durable_) return Wakeup::none;
     durable_ = disk.durable();
     Index last = disk.log().base().index;
@@ -92,7 +93,7 @@ Store::Wakeup SimulatedStore::synced(const Synced& sync) {
         if (saves_.front().id != 0) saved_id_ = saves_.front().id;
         last = saves_.front().last;
     }
-    context_.reporter.persisted(durable_, last);
+    context().reporter.persisted(durable_, last);
     return Wakeup::saved;
 }
 

@@ -45,21 +45,22 @@ class Store {
     // Returns the write that a message waits for if it follows the save with this ID.
     virtual Token write_token_of(std::uint64_t /*save_id*/) const { return {}; }
 
-    Token durable() const { return durable_; }
-    std::uint64_t last_save_id() const { return last_save_id_; }
+    virtual Token durable() const = 0;
+    virtual std::uint64_t last_save_id() const { return 0; }
     // Returns the ID for the next WW_SAVED, or 0 if none is due.
-    std::uint64_t saved_id() const { return saved_id_; }
-    std::uint64_t take_saved_id() { return std::exchange(saved_id_, 0); }
+    virtual std::uint64_t saved_id() const { return 0; }
+    virtual std::uint64_t take_saved_id() { return 0; }
 
     // Returns the save as the disk needs it. Throws CheckFailure if it is impossible.
     ww_save checked(ww_save change);
 
   protected:
+    Context& context() const { return context_; }
+    Applier& applier() const { return applier_; }
+
+  private:
     Context& context_;
     Applier& applier_;
-    Token durable_;
-    std::uint64_t last_save_id_ = 0;
-    std::uint64_t saved_id_ = 0;
 };
 
 // Encodes each save into Whitewater's own files, which lose what was not synced.
@@ -76,6 +77,10 @@ class SimulatedStore final : public Store {
     bool is_blocked() const override { return blocked_until_ > durable_; }
     bool is_writing() const override;
     Token write_token_of(std::uint64_t save_id) const override;
+    Token durable() const override { return durable_; }
+    std::uint64_t last_save_id() const override { return last_save_id_; }
+    std::uint64_t saved_id() const override { return saved_id_; }
+    std::uint64_t take_saved_id() override { return std::exchange(saved_id_, 0); }
 
   private:
     struct Save {
@@ -84,6 +89,9 @@ class SimulatedStore final : public Store {
         Index last;            // the log's last index after this save
     };
 
+    Token durable_;
+    std::uint64_t last_save_id_ = 0;
+    std::uint64_t saved_id_ = 0;
     Token blocked_until_;     // the last blocking save
     std::deque<Save> saves_;  // the saves that are not durable yet
 };

@@ -140,7 +140,7 @@ std::vector<std::uint8_t> kinds_of(MessageKind kind) {
                                        read_index_reply};
     static_assert(counted_as.size() == raft::message_kind_count);
     std::vector<std::uint8_t> numbers;
-    for (std::uint8_t number = 0; number < counted_as.size(); ++number)
+    for (std::uint8_t number = 0; number < raft::message_kind_count; ++number)
         if (counted_as[number] != any && (kind == any || kind == counted_as[number]))
             numbers.push_back(number);
     return numbers;

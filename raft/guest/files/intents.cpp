@@ -20,13 +20,13 @@ OwnStore::Copy::Copy(const ww_save& original) {
 
 // Changes the disk that the checkers see, and returns their observations.
 Call::Part OwnStore::show(ww_save change) {
-    Disk& disk = context_.disk;
+    Disk& disk = context().disk;
     if (change.term == 0) {
         change.term = disk.hard_state().term.value;
         change.voted_for = disk.hard_state().vote.value;
     }
-    if (change.snapshot.index != 0 || change.compact_index != 0) applier_.match_applied_entries();
-    std::vector<Observation>& seen = context_.call.changes;
+    if (change.snapshot.index != 0 || change.compact_index != 0) applier().match_applied_entries();
+    std::vector<Observation>& seen = context().call.changes;
     const std::size_t first = seen.size();
     disk.apply(change, seen);
     return {first, seen.size() - 1};
@@ -45,7 +45,7 @@ void OwnStore::intend(const ww_save& change) {
 
     last_log_save_id_ = change.id;
     ww_save of_log = intent->change.save;
-    const DiskContents& before = context_.disk.contents();
+    const DiskContents& before = context().disk.contents();
     ListedSave undo;
     undo.fields.first_index = std::max(of_log.first_index, before.first().value);
     for (Index i{undo.fields.first_index}; i <= before.last(); i = next(i))
@@ -54,7 +54,7 @@ void OwnStore::intend(const ww_save& change) {
 
     of_log.term = 0;
     const Call::Part changes = show(of_log);
-    std::vector<Observation>& seen = context_.call.changes;
+    std::vector<Observation>& seen = context().call.changes;
     for (std::size_t i = changes.begin; i <= changes.end; ++i) {
         seen[i].term = std::max(seen[i].term, Term{change.term});
         if (i < changes.end && !intent->first_changed &&
@@ -72,7 +72,7 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
                      {change.entries, change.entries + change.entry_count},
                      {change.keys, change.keys + change.key_count}};
     const std::uint64_t last =
-        std::max(context_.disk.log().last().index.value, change.snapshot.index);
+        std::max(context().disk.log().last().index.value, change.snapshot.index);
     for (std::uint64_t& first = whole.fields.first_index;
          change.entry_count > 0 && first > last + 1; --first) {
         const auto failed = std::find_if(failed_.begin(), failed_.end(), [first](const auto& each) {
@@ -95,7 +95,7 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
             if (failed_.size() > most_failed) failed_.pop_back();
             count_refusal(error);
         }
-        context_.note(fmt::format("its store fails: {}", error));
+        context().note(fmt::format("its store fails: {}", error));
         const auto note = [this, intent] { memory_.promises.give_up(intent->number); };
         return id == last_log_save_id_ ? promise(intent->undo->save, note)
                                        : defer(Stage::other, {}, note);
@@ -104,7 +104,7 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
     // n3 takes a snapshot up to 9 while it installs one up to 20. A store that leaves the log alone
     // keeps both, and uses the newer one.
     if (change.keeps_log != 0 &&
-        Index{change.snapshot.index} < context_.disk.snapshot().last().index)
+        Index{change.snapshot.index} < context().disk.snapshot().last().index)
         change.snapshot = {};
     ww_save rest = change;
     if (change.first_index != 0) {
@@ -121,27 +121,28 @@ void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
     const Call::Part changes = show(change);
     // This truncation can only undo a failed append. Setting `peer` to the server tells the
     // checkers so.
-    Observation& first = context_.call.changes[changes.begin];
+    Observation& first = context().call.changes[changes.begin];
     if (change.first_index != 0 && first.kind == ObservationKind::truncated)
-        first.peer = context_.settings.self;
-    const Log& log = context_.disk.log();
+        first.peer = context().settings.self;
+    const Log& log = context().disk.log();
     Index last = log.last().index;
     for (const auto& [id, intent] : open_)
         if (intent->first_changed) last = std::min(last, previous(*intent->first_changed));
-    last = std::max(last, context_.disk.snapshot().last().index);
-    Observation& persisting = context_.call.changes[changes.end];
+    last = std::max(last, context().disk.snapshot().last().index);
+    Observation& persisting = context().call.changes[changes.end];
     persisting.entry = log.id_at(last);
     persisting.token = last_promise_ = {last_promise_.value + 1};
     defer(Stage::promise, changes, [this, last, token = last_promise_, note = std::move(effect)] {
         note();
         durable_ = token;
-        context_.reporter.persisted(token, last);
+        context().reporter.persisted(token, last);
     });
 }
 
 void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* error) {
     // After an error of the disk, and during a shutdown, a store may refuse to read.
-    if (!has_recovered_ || (error != nullptr && (had_disk_error_ || context_.stays_member))) return;
+    if (!has_recovered_ || (error != nullptr && (had_disk_error_ || context().stays_member)))
+        return;
     const std::string reason = error == nullptr ? "" : error;
     const Promises::Value found = Promises::value_of(entry);
     // If several appends have failed, the store shows the one that took effect.
@@ -151,8 +152,8 @@ void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* er
     defer(Stage::other, {}, [this, index, found, reason] {
         const auto broken = memory_.promises.check_read(index, found);
         if (broken && reason.empty())
-            context_.fail("storage", "wrong_read",
-                          "a read shows that its store " + broken->sentence);
+            context().fail("storage", "wrong_read",
+                           "a read shows that its store " + broken->sentence);
         else if (broken)
             fail_with("cannot read", reason,
                       fmt::format("its store can't read entry {}, although its disk works", index));

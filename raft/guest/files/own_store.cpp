@@ -22,26 +22,26 @@ OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
 OwnStore::OwnStore(Context& context, Applier& applier,
                    std::shared_ptr<Folder> (*make_folder)(const sim::FileTree&))
     : Store(context, applier),
-      memory_(memory_in(context_.machine->own_disk())),
-      has_recovered_(context_.hides_log()) {
+      memory_(memory_in(context.machine->own_disk())),
+      has_recovered_(context.hides_log()) {
     if (const std::string path = memory_.folder ? memory_.folder->first_difference() : "";
         !path.empty()) {
-        context_.fail(
+        context.fail(
             "adapter", "unobserved_change",
             fmt::format(
                 "before its restart, '{}' was changed in a way that the adapter didn't report",
                 printable(path)));
-        throw ConsensusFailure(*context_.failure);
+        throw ConsensusFailure(*context.failure);
     }
     memory_.folder.reset();
-    memory_.folder = make_folder(*context_.machine->own_disk().files);
+    memory_.folder = make_folder(*context.machine->own_disk().files);
 }
 
 void OwnStore::describe(ww_start& start) {
     memory_.folder->describe(start);
-    const std::optional<ww_entry> first = context_.adapter.first_entry(context_.first_members);
+    const std::optional<ww_entry> first = context().adapter.first_entry(context().first_members);
     if (!first) return;
-    context_.reporter.set_bootstrapped({1});
+    context().reporter.set_bootstrapped({1});
     if (!memory_.promises.is_new()) return;
     first_entry_ = *first;
     start.term = first_entry_.term;
@@ -57,7 +57,7 @@ void OwnStore::save(const ww_save& change) {
 // -- Order ----------------------------------------------------------------------------------------
 
 void OwnStore::defer(Stage stage, Call::Part changes, std::function<void()> effect) {
-    context_.call.actions.emplace_back(Call::Saving{{}, false, changes, stage, deferred_.size()});
+    context().call.actions.emplace_back(Call::Saving{{}, false, changes, stage, deferred_.size()});
     deferred_.push_back(std::move(effect));
 }
 
@@ -65,15 +65,15 @@ void OwnStore::defer(Stage stage, Call::Part changes, std::function<void()> effe
 // If n1 writes entry 7 and reports it saved, a crash before that write must prevent the report,
 // too.
 bool OwnStore::may_play(const Call::Action& action) const {
-    if (context_.failure) return false;
+    if (context().failure) return false;
     const auto* saving = std::get_if<Call::Saving>(&action);
     return saving == nullptr || saving->stage == Stage::file ||
-           context_.effects->file_changes.empty();
+           context().effects->file_changes.empty();
 }
 
 void OwnStore::play(std::size_t position, const Call::Saving& saving) {
     if (saving.stage == Stage::intent || saving.stage == Stage::promise)
-        context_.reporter.saves(position, saving);
+        context().reporter.saves(position, saving);
     deferred_[saving.effect]();
 }
 
@@ -96,11 +96,11 @@ void OwnStore::change_file(const ww_file_change& given) {
                       static_cast<FileError>(given.error)};
     if (given.error == 0 || change.is_sync()) memory_.folder->follow(change);
     if (given.error != 0) note_disk_error();
-    if (context_.call.leaves) return;
+    if (context().call.leaves) return;
     if (change.is_sync() && change.ticket != 0) ++open_syncs_;
     defer(Stage::file, {}, [this, made = std::move(change)]() mutable {
         awaits_sync_ = made.is_sync() && made.ticket == 0;
-        context_.effects->file_changes.push_back(std::move(made));
+        context().effects->file_changes.push_back(std::move(made));
     });
 }
 
@@ -122,18 +122,18 @@ Store::Wakeup OwnStore::synced(const Synced& sync) {
 void OwnStore::recovered(const ww_save& found) {
     CHECK(!has_recovered_, "it was called before in this start");
     if (const auto broken = memory_.promises.check(found)) {
-        context_.fail("storage", broken->variant,
-                      "after the restart, its store " + broken->sentence);
+        context().fail("storage", broken->variant,
+                       "after the restart, its store " + broken->sentence);
         // Go on only if data was lost. The checkers can judge a loss, but not corrupt contents.
         if (!std::string_view(broken->variant).starts_with("lost")) return;
     }
-    context_.disk.recover(found);
-    context_.observer.recovered(context_.disk.hard_state(), context_.disk.log());
+    context().disk.recover(found);
+    context().observer.recovered(context().disk.hard_state(), context().disk.log());
     has_recovered_ = true;
     defer(Stage::other, {},
           [this, copy = std::make_shared<Copy>(found)] { memory_.promises.recovered(copy->save); });
     if (found.snapshot.index != 0)
-        applier_.restore({found.snapshot.index}, view_of(found.snapshot.state));
+        applier().restore({found.snapshot.index}, view_of(found.snapshot.state));
 }
 
 // -- Errors ---------------------------------------------------------------------------------------
@@ -146,26 +146,26 @@ void OwnStore::note_disk_error() {
 // Fails because the store returned an error. The finding's ID gets the words of that error, because
 // they tell the bugs apart.
 void OwnStore::fail_with(const char* kind, const std::string& error, const std::string& sentence) {
-    if (context_.failure) return;
-    context_.fail("storage", "reported", fmt::format("{}: {}", sentence, error));
-    context_.failure->kind = kind;
-    context_.failure->relation = error;
+    if (context().failure) return;
+    context().fail("storage", "reported", fmt::format("{}: {}", sentence, error));
+    context().failure->kind = kind;
+    context().failure->relation = error;
 }
 
 void OwnStore::halt(const std::string& reason) {
     // A guest whose log we can't see is a complete server program. It may halt for any reason, so
     // we don't blame its store.
-    if (!had_disk_error_ && context_.hides_log())
-        return context_.fail({0, "halt", reason.c_str(), nullptr, 0});
+    if (!had_disk_error_ && context().hides_log())
+        return context().fail({0, "halt", reason.c_str(), nullptr, 0});
     if (!had_disk_error_ && has_recovered_)
         return fail_with("halts", reason, "it halted, although its disk works");
     if (!had_disk_error_)
         return fail_with("cannot open", reason,
                          "its store can't be opened, although its disk works");
-    context_.note("it halts: " + reason);
-    context_.call.leaves = context_.stays_member = true;
+    context().note("it halts: " + reason);
+    context().call.leaves = context().stays_member = true;
     defer(Stage::other, {}, [this, reason] {
-        context_.effects->notices.push_back({Notice::Kind::halt, reason});
+        context().effects->notices.push_back({Notice::Kind::halt, reason});
     });
 }
 
@@ -174,10 +174,10 @@ void OwnStore::halt(const std::string& reason) {
 // run.
 void OwnStore::count_refusal(const std::string& error) {
     constexpr int fewest = 4;
-    if (refusals_.count++ == 0) refusals_.since_us = context_.clock.now_us;
-    const Duration lasting = microseconds(context_.clock.now_us - refusals_.since_us);
-    if (disk_faults() != 0 || context_.stays_member) refusals_ = {};
-    if (refusals_.count < fewest || lasting < context_.settings.election_max * 2) return;
+    if (refusals_.count++ == 0) refusals_.since_us = context().clock.now_us;
+    const Duration lasting = microseconds(context().clock.now_us - refusals_.since_us);
+    if (disk_faults() != 0 || context().stays_member) refusals_ = {};
+    if (refusals_.count < fewest || lasting < context().settings.election_max * 2) return;
     fail_with(
         had_disk_error_ ? "stuck after error" : "refuses writes", error,
         fmt::format("its store has refused {} appends in a row for {}, although its disk works{}",

@@ -31,10 +31,11 @@ class OwnStore final : public Store {
     bool may_play(const Call::Action& action) const override;
     void play(std::size_t position, const Call::Saving& saving) override;
     Wakeup synced(const Synced& sync) override;
+    Token durable() const override { return durable_; }
     bool is_blocked() const override { return awaits_sync_; }
     bool is_writing() const override { return !open_.empty() || open_syncs_ > 0; }
     bool is_recovering() const override { return !has_recovered_; }
-    std::uint32_t disk_faults() const override { return context_.machine->own_disk().errors; }
+    std::uint32_t disk_faults() const override { return context().machine->own_disk().errors; }
 
     void change_file(const ww_file_change& given);
     void recovered(const ww_save& found);
@@ -95,6 +96,7 @@ class OwnStore final : public Store {
     std::uint64_t open_syncs_ = 0;  // the count of unfinished syncs that don't block the server
     Token last_promise_;
     FailedAppends refusals_;
+    Token durable_;
     bool has_recovered_ = false;
     bool had_disk_error_ = false;
     bool awaits_sync_ = false;

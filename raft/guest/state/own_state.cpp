@@ -24,7 +24,7 @@ void record_output(Call& call, std::variant<OwnAnswer, SequenceItem> said) {
 // applied.
 Index OwnState::skip_non_commands(const Log& log, Index end) const {
     if (applied() < log.base().index) return applied();
-    return std::max(applied(), std::min({end, log.last().index, reported_applied_}));
+    return std::max(applied(), std::min({end, log.last().index, reported_applied()}));
 }
 
 EntryKind OwnState::pass(const Log& /*log*/) {
@@ -34,17 +34,17 @@ EntryKind OwnState::pass(const Log& /*log*/) {
 
 // The server restores a snapshot without telling us, so its applied index must show that.
 void OwnState::follow_status(Index said) {
-    const Snapshot& snapshot = context_.disk.snapshot();
-    if (applied() < context_.disk.log().base().index && snapshot.last().index <= said)
+    const Snapshot& snapshot = context().disk.snapshot();
+    if (applied() < context().disk.log().base().index && snapshot.last().index <= said)
         restore(snapshot.last().index, snapshot.state());
-    reported_applied_ = said;
+    remember_reported(said);
     Applier::follow_status(said);
 }
 
 // The server may have applied the snapshot's entries in this call, so no status has shown that yet.
 ww_snapshot OwnState::for_disk(const ww_snapshot& snapshot) {
     const Index end{snapshot.index};
-    if (end > applied() && context_.disk.log().matches({{snapshot.term}, end})) follow_status(end);
+    if (end > applied() && context().disk.log().matches({{snapshot.term}, end})) follow_status(end);
     return snapshots_.wrapped(snapshot);
 }
 
