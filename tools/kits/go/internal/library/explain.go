@@ -6,6 +6,7 @@ package library
 import (
 	"errors"
 	"fmt"
+	"math"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -28,7 +29,15 @@ type adapterErrors string
 
 func (m adapterErrors) Error() string { return string(m) }
 
-func (m adapterErrors) count() int { return strings.Count(string(m), ".go:") }
+// count returns the number of errors, or the largest int if they aren't in the adapter's own files.
+// If a store doesn't compile with an old library, Go stops there, and the store's few errors would
+// hide those of a variant without it.
+func (m adapterErrors) count() int {
+	if !strings.Contains("\n"+string(m), "\n./") {
+		return math.MaxInt
+	}
+	return strings.Count(string(m), ".go:")
+}
 
 // subject names the library as the user has chosen it.
 func (j *job) subject() string {
@@ -44,15 +53,14 @@ func (j *job) explain(cause string, complaints error, remedy string) error {
 }
 
 func (j *job) explainVersion(err error) error {
+	cause := j.manifest.Library + " has no version " + j.Version
 	// Some proxies answer like this for a version that they block, and for one that doesn't exist.
 	if strings.Contains(err.Error(), ": 403 ") {
-		return j.explain("Go's proxy doesn't serve "+j.subject(), err,
-			"Pass --raft-version a version that it serves, such as "+j.manifest.Version+".")
-	}
-	if lacksNetwork.MatchString(err.Error()) || !lacksVersion.MatchString(err.Error()) {
+		cause += ", or Go's proxy doesn't serve it"
+	} else if lacksNetwork.MatchString(err.Error()) || !lacksVersion.MatchString(err.Error()) {
 		return j.explainDownload(err)
 	}
-	return j.explain(j.manifest.Library+" has no version "+j.Version, err,
+	return j.explain(cause, err,
 		fmt.Sprintf("Pass --raft-version a commit or a release, such as %s. "+
 			"`go list -m -versions %s` lists them.", j.manifest.Version, j.manifest.Library))
 }
@@ -105,7 +113,6 @@ func (j *job) explainAdapterErrors(errors adapterErrors) error {
 		return j.explain("the adapter doesn't compile", errors, "Mend it in "+j.folder+".")
 	}
 	return j.explain("the adapter doesn't compile against "+j.subject(), errors,
-		fmt.Sprintf("It is written for %s, and the file to adapt is %s.\n"+
-			"Copy its folder, adapt the copy, and pass --raft FOLDER.",
-			j.manifest.Version, filepath.Join(j.folder, j.manifest.Adapt)))
+		"The file to adapt is "+filepath.Join(j.folder, j.manifest.Adapt)+".\n"+
+			"If that folder isn't yours, adapt a copy, and pass --raft FOLDER.")
 }

@@ -31,6 +31,9 @@ type manifest struct {
 
 	// Subfolder holds the library's module, if its repository has several that belong together.
 	Subfolder string
+
+	// Modules holds the module paths that differ from Library, by minor version, such as "v3.5".
+	Modules map[string]string
 }
 
 // A job is one build of an adapter. Its paths are absolute.

@@ -19,9 +19,14 @@ import (
 // lacksV matches 1.6.0, but not the commit 1600abc.
 var lacksV = regexp.MustCompile(`^\d+\.\d`)
 
+var minorVersion = regexp.MustCompile(`^v\d+\.\d+`)
+
 func (j *job) useVersion() error {
 	if lacksV.MatchString(j.Version) {
 		j.Version = "v" + j.Version
+	}
+	if err := j.useModule(j.manifest.Modules[minorVersion.FindString(j.Version)]); err != nil {
+		return err
 	}
 	library := j.manifest.Library
 	if err := editModule("-dropreplace=" + library); err != nil {
@@ -46,6 +51,30 @@ func (j *job) useVersion() error {
 	// silently build that instead of v1.6.0.
 	exact := library + "@" + answer.Version
 	return editModule("-require="+exact, "-replace="+library+"="+exact)
+}
+
+// useModule makes the adapter import the library by another path, unless that is empty. A `replace`
+// can't do that: etcd's raft 3.5 imports its raftpb by its own path, so it would take other types
+// of messages than the adapter has.
+func (j *job) useModule(path string) error {
+	if path == "" {
+		return nil
+	}
+	usual := j.manifest.Library
+	j.manifest.Library = path
+	imports := strings.NewReplacer(usual+`"`, path+`"`, usual+"/", path+"/")
+	names, _ := filepath.Glob("*.go") // only a malformed pattern fails
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			return err
+		}
+		os.Remove(name) // it may be a link to the user's file
+		if err := os.WriteFile(name, []byte(imports.Replace(string(text))), 0o644); err != nil {
+			return err
+		}
+	}
+	return editModule("-droprequire=" + usual)
 }
 
 // unpinDependencies drops the adapter's `require` lines if the library has several modules, so that
@@ -84,6 +113,14 @@ func (j *job) useCheckout() error {
 	checkout, err := readModule(folder)
 	if err != nil {
 		return j.explainBrokenLibrary(err)
+	}
+	for _, path := range j.manifest.Modules {
+		if path == checkout.Module.Path {
+			library, err = path, j.useModule(path)
+		}
+	}
+	if err != nil {
+		return err
 	} else if checkout.Module.Path != library {
 		return fmt.Errorf("%s holds the module %s.\n%s", folder, checkout.Module.Path, remedy)
 	}
