@@ -3,7 +3,7 @@
 // Package proto allocates each number of a message by itself. This encoding needs one allocation
 // for a message, and two for its entries. It leaves rare messages to proto.
 
-//go:build !raft36
+//go:build !raft36 && !raft35
 
 package main
 

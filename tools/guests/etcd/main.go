@@ -34,8 +34,9 @@ type server struct {
 	peers                [maxID + 1]peer
 	encoded              []byte // the latest message, whose memory the next one uses
 
-	awaitsAdvance bool    // the library returns no Ready until the previous one is done
-	batches       []batch // that wait for the state machine
+	ready         raft.Ready // the latest one, which Advance needs before version 3.6
+	awaitsAdvance bool       // the library returns no Ready until the previous one is done
+	batches       []batch    // that wait for the state machine
 	proposals     proposals
 	members       confState     // as applied
 	nextLeave     time.Duration // the earliest time to propose the end of a joint configuration

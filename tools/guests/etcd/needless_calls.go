@@ -35,7 +35,7 @@ func (s *server) callNeedlessly() {
 		}
 	case 3:
 		if isLeader {
-			s.expectNoEffect("ForgetLeader", func() { check(s.node.ForgetLeader()) })
+			s.expectNoEffect("ForgetLeader", s.forgetLeader)
 		}
 	case 4:
 		if isLeader && !s.isVoterNow(id) {

@@ -20,7 +20,6 @@ type node interface {
 	ApplyConfChange(pb.ConfChangeI) *pb.ConfState
 	ReadIndex([]byte)
 	Campaign() error
-	ForgetLeader() error
 	TransferLeader(uint64)
 	ReportUnreachable(uint64)
 	ReportSnapshot(uint64, raft.SnapshotStatus)
@@ -116,11 +115,6 @@ func (n *steppedNode) ReadIndex(request []byte) {
 func (n *steppedNode) Campaign() error {
 	defer n.wait()
 	return n.node.Campaign(context.Background())
-}
-
-func (n *steppedNode) ForgetLeader() error {
-	defer n.wait()
-	return n.node.ForgetLeader(context.Background())
 }
 
 func (n *steppedNode) TransferLeader(to uint64) {

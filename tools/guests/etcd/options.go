@@ -106,7 +106,7 @@ func configOf(from *ww.Start) *raft.Config {
 	}
 	tick := from.HeartbeatInterval / ticksPerHeartbeat
 	fullMessage := from.Batch * smallestEntry // the library counts bytes, not entries
-	return &raft.Config{
+	config := &raft.Config{
 		ID:      from.ID,
 		Applied: from.Snapshot.Index,
 
@@ -119,12 +119,10 @@ func configOf(from *ww.Start) *raft.Config {
 
 		MaxSizePerMsg:             fullMessage,
 		MaxInflightMsgs:           int(from.Inflight),
-		MaxInflightBytes:          number("inflight-size") * fullMessage,
 		MaxUncommittedEntriesSize: number("uncommitted-bytes"),
 		MaxCommittedSizePerReady:  number("applying-bytes"),
-
-		AsyncStorageWrites:        from.Options["storage"] == "async",
 		DisableProposalForwarding: from.Options["forwarding"] == "off",
-		StepDownOnRemoval:         from.Options["step-down"] == "on",
 	}
+	configureNewerFeatures(config, from, number("inflight-size")*fullMessage)
+	return config
 }

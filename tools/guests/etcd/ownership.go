@@ -14,7 +14,7 @@ import (
 // the caller "owns the returned slice, and may append to it", so that must not change the log.
 func (d *disk) Entries(low, high, maxSize uint64) ([]entry, error) {
 	entries, err := d.MemoryStorage.Entries(low, high, maxSize)
-	if len(entries) < cap(entries) { // or appending would only make a copy
+	if mayAppendToEntries && len(entries) < cap(entries) { // or appending would only make a copy
 		_ = append(entries, field(&pb.Entry{}))
 	}
 	return entries, err

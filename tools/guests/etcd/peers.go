@@ -69,7 +69,7 @@ func (s *server) forgetSilentLeader() {
 		return
 	}
 	if silence := s.now - s.peers[s.soft.Lead].lastHeard; silence > s.heartbeat*5/2 {
-		check(s.node.ForgetLeader())
+		s.forgetLeader()
 	}
 }
 
@@ -79,7 +79,7 @@ func (s *server) replaceRemovedLeader() {
 	if !s.detectsFailures {
 		return
 	}
-	check(s.node.ForgetLeader())
+	s.forgetLeader()
 	if s.members.Voters[0] == s.id {
 		check(s.node.Campaign())
 	}

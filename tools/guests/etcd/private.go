@@ -24,7 +24,7 @@ type innerState struct {
 
 func innerStateOf(raw *raft.RawNode) innerState {
 	return innerState{
-		tracker:                   private[tracker.ProgressTracker](raw, "raft", "trk"),
+		tracker:                   private[tracker.ProgressTracker](raw, "raft", trackerField),
 		state:                     private[raft.StateType](raw, "raft", "state"),
 		lead:                      private[uint64](raw, "raft", "lead"),
 		electionElapsed:           private[int](raw, "raft", "electionElapsed"),

@@ -2,12 +2,7 @@
 
 package main
 
-import (
-	"slices"
-
-	"go.etcd.io/raft/v3"
-	pb "go.etcd.io/raft/v3/raftpb"
-)
+import "slices"
 
 // work handles Readys, finished writes, and batches that are due, until none is left.
 func (s *server) work() {
@@ -50,7 +45,7 @@ func (s *server) handleReady() {
 	}
 
 	s.noteProgress()
-	s.awaitsAdvance = true
+	s.awaitsAdvance, s.ready = true, ready
 	w := write{
 		state:     ready.HardState,
 		entries:   ready.Entries,
@@ -64,26 +59,6 @@ func (s *server) handleReady() {
 		w.messages = nil
 	}
 	s.save(w)
-}
-
-// dispatch passes messages to the disk, the state machine, or the network (AsyncStorageWrites).
-func (s *server) dispatch(messages []message) {
-	for i, m := range messages {
-		switch get(m.To) {
-		case raft.LocalAppendThread:
-			s.save(write{
-				state:    field(&pb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}),
-				entries:  m.Entries,
-				snapshot: m.Snapshot,
-				mustSync: len(m.Responses) > 0,
-				messages: m.Responses,
-			})
-		case raft.LocalApplyThread:
-			s.applySoon(batch{entries: m.Entries, responses: m.Responses})
-		default:
-			s.send(messages[i : i+1])
-		}
-	}
 }
 
 func (s *server) save(w write) {
@@ -121,5 +96,5 @@ func (s *server) applyAndAdvance(committed []entry) {
 
 func (s *server) advance() {
 	s.awaitsAdvance = false
-	s.node.Advance(raft.Ready{}) // the library remembers the Ready, and ignores this one
+	s.node.Advance(s.ready)
 }

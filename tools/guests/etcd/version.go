@@ -3,7 +3,7 @@
 // In 3.6, they are values, and have no getters. The other files fit both, because they use the
 // names of this one. For another version, begin here.
 
-//go:build !raft36
+//go:build !raft36 && !raft35
 
 package main
 

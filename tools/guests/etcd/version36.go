@@ -1,6 +1,6 @@
-// Replaces version.go and encoding.go for version 3.6, whose protocol buffers hold values.
+// Replaces version.go and encoding.go for versions 3.5 and 3.6, whose protocol buffers hold values.
 
-//go:build raft36
+//go:build raft36 || raft35
 
 package main
 
