@@ -1,4 +1,4 @@
-// The parts of the library that came or changed between versions 1.1.2 and 1.6.0.
+// The parts of the library that came or changed between versions 1.1.2 and 1.5.0.
 
 //go:build !raft11
 

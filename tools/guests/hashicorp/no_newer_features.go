@@ -1,4 +1,4 @@
-// Takes the place of newer_features.go for version 1.1.2, which Debian 12 has.
+// Takes the place of newer_features.go before version 1.5.0. Debian 12 has 1.1.2.
 
 //go:build raft11
 
@@ -13,10 +13,15 @@ import (
 	"whitewater/ww"
 )
 
-const (
-	leaderField  = "leader"
-	defaultDepth = greatestDepth
-)
+const defaultDepth = greatestDepth
+
+// The field got its later name between versions 1.3.0 and 1.3.11.
+var leaderField = func() string {
+	if _, err := sim.FindField[raft.Raft, raft.ServerAddress]("leader"); err == nil {
+		return "leader"
+	}
+	return "leaderAddr"
+}()
 
 // The Makefile builds without modules, so Go doesn't know the version.
 var version = cmp.Or(ww.VersionOf("github.com/hashicorp/raft"), "1.1.2")

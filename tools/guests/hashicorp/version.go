@@ -2,9 +2,9 @@
 //
 // Build tags choose the rest of what depends on the version:
 //
-//	none    1.7    pre_vote.go     newer_features.go
-//	raft16  1.6    no_pre_vote.go  newer_features.go
-//	raft11  1.1.2  no_pre_vote.go  no_newer_features.go
+//	none    from 1.7      pre_vote.go     newer_features.go
+//	raft16  1.5 and 1.6   no_pre_vote.go  newer_features.go
+//	raft11  1.1.2 to 1.4  no_pre_vote.go  no_newer_features.go
 //
 // With raft11, or the further tag saveonly, no_real_stores.go takes the place of real_stores.go.
 
