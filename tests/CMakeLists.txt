@@ -93,6 +93,9 @@ endforeach()
 
 whitewater_script(libraries/cache guests COMMAND ${tests}/raft/guest/libraries/cache ${whitewater})
 
+# Plain tests show some bugs of those libraries without Whitewater.
+whitewater_script(proofs guests TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
+
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
     library coverage defaults project files sockets store store_mistakes)
