@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "scenarios/failure/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
@@ -74,7 +75,31 @@ std::optional<Diagnostic> read_manifest(const std::string& file, const Read& rea
     }
 }
 
+// Returns 1, 7, and 3 for "v1.7.3" and for "1.7.3-rc1".
+std::vector<std::uint64_t> numbers_of_version(const std::string& version) {
+    std::istringstream text(version.substr(version.starts_with('v') ? 1 : 0));
+    std::vector<std::uint64_t> numbers;
+    for (std::uint64_t number = 0; text >> number;) {
+        numbers.push_back(number);
+        if (text.get() != '.') break;
+    }
+    return numbers;
+}
+
 }  // namespace
+
+std::string tried_versions(const Manifest& manifest) {
+    if (manifest.tried.empty()) return manifest.version;
+    const std::string &oldest = manifest.tried.front(), &newest = manifest.tried.back();
+    return oldest == newest ? oldest : oldest + " to " + newest;
+}
+
+bool is_untried(const Manifest& manifest, const std::string& version) {
+    const std::vector<std::uint64_t> numbers = numbers_of_version(version);
+    return !version.empty() && !manifest.tried.empty() &&
+           (numbers < numbers_of_version(manifest.tried.front()) ||
+            numbers > numbers_of_version(manifest.tried.back()));
+}
 
 bool names_library(const std::string& raft) {
     std::error_code none;
@@ -93,6 +118,7 @@ Result<Manifest> manifest_of(const std::string& raft) {
         if (json.contains("replaced")) field("replaced").get_to(manifest.replaced);
         if (json.contains("checkout")) field("checkout").get_to(manifest.checkout);
         if (json.contains("preparation")) field("preparation").get_to(manifest.preparation);
+        if (json.contains("tried")) field("tried").get_to(manifest.tried);
     };
     if (const auto error = read_manifest(manifest.folder / manifest_name, read)) return *error;
     return manifest;

@@ -23,9 +23,17 @@ struct Manifest {
     Words replaced{};               // patterns of the library's files that the adapter replaces
     Words checkout{};               // files by which `init` recognizes a checkout or a fork
     std::string preparation{};  // a shell command that makes a fresh checkout ready for the builder
+    Words tried{};              // the oldest and the newest version that are known to work
 
     bool is_shipped() const { return name.starts_with('@'); }
 };
+
+// Returns the versions with which the adapter was tried, such as "v1.3.0 to v1.7.3".
+std::string tried_versions(const Manifest& manifest);
+
+// Returns true if the adapter names a range, and this version isn't in it. A name such as "main" is
+// in no range.
+bool is_untried(const Manifest& manifest, const std::string& version);
 
 // Returns true if the value of --raft is a name or a folder, and no shared object.
 bool names_library(const std::string& raft);
