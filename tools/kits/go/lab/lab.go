@@ -1,12 +1,15 @@
-// Package lab runs a solution of the Raft lab of MIT's course 6.5840, from part 3C on.
+// Package lab runs a solution of the Raft lab of MIT's course 6.5840.
 //
-// End and Persister are our stand-ins for the course's labrpc.ClientEnd and Persister.
-// `whitewater-go build` puts them in their place, for that build only. tools/docs/go.md
-// links to the two small files that a student adds.
+// `whitewater-go lab` builds a program that calls [Recognize], so a student writes no code. If that
+// can't read a solution, a program of one's own can call [Main], from part 3C on. The example shows
+// how.
 //
-// The checks read messages by the field names of Figure 2 of the Raft paper, and a warning names
-// each one that is missing. As in the course, private fields don't arrive. While a scenario makes
-// the state machine slow, applyCh is read late.
+// End and Persister are our stand-ins for the course's labrpc.ClientEnd and Persister. The build
+// puts them in their place, and changes no file.
+//
+// The checks read messages by the field names of Figure 2 of the Raft paper, or by similar ones. A
+// warning names each field that is missing. As in the course, private fields don't arrive. While a
+// scenario makes the state machine slow, applyCh is read late.
 package lab
 
 import (
@@ -68,35 +71,58 @@ func (l Log) entry(position int) ww.Entry {
 
 // Main runs the student's Raft that Make creates, and doesn't return.
 func Main[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution Solution[R]) {
-	_, hasEnd := any(new(E)).(interface{ connect(*server, uint64) })
-	if _, hasPersister := any(new(P)).(*Persister); !hasEnd || !hasPersister {
-		exit("this program lacks the stand-ins; build it with `whitewater-go build`")
-	} else if solution.ElectionTimeout < time.Millisecond || solution.Status == nil {
+	needStandIns[E, P]()
+	if solution.ElectionTimeout < time.Millisecond || solution.Status == nil {
 		exit("lab.Solution needs Status, and an ElectionTimeout such as 300 * time.Millisecond")
 	}
+	run(Make, solution, layout{})
+}
+
+func needStandIns[E, P any]() {
+	_, isEnd := any(new(E)).(hasEnd)
+	if _, isPersister := any(new(P)).(*Persister); !isEnd || !isPersister {
+		exit("this program lacks the stand-ins; build it with `whitewater-go build`")
+	}
+}
+
+// run serves Whitewater. The layout is empty unless a trial has recognized the solution.
+func run[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution Solution[R],
+	l layout) {
 	raft := ww.Raft{Name: "6.5840 lab", Needs: ww.NeedsTwoVoters} // the course has no single server
 	raft.Supports = ww.SupportsLateApplying
+	if l.Parts != "" {
+		raft.Version = "to part " + l.Parts[len(l.Parts)-1:] // by this, `test` skips later parts
+	}
 	if solution.HasSnapshots {
 		raft.Supports |= ww.SupportsSnapshots
 	}
 	adapter := sim.Adapter{Raft: raft, Library: Make,
 		FixedElectionTimeout: solution.ElectionTimeout}
 	sim.Main(adapter, func(n *sim.Node) *server {
-		s := &server{Node: n, offers: make(chan labSnapshot)}
+		s := &server{Node: n, offers: make(chan labSnapshot), indexShift: l.IndexShift,
+			lacksPersistence: l.Parts == "A" || l.Parts == "AB"}
+		isRecorded = n.IsRecorded
 		persister, applyCh := new(P), make(chan M)
 		s.disk = any(persister).(*Persister).load(s)
 		s.applied = decodeSnapshot(s.disk.snapshot).position
-		peers := make([]*E, len(n.Members))
-		for i := range peers {
-			peers[i] = new(E)
-			any(peers[i]).(interface{ connect(*server, uint64) }).connect(s, uint64(i+1))
-		}
 		go serve(s, applyCh)
-		made := any(Make(peers, int(n.ID)-1, persister, applyCh))
+		made := any(Make(makePeers[E](len(n.Members), s.send), int(n.ID)-1, persister, applyCh))
 		s.raft, s.status = made.(solutionRaft), func() Status { return solution.Status(made.(R)) }
 		s.disk.checkRecovery()
 		return s
 	})
+}
+
+var isRecorded bool
+
+// IsRecorded returns true if the run keeps its log lines. The build lets DPrintf print then.
+func IsRecorded() bool { return isRecorded }
+
+func atLeast0(number int) int {
+	if number < 0 {
+		return 0
+	}
+	return number
 }
 
 func exit(reason string) {

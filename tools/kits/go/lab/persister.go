@@ -4,7 +4,6 @@ package lab
 
 import (
 	"bytes"
-	"fmt"
 	"strconv"
 
 	"whitewater/sim"
@@ -55,6 +54,7 @@ func (p *Persister) Save(state, snapshot []byte) {
 
 func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) { p.Save(state, snapshot) }
 func (p *Persister) SaveRaftState(state []byte)                  { p.Save(state, p.snapshot) }
+func (p *Persister) SaveSnapshot(snapshot []byte)                { p.Save(p.state, snapshot) }
 func (p *Persister) ReadRaftState() []byte                       { return clone(p.state) }
 func (p *Persister) ReadSnapshot() []byte                        { return clone(p.snapshot) }
 func (p *Persister) RaftStateSize() int                          { return len(p.state) }
@@ -71,12 +71,20 @@ func clone(data []byte) []byte { return append([]byte(nil), data...) }
 func (p *Persister) checkRecovery() {
 	status, saved := p.server.status(), p.saved
 	if term := uint64(status.Term); term < saved.term {
-		p.server.Fail("it lost its term in a restart; check persist and readPersist")
+		p.server.breaks("it lost its term in a restart; check persist and readPersist")
 	} else if term == saved.term && saved.votedFor != 0 && status.vote() != saved.votedFor {
-		p.server.Fail("it lost its vote in a restart; check persist and readPersist")
+		p.server.breaks("it lost its vote in a restart; check persist and readPersist")
 	} else if status.SnapshotIndex+status.Log.length < int(saved.snapshotIndex)+len(saved.entries) {
-		p.server.Fail("it lost entries in a restart; check persist and readPersist")
+		p.server.breaks("it lost entries in a restart; check persist and readPersist")
 	} else {
+		p.flush()
+	}
+}
+
+// standIn saves in the place of a solution that doesn't persist yet, because the checks learn of
+// votes and entries only from saves. Such a solution is never restarted.
+func (p *Persister) standIn() {
+	if p.server.lacksPersistence && p.server.status != nil {
 		p.flush()
 	}
 }
@@ -87,8 +95,8 @@ func (p *Persister) flush() {
 		p.server.Crashed(ww.Crash{Frames: []string{"whitewater.panic"}, // the adapter's mistake
 			Message: "Status.Log begins with a dummy of term 0; leave it out, as in rf.log[1:]"})
 	} else if snapshot.Index != uint64(status.SnapshotIndex) {
-		p.server.Fail(fmt.Sprintf("it saved a log that follows index %d, but a snapshot up to %d",
-			status.SnapshotIndex, snapshot.Index))
+		p.server.breaks("it saved a log that follows index %d, but a snapshot up to %d",
+			status.SnapshotIndex, snapshot.Index)
 	} else if save, hasChanged := p.saved.update(status, snapshot, p.state); hasChanged {
 		p.server.SaveAtOnce(save)
 	}

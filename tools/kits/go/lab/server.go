@@ -34,6 +34,14 @@ type server struct {
 	disk    *Persister
 	applied position
 	offers  chan labSnapshot // the states that Whitewater asks to have compacted
+
+	indexShift       int // as in layout
+	lacksPersistence bool
+}
+
+// breaks ends the run, because the solution has broken a rule of the lab.
+func (s *server) breaks(format string, arguments ...any) {
+	s.Fail("broken promise: " + fmt.Sprintf(format, arguments...))
 }
 
 func (s *server) Propose(command []byte) (isRefused bool) {
@@ -96,9 +104,9 @@ func (s *server) apply(f *fields) {
 // execute applies the command of an ApplyMsg, after checking its index. "" stands for a no-op.
 func (s *server) execute(commandIndex uint64, command string) {
 	if last := s.applied.CommandIndex; commandIndex <= last {
-		s.Fail(fmt.Sprintf("it applied index %d again, after %d", commandIndex, last))
+		s.breaks("it applied index %d again, after %d", commandIndex, last)
 	} else if commandIndex > last+1 {
-		s.Fail(fmt.Sprintf("it skipped from index %d to %d on applyCh", last, commandIndex))
+		s.breaks("it skipped from index %d to %d on applyCh", last, commandIndex)
 	}
 	s.applied = position{s.applied.Index + 1, commandIndex}
 	if command == "" {
@@ -118,8 +126,8 @@ func (s *server) install(term, index int, snapshot []byte) {
 	}
 	restored := decodeSnapshot(snapshot)
 	if restored.CommandIndex != uint64(index) {
-		s.Fail(fmt.Sprintf("it applied a snapshot up to index %d as one up to %d",
-			restored.CommandIndex, index))
+		s.breaks("it applied a snapshot up to index %d as one up to %d",
+			restored.CommandIndex, index)
 	} else if restored.position != s.applied {
 		s.applied = restored.position
 		s.Restore(restored.Index, restored.State)
@@ -134,11 +142,10 @@ func decodeSnapshot(snapshot []byte) (decoded labSnapshot) {
 }
 
 func (s *server) Status() ww.Status {
+	s.disk.standIn()
 	status := s.status()
-	told := ww.Status{Role: ww.Follower, Term: uint64(status.Term)}
-	if status.CommitIndex > 0 {
-		told.CommitIndex = uint64(status.CommitIndex)
-	}
+	told := ww.Status{Role: ww.Follower, Term: uint64(status.Term),
+		CommitIndex: uint64(atLeast0(status.CommitIndex))}
 	if status.IsLeader {
 		told.Role = ww.Leader
 	} else if status.IsCandidate {

@@ -9,6 +9,8 @@ import (
 	"whitewater/ww"
 )
 
+const year2000 = 946684800e9 // in nanoseconds since 1970
+
 // A clock converts between Whitewater's time and the time that the server's code sees.
 type clock struct {
 	epoch          int64  // the server's time when Whitewater's is 0
@@ -19,7 +21,7 @@ type clock struct {
 // so that servers that seed a generator from the clock get different seeds, but still agree about
 // the time of day.
 func newClock(from *ww.Start, fixedTimeout time.Duration) clock {
-	const year2000, servers = 946684800e9, 64
+	const servers = 64
 	c := clock{year2000 + int64(from.Seed%(1e6/servers)*servers+from.ID), 1, 1}
 	if fixedTimeout > 0 {
 		c.inside, c.actual = uint64(fixedTimeout), uint64(from.ElectionTimeoutMin)

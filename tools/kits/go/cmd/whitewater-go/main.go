@@ -18,6 +18,7 @@ const usage = `Builds an adapter for Whitewater that is written in Go.
 usage: whitewater-go build [-o FILE] [-tags A,B] [PACKAGE | FILE.go...]
        whitewater-go vet [-tags A,B] [PACKAGE... | FILE.go...]
        whitewater-go test [the arguments of go test]
+       whitewater-go lab OUT PACKAGE [VARIABLE=FIELD]...
        whitewater-go library OUT [--version VERSION | --source FOLDER] [--coverage]
        whitewater-go coverage OUT COUNTERS
 
@@ -25,6 +26,9 @@ The first three run the go command here, with the module "whitewater" and the bu
 "whitewater". If the adapter imports whitewater/sim, the build gets a runtime that simulates
 goroutines, which needs Go 1.25 or later. Neither your installation of Go nor your go.mod changes.
 GOFLAGS sets other flags, such as -trimpath=false for a debugger.
+
+"lab" builds the program OUT for the solution of MIT's Raft lab in the folder PACKAGE. It recognizes
+the fields in a short trial, and asks for a word such as votedFor=state.vote if it can't.
 
 Whitewater runs the last two for --raft @NAME, in a folder with a library.json. "library" builds
 OUT/adapter. "coverage" prints a line for each function of the library: its file, line, and name,
@@ -51,6 +55,11 @@ func run(arguments []string) error {
 		return buildOrVet(verb, arguments[1:])
 	case "test": // package wwtest builds the adapter itself, and needs only the module
 		return runGo([]string{"whitewater/ww"}, "", verb, arguments[1:]...)
+	case "lab":
+		if len(arguments) < 3 {
+			return errors.New("expected lab OUT PACKAGE; see --help")
+		}
+		return builder.BuildLab(arguments[1], arguments[2], arguments[3:])
 	case "library":
 		return buildLibrary(arguments[1:])
 	case "coverage":

@@ -5,14 +5,21 @@ package builder
 import (
 	"errors"
 	"path/filepath"
+	"regexp"
+	"strings"
 )
 
-// rpcHooks embed lab.End in the course's ClientEnd, and rename the course's own Call. The old
+// These hooks embed lab.End in the course's ClientEnd, and rename the course's own Call. The old
 // fields stay, because the course's tester must still compile.
-var rpcHooks = []hook{
-	{"*.go", "type ClientEnd struct {", "@ standIn;"},
-	{"*.go", "*ClientEnd) Call(", "*ClientEnd) callOfCourse("},
-}
+var (
+	endHook  = hook{"*.go", "type ClientEnd struct {", "@ standIn;"}
+	callHook = hook{"*.go", "*ClientEnd) Call(", "*ClientEnd) callOfCourse("}
+)
+
+// callOfCourse matches Call by the course's names for its parameters. So it also matches one to
+// which a student has added a parameter for tracing, and a copy such as CallWithClock.
+var callOfCourse = regexp.MustCompile(
+	`func \(e \*ClientEnd\) Call\w*\(.*svcMeth string, .*args .*, reply .*\) bool \{`)
 
 const (
 	importsLab = "\nimport \"whitewater/lab\"\n"
@@ -31,7 +38,12 @@ func (b *Build) replaceCourse() error {
 		}
 		for _, name := range each.GoFiles {
 			if name == "persister.go" {
-				b.files[filepath.Join(each.Dir, name)] = "package " + each.Name + diskFile
+				// The course's type stays under another name, because some students add their own
+				// functions to this file.
+				file := filepath.Join(each.Dir, name)
+				text, _ := b.files.read(file) // `go list` has just read it
+				b.files[file] = strings.ReplaceAll(text, "Persister", "PersisterOfCourse")
+				b.files[file+"_stand_in.go"] = "package " + each.Name + diskFile
 				disks++
 			}
 		}
@@ -40,14 +52,25 @@ func (b *Build) replaceCourse() error {
 		}
 		rpcs++
 		b.files[filepath.Join(each.Dir, "whitewater.go")] = "package labrpc" + rpcFile
-		for _, change := range rpcHooks {
-			if err := b.files.apply(each.Dir, change); err != nil {
-				return err
-			}
+		if err := b.replaceCalls(each.Dir); err != nil {
+			return err
 		}
 	}
 	if rpcs > 0 && disks == 0 {
 		return errors.New("the solution imports labrpc, but none of its packages has persister.go")
 	}
 	return nil
+}
+
+func (b *Build) replaceCalls(folder string) error {
+	if err := b.files.apply(folder, endHook); err != nil {
+		return err
+	}
+	file := filepath.Join(folder, "labrpc.go")
+	if text, _ := b.files.read(file); callOfCourse.MatchString(text) {
+		b.files[file] = callOfCourse.ReplaceAllString(text,
+			"$0 return e.standIn.Call(svcMeth, args, reply);")
+		return nil
+	}
+	return b.files.apply(folder, callHook)
 }

@@ -49,6 +49,8 @@ func (rf *Raft) call(peer int, method string, args, reply interface{}, term *int
 	asked := rf.term
 	if variant == "reply_by_value" {
 		reply = Reply{}
+	} else if vote, ok := reply.(*RequestVoteReply); ok {
+		reply = &vote // a needless pointer, which the course accepts
 	}
 	go func() {
 		if rf.peers[peer].Call("Raft."+method, args, reply) {
@@ -103,6 +105,7 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	if reply.Term = rf.term; reply.VoteGranted {
 		rf.votedFor = args.CandidateId
 		rf.delayElection()
+		DPrintf("peer %d votes for peer %d", rf.me, args.CandidateId)
 		if variant != "vote_not_persisted" {
 			rf.persist()
 		}

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/gob"
 	"os"
+	"strings"
 	"sync"
 	"time"
 
@@ -76,7 +77,9 @@ func must(err error) {
 
 func (rf *Raft) persist() {
 	saved, snapshot := persistent{rf.term, rf.votedFor, rf.log}, rf.snapshot
-	if variant == "vote_not_encoded" {
+	if strings.HasPrefix(variant, "only_") {
+		return
+	} else if variant == "vote_not_encoded" {
 		saved.VotedFor = -1
 	} else if variant == "snapshot_not_saved" {
 		snapshot = nil
@@ -91,10 +94,16 @@ func (rf *Raft) persist() {
 func (rf *Raft) last() Entry        { return rf.log[len(rf.log)-1] }
 func (rf *Raft) at(index int) Entry { return rf.log[index-rf.log[0].Index] }
 
+func (rf *Raft) GetState() (term int, isLeader bool) {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	return rf.term, rf.role == leader
+}
+
 func (rf *Raft) Start(command interface{}) (index, term int, isLeader bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if rf.role == leader {
+	if rf.role == leader && variant != "only_elections" {
 		rf.appendEntry(command)
 	}
 	return rf.last().CommandIndex, rf.term, rf.role == leader

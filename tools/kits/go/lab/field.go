@@ -1,0 +1,97 @@
+// Lists and reads the fields of a solution's Raft, including private and nested ones.
+
+package lab
+
+import (
+	"hash/crc32"
+	"reflect"
+)
+
+// A field is a number, a text, a map, or a slice within a struct.
+type field struct {
+	name  string // such as "log.entries[0].Term"
+	steps []int  // a position in a struct, or 0 in a slice
+	of    reflect.Type
+}
+
+// fieldsIn lists the fields of a struct, with those first that are least nested.
+func fieldsIn(outer reflect.Type) (fields []field) {
+	const deepest = 4
+	for open := []field{{of: outer}}; len(open) > 0; open = open[1:] {
+		f := open[0]
+		for f.of.Kind() == reflect.Pointer {
+			f.of = f.of.Elem()
+		}
+		if f.of.Kind() != reflect.Struct {
+			fields = append(fields, f)
+		}
+		if len(f.steps) == deepest || f.of == reflect.TypeOf(Persister{}) {
+			continue
+		} else if f.of.Kind() == reflect.Slice {
+			open = append(open, f.inner("[0]", 0, f.of.Elem()))
+		}
+		for i := 0; f.of.Kind() == reflect.Struct && i < f.of.NumField(); i++ {
+			open = append(open, f.inner("."+f.of.Field(i).Name, i, f.of.Field(i).Type))
+		}
+	}
+	return fields
+}
+
+func (f field) inner(name string, step int, of reflect.Type) field {
+	if f.name == "" && name[0] == '.' {
+		name = name[1:]
+	}
+	return field{f.name + name, append(append([]int(nil), f.steps...), step), of}
+}
+
+// in returns the field's value, or the zero Value behind a nil pointer or an empty slice.
+func (f field) in(value reflect.Value) reflect.Value {
+	for _, step := range f.steps {
+		if value = reflect.Indirect(value); value.Kind() == reflect.Struct {
+			value = value.Field(step)
+		} else if value.Kind() == reflect.Slice && value.Len() > 0 {
+			value = value.Index(0)
+		} else {
+			return reflect.Value{}
+		}
+	}
+	return reflect.Indirect(value)
+}
+
+// number returns the field's value as a number, or -1 if it has none. A slice gives its length, and
+// a text its checksum. A map gives its value for the term, because some solutions keep each vote.
+func (f field) number(object reflect.Value, term int) int {
+	value := f.in(object)
+	if value.Kind() == reflect.Map && value.Type().Key().Kind() == reflect.Int {
+		value = value.MapIndex(reflect.ValueOf(term).Convert(value.Type().Key()))
+	}
+	switch kind := value.Kind(); {
+	case value.CanInt():
+		return int(value.Int())
+	case value.CanUint():
+		return int(value.Uint())
+	case kind == reflect.Slice:
+		return value.Len()
+	case kind == reflect.String:
+		return int(crc32.ChecksumIEEE([]byte(value.String())))
+	case kind == reflect.Bool && value.Bool():
+		return 1
+	}
+	return -1
+}
+
+// partsOfEntry returns the term and the command within the elements of a slice. It returns false if
+// this field is no log.
+func (f field) partsOfEntry() (term, command field, isLog bool) {
+	if f.of.Kind() != reflect.Slice {
+		return term, command, false
+	}
+	for _, each := range fieldsIn(f.of.Elem()) {
+		if each.of.Kind() == reflect.Interface && command.of == nil {
+			command = each
+		} else if hasInName(each.name, "term") && term.of == nil {
+			term = each
+		}
+	}
+	return term, command, term.of != nil && command.of != nil
+}

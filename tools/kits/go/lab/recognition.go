@@ -1,0 +1,166 @@
+// Tells from a trial which fields hold the variables of Figure 2.
+
+package lab
+
+import (
+	"fmt"
+	"regexp"
+	"sort"
+	"strings"
+	"time"
+)
+
+// The variables that Whitewater reads. Users type these names.
+const (
+	currentTerm       = "currentTerm"
+	role              = "role"
+	votedFor          = "votedFor"
+	logEntries        = "log"
+	commitIndex       = "commitIndex"
+	lastIncludedIndex = "lastIncludedIndex"
+	lastIncludedTerm  = "lastIncludedTerm"
+)
+
+var variables = []string{
+	currentTerm, role, votedFor, logEntries, commitIndex, lastIncludedIndex, lastIncludedTerm}
+
+// layout says how to read a solution.
+type layout struct {
+	Parts           string // those that are finished: "A", "AB", "ABC", or "ABCD"
+	ElectionTimeout time.Duration
+	Fields          map[string]string // by variable
+
+	Leader, Follower              int  // the values of the role
+	Dummies, DummiesAfterSnapshot int  // in front of the log
+	IndexShift                    int  // 1 if the solution counts its entries from 0
+	SnapshotShift                 int  // -1 if the field has the first index after the snapshot
+	IsCommitRelative              bool // commitIndex counts from the snapshot
+}
+
+// A recognizer fills in a layout.
+type recognizer struct {
+	*trial
+	layout
+	named     map[string]string // the fields that the user has named, by variable
+	questions []string
+}
+
+// recognize returns the layout, or else what the user has to tell.
+func (t *trial) recognize(named map[string]string) (layout, []string) {
+	r := recognizer{trial: t, named: named}
+	r.layout = layout{Parts: "A", ElectionTimeout: t.electionTimeout(), Fields: map[string]string{}}
+	r.recognizeElections()
+	// The samples with a snapshot are the last ones.
+	plain := sort.Search(len(t.samples), func(i int) bool { return t.samples[i].hasSnapshot })
+	if t.commands > 0 {
+		r.Parts = "AB"
+		r.recognizeLog(t.samples[:plain])
+		if len(t.servers[0].disk.state) > 0 {
+			r.Parts = "ABC"
+		}
+	}
+	if r.Parts == "ABC" && plain < len(t.samples) && len(r.questions) == 0 {
+		r.Parts = "ABCD"
+		r.recognizeSnapshots(t.samples[plain:])
+	}
+	return r.layout, r.questions
+}
+
+// electionTimeout returns one of the shorter timeouts, rounded up.
+func (t *trial) electionTimeout() time.Duration {
+	timeouts := append(t.timeouts, time.Second)
+	sort.Slice(timeouts, func(i, j int) bool { return timeouts[i] < timeouts[j] })
+	return timeouts[len(timeouts)/8].Truncate(10*time.Millisecond) + 10*time.Millisecond
+}
+
+func (r *recognizer) recognizeElections() {
+	r.choose(currentTerm, "term|epoch", r.samples, func(f field, s sample) bool {
+		return s.values[f.name] == s.term
+	})
+	r.choose(votedFor, "vot", r.samples, func(f field, s sample) bool {
+		return !s.isLeader || s.values[f.name] == s.leader
+	})
+	first := r.samples[0].leader
+	leader, follower := r.samples[first], r.samples[(first+1)%len(r.servers)]
+	const words = "role|stat|leader|ident|mode|type"
+	name := r.choose(role, words, r.samples, func(f field, s sample) bool {
+		return (s.values[f.name] == leader.values[f.name]) == s.isLeader
+	})
+	r.Leader, r.Follower = leader.values[name], follower.values[name]
+}
+
+func (r *recognizer) recognizeLog(samples []sample) {
+	log := r.choose(logEntries, "", samples, func(f field, s sample) bool {
+		_, _, isLog := f.partsOfEntry()
+		return isLog && s.values[f.name] >= s.commands
+	})
+	r.Dummies = r.fresh.values[log]
+	// At the end of a round, the whole log is committed.
+	lag := func(name string, s sample) int { return s.values[log] - r.Dummies - s.values[name] }
+	commit := r.choose(commitIndex, "commit", samples, func(f field, s sample) bool {
+		return lag(f.name, s) == 0 || lag(f.name, s) == 1
+	})
+	if lag(commit, samples[len(samples)-1]) == 1 {
+		r.IndexShift = 1
+	}
+}
+
+func (r *recognizer) recognizeSnapshots(samples []sample) {
+	commit, first := r.Fields[commitIndex], samples[0]
+	shift := func(name string, s sample) int {
+		return r.snapshot.values[commit] + r.IndexShift - s.values[name]
+	}
+	hasChanged := func(f field) bool { return first.values[f.name] != r.snapshot.values[f.name] }
+	index := r.choose(lastIncludedIndex, "", samples, func(f field, s sample) bool {
+		each := shift(f.name, s)
+		return hasChanged(f) && each == shift(f.name, first) &&
+			(each == r.IndexShift || each == r.IndexShift-1)
+	})
+	r.choose(lastIncludedTerm, "term|epoch", samples, func(f field, s sample) bool {
+		return hasChanged(f) && s.values[f.name] == r.snapshot.term
+	})
+	// The first sample has no entry after the snapshot.
+	r.SnapshotShift = shift(index, first)
+	r.DummiesAfterSnapshot = first.values[r.Fields[logEntries]]
+	r.IsCommitRelative = first.values[commit] < r.snapshot.values[commit]
+}
+
+// choose notes and returns the field that holds a variable, or else notes a question. Unless the
+// user has named a field, it takes the one that fits most samples, among those with one of the
+// words in their name.
+//
+// A solution may have bugs, so nine tenths of the samples are enough. And a field with the name
+// from the paper is right even if it doesn't fit, as when a new leader erases its votedFor.
+func (r *recognizer) choose(variable, words string, samples []sample,
+	fits func(field, sample) bool) string {
+	best, most := "", len(samples)*9/10
+	named, isNamed := r.named[variable]
+	usualName := "^" + strings.Replace(variable, votedFor, "voted?(for|to)?", 1) + "$"
+	for _, f := range r.fields {
+		count := 0
+		for _, each := range samples {
+			if fits(f, each) {
+				count++
+			}
+		}
+		if !isNamed && count > most && hasInName(f.name, words) {
+			best, most = f.name, count
+		} else if f.name == named || !isNamed && best == "" && hasInName(f.name, usualName) {
+			best = f.name
+		}
+	}
+	if best == "" && isNamed {
+		r.questions = append(r.questions, fmt.Sprintf("%s=%s names no field of your Raft. "+
+			"Correct it in the line `build` of whitewater.toml.", variable, named))
+	} else if best == "" {
+		r.questions = append(r.questions, fmt.Sprintf("Which field of your Raft holds %s? Add "+
+			"%[1]s=FIELD or %[1]s=OUTER.INNER to the line `build` of whitewater.toml.", variable))
+	}
+	r.Fields[variable] = best
+	return best
+}
+
+// hasInName returns true if a name contains one of the words, which are a regular expression.
+func hasInName(name, words string) bool {
+	return regexp.MustCompile("(?i)" + words).MatchString(name)
+}

@@ -1,0 +1,32 @@
+// Runs code in simulated time without Whitewater, so that an adapter can learn about its library.
+
+package sim
+
+import "time"
+
+// Rehearse runs f and the goroutines that it starts in simulated time, and then ends them all. It
+// gives the same run each time. It returns false if f hasn't returned within the limit, or if the
+// program wasn't built by whitewater-go. Call it before Main, or in its place.
+func Rehearse(limit time.Duration, f func()) (hasReturned bool) {
+	if newWorld == nil {
+		return false
+	}
+	places := 0
+	w := newWorld(1, func(uintptr) {
+		if places++; places%busyPlaces == 0 {
+			time.Sleep(busyStall)
+		}
+	})
+	defer w.Kill()
+	for now := int64(year2000); now != 0 && now < year2000+int64(limit) && !hasReturned; {
+		w.Enter(now)
+		if now == year2000 {
+			go func() { f(); hasReturned = true }()
+		}
+		for places = 0; w.HasWork(); {
+			w.RunOne()
+		}
+		now = w.Leave()
+	}
+	return hasReturned
+}
