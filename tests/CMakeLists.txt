@@ -92,6 +92,8 @@ foreach(guest etcd hashicorp python)
 endforeach()
 
 whitewater_script(libraries/cache guests COMMAND ${tests}/raft/guest/libraries/cache ${whitewater})
+whitewater_script(libraries/versions guests TIER all COMMAND ${with_rust} ${with_jvm}
+  ${tests}/raft/guest/libraries/versions ${whitewater} ${guests}/versions)
 
 # Plain tests show some bugs of those libraries without Whitewater.
 whitewater_script(proofs guests TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
@@ -104,6 +106,8 @@ foreach(part example build determinism explanations go_test leaks races transpor
 endforeach()
 whitewater_script(go/lab kits TIER ci
   COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
+whitewater_script(go/lab_project kits TIER ci
+  COMMAND ${tests}/tools/go/lab/project ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab_project)
 
 # The kit for Rust
 foreach(part builder coverage cargo_test init)

@@ -14,6 +14,7 @@
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/guest_words.hpp"
 #include "scenarios/failure/markdown.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -244,10 +245,11 @@ class ReportText {
     }
 
     // Returns excerpts from the text logs of up to two servers, if Raft's logs can't explain the
-    // failure. If the finding names no server, as with a stall, any server may be quoted.
+    // failure, or if the reader is a student, who thinks in those lines. If the finding names no
+    // server, as with a stall, any server may be quoted.
     std::string own_logs() const {
         constexpr std::size_t most_servers = 2;
-        if (!is_outside_raft_log(run_)) return {};
+        if (!is_outside_raft_log(run_) && !is_course_lab(run_.result.raft)) return {};
         std::vector<NodeId> servers = worst().servers;
         if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
             servers = {run_.calls.back().node};

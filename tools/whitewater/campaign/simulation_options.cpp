@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
@@ -282,6 +283,10 @@ Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft) 
 scenarios::RunOptions run_options(const SimulationOptions& options) {
     scenarios::RunOptions run;
     run.inert = options.inert;
+    // A student who hasn't reached part C would lose all state in a crash.
+    if (options.guest && scenarios::last_finished_part(options.guest->raft().title()) <
+                             scenarios::LabPart::persistence)
+        run.inert.insert({scenarios::FaultKind::crash, scenarios::FaultKind::restart});
     run.max_events = options.max_events.value_or(scenarios::default_max_events);
     run.strict = options.strict;
     run.known = options.known;

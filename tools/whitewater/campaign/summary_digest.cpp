@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "raft/safety/findings.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
 #include "tools/whitewater/adapters/libraries/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
@@ -134,6 +135,10 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
         if (!plan_.raft_name.empty() && each.status < ListedFailure::Status::known)
             each.resembles =
                 similar_upstream_bugs(plan_.raft_name, each.finding.id, each.other_ids);
+    for (ListedFailure& each : list)
+        for (const std::string& note :
+             scenarios::notes_for_student(plan_.raft_title, each.finding.id, each.needs))
+            each.notes.push_back(note);
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;
         list.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
@@ -178,8 +183,10 @@ void Summary::add_notes(Digest& digest) const {
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
     if (warned.size() == 1) digest.notes.push_back(warned.front());
     if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
-    // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp.
-    if (!plan_.raft_option.starts_with("--raft @")) add_adapter_remedies(total_, digest.notes);
+    // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
+    // that of the lab.
+    if (!plan_.raft_option.starts_with("--raft @") && !scenarios::is_course_lab(plan_.raft_title))
+        add_adapter_remedies(total_, digest.notes);
     digest.counts = counts_of(total_, digest);
 }
 

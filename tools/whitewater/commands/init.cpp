@@ -1,7 +1,10 @@
 // whitewater init: writes whitewater.toml and, if the project needs one, an adapter's skeleton.
 
+#include <cstdio>
 #include <filesystem>
 
+#include "scenarios/failure/project/project.hpp"
+#include "tools/whitewater/adapters/libraries/builder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/init/new_project.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -45,8 +48,15 @@ bool write_new_files(const init::TextPairs& files) {
     return true;
 }
 
-void print_new_project(const init::NewProject& project) {
-    for (const auto& file : project.files) print_out("wrote {}\n", file.first);
+// A failed build has said what to do. `init` still succeeds, because its files are needed for that.
+void try_build() {
+    const Result<scenarios::Project> written = scenarios::read_project(scenarios::project_file);
+    print_out("building your solution; the first time takes up to a minute\n");
+    std::fflush(stdout);
+    if (written) run_build(written.value().build.text, ".");
+}
+
+void print_next_steps(const init::NewProject& project) {
     print_out("\n{}\n\n", project.about);
     int number = 0;
     for (const std::string& step : project.next_steps)
@@ -83,7 +93,9 @@ int init_command(const Words& words) {
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
     for (const auto& [name, folder] : project.value().links)
         fs::create_directory_symlink(folder, name, left_to_build);
-    print_new_project(project.value());
+    for (const auto& file : project.value().files) print_out("wrote {}\n", file.first);
+    if (project.value().builds_at_once) try_build();
+    print_next_steps(project.value());
     return 0;
 }
 

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <random>
 
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
@@ -185,6 +186,11 @@ std::optional<int> complete(TestPlan& plan, Parsed parsed) {
     if (const Mistakes errors = TestPlanner(plan, std::move(parsed)).read(); !errors.empty())
         return report_errors(errors);
     if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
+    // Each random scenario has clients, which a student's Raft serves only from part B on.
+    const Guest* guest = plan.options.guest.get();
+    if (guest != nullptr &&
+        scenarios::last_finished_part(guest->raft().title()) == scenarios::LabPart::elections)
+        plan.searches = false;
 
     // The settings of the command line come last, so they win.
     SimulationOptions& searching = plan.search_options;

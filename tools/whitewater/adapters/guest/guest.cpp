@@ -9,6 +9,7 @@
 #include <sstream>
 #include <utility>
 
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/adapters/guest/pipe.hpp"
@@ -124,12 +125,20 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
                                             Terms terms) {
     const Result<Manifest> manifest = manifest_of(name);
     if (!manifest) return manifest.errors();
+    // The builder prints a compiler's errors as they come, so say first what may explain them.
+    std::string caveat;
+    if (is_untried(manifest.value(), request.version)) {
+        caveat =
+            fmt::format("{} has been tried only with {}; ", name, tried_versions(manifest.value()));
+        print_err("{}trying {}\n", caveat, request.version);
+    }
     const Result<BuiltAdapter> built = build_adapter(manifest.value(), request);
-    if (!built) return built.errors();
+    if (!built)
+        return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built.value().file;
     const Result<const ww_raft*> raft =
         file.extension() == ".so" ? load_shared_object(file) : open_pipe(shell_word(file), name);
-    if (!raft) return about("--raft", raft.errors().front().message);
+    if (!raft) return about("--raft", caveat + raft.errors().front().message);
     const scenarios::RaftSource source{
         .file = name,
         .version = version_to_save(manifest.value(), request, *raft.value()),
@@ -165,7 +174,9 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
     std::vector<scenarios::Exemption> left_out;
     std::set<std::string> changes;
     std::erase_if(all, [&](scenarios::Scenario& scenario) {
-        const std::string reason = raft_.obstacle(scenario);
+        std::string reason = raft_.obstacle(scenario);
+        if (reason.empty())
+            reason = scenarios::fit_to_lab(scenario, scenarios::last_finished_part(raft_.title()));
         if (!reason.empty()) {
             left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
             return true;

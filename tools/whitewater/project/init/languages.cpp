@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
+#include <tuple>
 
 #include "scenarios/failure/saved_json.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -63,23 +64,23 @@ bool is_vendored_folder(const std::string& folder) {
     return folder.starts_with('.');
 }
 
-Words names_in_project() {
+std::vector<fs::path> paths_in_project() {
     constexpr int deepest = 6;
-    Words names;
+    std::vector<fs::path> paths;
     std::error_code error;
     fs::recursive_directory_iterator at(".", fs::directory_options::skip_permission_denied, error);
     for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
-        names.push_back(at->path().filename());
-        if (at.depth() == deepest || is_vendored_folder(names.back()))
+        paths.push_back(at->path());
+        if (at.depth() == deepest || is_vendored_folder(paths.back().filename()))
             at.disable_recursion_pending();
     }
-    return names;
+    return paths;
 }
 
 // Returns the project's language, or null. A marker such as go.mod counts most, and then the number
 // of source files.
 const Language* language_of_project(const std::vector<Language>& languages) {
-    const Words names = names_in_project();
+    const std::vector<fs::path> paths = paths_in_project();
     const Language* best = nullptr;
     std::pair<bool, std::ptrdiff_t> highest{false, 0};
     for (const Language& language : languages) {
@@ -88,8 +89,9 @@ const Language* language_of_project(const std::vector<Language>& languages) {
         for (const std::string& marker : language.markers)
             if (fs::exists(marker, none)) score.first = true;
         for (const std::string& ending : language.endings)
-            score.second += std::count_if(names.begin(), names.end(),
-                                          [&](const auto& name) { return name.ends_with(ending); });
+            score.second += std::count_if(paths.begin(), paths.end(), [&](const auto& path) {
+                return path.native().ends_with(ending);
+            });
         if (score <= highest) continue;
         highest = score;
         best = &language;
@@ -98,6 +100,22 @@ const Language* language_of_project(const std::vector<Language>& languages) {
 }
 
 }  // namespace
+
+std::string folder_of_lab() {
+    // A student may keep an old attempt or the skeleton of another year. So prefer the course's
+    // names for the folder, and then the longest source.
+    std::tuple<bool, std::size_t, fs::path> best;
+    for (const fs::path& path : paths_in_project()) {
+        if (path.filename() != "raft.go") continue;
+        const Result<Bytes> file = read_file(path, 1 << 20);
+        if (!file || as_text(ByteView(file.value())).find("labrpc\"") == std::string_view::npos)
+            continue;
+        const fs::path name = path.parent_path().filename();
+        best = std::max(
+            best, {name == "raft" || name == "raft1", file.value().size(), path.parent_path()});
+    }
+    return std::get<fs::path>(best).lexically_normal();
+}
 
 Result<Language> choose_language(const std::string& name) {
     const Result<std::vector<Language>> languages = read_languages();

@@ -32,4 +32,7 @@ struct Language {
 // Returns the language with this name or, if that is empty, the one of the working directory.
 Result<Language> choose_language(const std::string& name);
 
+// Returns the folder with a solution of MIT's Raft lab, here or below, or else an empty string.
+std::string folder_of_lab();
+
 }  // namespace whitewater::tools::init

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
@@ -94,7 +95,7 @@ Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& f
                             {library.library + '"', fork + '"'},
                             {library.library + ' ', fork + ' '},
                             {fork + " " + library.version, fork + " " + version},
-                            {'"' + library.version + '"', '"' + version + '"'}};
+                            {": \"" + library.version + '"', ": \"" + version + '"'}};
     TextPairs files;
     for (const fs::path source : entries.value()) {
         const std::string ending = source.extension();
@@ -171,6 +172,22 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     return with_settings(project, language.name, {{"{seeds}", "100"}});
 }
 
+Result<NewProject> project_for_lab(const std::string& folder) {
+    // The folder stands in double quotes for the shell, within single quotes for TOML.
+    if (folder.find_first_of("'\"$`\\") != std::string::npos || printable(folder) != folder)
+        return about(folder,
+                     "this name can't be written into whitewater.toml; run init in that folder");
+    const NewProject project{
+        .files = {{"whitewater/.gitignore", "/lab\n"}},
+        .about = fmt::format("This is the Raft lab of MIT 6.5840, in {}.", folder),
+        .next_steps = {"Run 'whitewater test'. It skips the parts that you haven't finished.",
+                       "Read each failure's REPORT.md, in which n1 is peers[0].",
+                       "Find your log lines in calls.txt beside it, even if Debug is false."},
+        .guide = "go.md",
+        .builds_at_once = true};
+    return with_settings(project, "lab", {{"{folder}", folder}, {"{seeds}", "300"}});
+}
+
 }  // namespace
 
 Result<NewProject> plan_project(const std::string& language) {
@@ -181,6 +198,8 @@ Result<NewProject> plan_project(const std::string& language) {
         if (!library) return library.errors();
         if (is_checkout_of(library.value())) return project_for_checkout(library.value());
     }
+    if (const std::string lab = folder_of_lab(); language.empty() && !lab.empty())
+        return project_for_lab(lab);
     const Result<Language> chosen = choose_language(language);
     if (!chosen) return chosen.errors();
     return project_with_skeleton(chosen.value());

@@ -12,13 +12,14 @@ struct NewProject {
     TextPairs files;    // relative paths and contents; the last is whitewater.toml
     std::string about;  // a sentence that says which Raft `whitewater test` will run
     Words next_steps;
-    std::string guide;  // a page of the manual
-    TextPairs links{};  // the path of each, and the folder that it leads to
+    std::string guide;            // a page of the manual
+    TextPairs links{};            // the path of each, and the folder that it leads to
+    bool builds_at_once = false;  // because the build may have a question for the user
 };
 
 // Returns the files that `init` should write, but writes nothing. A checkout of a library whose
-// adapter we ship uses that adapter. Any other project gets a skeleton, as does each call with a
-// `language`.
+// adapter we ship uses that adapter, and a solution of MIT's lab needs none. Any other project gets
+// a skeleton, as does each call with a `language`.
 Result<NewProject> plan_project(const std::string& language);
 
 }  // namespace whitewater::tools::init

@@ -1,0 +1,125 @@
+// Relates scenarios and findings to the parts of the lab, and to the figures of the Raft paper.
+#include "scenarios/failure/report/course_lab.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "scenarios/runner/faults/counts.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Package lab of the kit for Go declares a name and a version that give a title such as
+// "6.5840 lab to part C".
+constexpr std::string_view name_of_lab = "6.5840 lab", title_before_part = "6.5840 lab to part ";
+
+std::string title_of_part(LabPart part) {
+    constexpr const char* titles[] = {"A (elections)", "B (log)", "C (persistence)",
+                                      "D (snapshots)"};
+    return titles[static_cast<std::size_t>(part)];
+}
+
+LabPart part_needed_for(const Action& action) {
+    const auto* fault = std::get_if<FaultStep>(&action);
+    if (fault != nullptr && fault_kind(*fault) == FaultKind::crash) return LabPart::persistence;
+    if (const auto* chaos = std::get_if<Chaos>(&action))
+        for (const ChaosClause& clause : chaos->clauses)
+            if (fault_kind(clause.action) == FaultKind::crash) return LabPart::persistence;
+    const bool has_client =
+        std::holds_alternative<ClientOperation>(action) || std::holds_alternative<Load>(action);
+    return has_client ? LabPart::log : LabPart::elections;
+}
+
+struct RuleOfPaper {
+    const char* ids;  // their beginnings, separated by spaces
+    LabPart part;
+    const char* rule;
+};
+
+// The first row that fits is taken.
+constexpr RuleOfPaper rules_of_paper[] = {
+    {"election_safety vote_once_per_term keeps_saved_vote", LabPart::elections,
+     "Figure 2, RequestVote: a server has one vote in a term, so reset votedFor only when "
+     "currentTerm grows."},
+    {"quorum_recount.votes", LabPart::elections,
+     "Figure 2, Candidates: only votes for currentTerm count, and the leader must keep its own."},
+    {"monotonic_term", LabPart::elections, "Figure 2, State: currentTerm never decreases."},
+    {"leader_completeness", LabPart::log,
+     "Figure 2, RequestVote: refuse a candidate whose log is behind yours."},
+    {"log_matching contiguous_log removes_only_conflicts keeps_committed leader_append_only",
+     LabPart::log,
+     "Figure 2, AppendEntries, steps 2 to 4: check prevLogTerm, and delete only entries that "
+     "conflict."},
+    {"commit_within_log monotonic_commit leader_commits_first", LabPart::log,
+     "Figure 2, AppendEntries, step 5: commitIndex only grows, and never past this request's "
+     "last entry."},
+    {"commits_own_term_only quorum_recount", LabPart::log,
+     "Figure 2, Leaders: commit only an entry of currentTerm that a majority has acknowledged in "
+     "this term."},
+    {"persisted_before_sent acknowledged_before_durable durab failure.it_lost",
+     LabPart::persistence,
+     "Figure 2, State: update and persist currentTerm, votedFor, and log before a message depends "
+     "on them."},
+    {"impossible_snapshot state_machine_safety.snapshot failure.it_saved failure.it_applied_a_snap",
+     LabPart::snapshots,
+     "Figure 13: a snapshot replaces exactly the entries up to its index, on disk and on applyCh."},
+    {"state_machine_safety apply_within_commit impossible_state linearizability failure.it_",
+     LabPart::log, "Figure 2, All Servers: apply each committed entry once, and in order."},
+    {"recovery.no_leader", LabPart::elections,
+     "Figure 2, Followers and Candidates: begin an election when your timer ends, and reset it "
+     "only for the leader or a granted vote."},
+    {"recovery", LabPart::log,
+     "Figure 2, Leaders: go on sending to each follower, and lower nextIndex after a refusal."},
+};
+
+const RuleOfPaper* rule_of_paper_for(const std::string& id) {
+    for (const RuleOfPaper& each : rules_of_paper) {
+        std::istringstream beginnings(each.ids);
+        for (std::string beginning; beginnings >> beginning;)
+            if (id.starts_with(beginning)) return &each;
+    }
+    return nullptr;
+}
+
+}  // namespace
+
+bool is_course_lab(std::string_view raft_title) {
+    return raft_title.starts_with(name_of_lab);
+}
+
+LabPart last_finished_part(std::string_view raft_title) {
+    if (!raft_title.starts_with(title_before_part)) return LabPart::snapshots;
+    const std::string_view rest = raft_title.substr(title_before_part.size());
+    return static_cast<LabPart>(
+        std::min<std::size_t>(std::string_view("ABCD").find(rest.substr(0, 1)), 3));
+}
+
+std::string fit_to_lab(Scenario& scenario, LabPart last) {
+    if (last == LabPart::elections) scenario.setup.liveness = LivenessScope::off;
+    for (const Step& step : scenario.steps)
+        if (const LabPart part = part_needed_for(step.action); part > last)
+            return fmt::format("part {} is unfinished", title_of_part(part));
+    return {};
+}
+
+std::vector<std::string> notes_for_student(std::string_view raft_title, const std::string& id,
+                                           const std::vector<std::string>& needs) {
+    if (!is_course_lab(raft_title)) return {};
+    const RuleOfPaper* const rule = rule_of_paper_for(id);
+    LabPart part = rule == nullptr ? LabPart::elections : rule->part;
+    for (const std::string& each : needs) {
+        if (each.starts_with("a snapshot")) part = LabPart::snapshots;
+        if (each.starts_with("a restart") || each.starts_with("a crash"))
+            part = std::max(part, LabPart::persistence);
+    }
+    // A panic, for example, may come from any part.
+    if (rule == nullptr && part == LabPart::elections) return {};
+    part = std::min(part, last_finished_part(raft_title));
+    const std::string opening = fmt::format("Part {}.", title_of_part(part));
+    return {rule == nullptr ? opening : opening + " " + rule->rule};
+}
+
+}  // namespace whitewater::scenarios
