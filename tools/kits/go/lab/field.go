@@ -37,6 +37,16 @@ func fieldsIn(outer reflect.Type) (fields []field) {
 	return fields
 }
 
+// fieldNamed returns the zero field if there is none.
+func fieldNamed(fields []field, name string) field {
+	for _, each := range fields {
+		if each.name == name {
+			return each
+		}
+	}
+	return field{}
+}
+
 func (f field) inner(name string, step int, of reflect.Type) field {
 	if f.name == "" && name[0] == '.' {
 		name = name[1:]
@@ -65,6 +75,9 @@ func (f field) number(object reflect.Value, term int) int {
 	if value.Kind() == reflect.Map && value.Type().Key().Kind() == reflect.Int {
 		value = value.MapIndex(reflect.ValueOf(term).Convert(value.Type().Key()))
 	}
+	if value.Kind() == reflect.Interface { // as in atomic.Value
+		value = value.Elem()
+	}
 	switch kind := value.Kind(); {
 	case value.CanInt():
 		return int(value.Int())
@@ -83,7 +96,7 @@ func (f field) number(object reflect.Value, term int) int {
 // partsOfEntry returns the term and the command within the elements of a slice. It returns false if
 // this field is no log.
 func (f field) partsOfEntry() (term, command field, isLog bool) {
-	if f.of.Kind() != reflect.Slice {
+	if f.of == nil || f.of.Kind() != reflect.Slice {
 		return term, command, false
 	}
 	for _, each := range fieldsIn(f.of.Elem()) {

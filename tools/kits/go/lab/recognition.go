@@ -94,13 +94,17 @@ func (r *recognizer) recognizeLog(samples []sample) {
 		_, _, isLog := f.partsOfEntry()
 		return isLog && s.values[f.name] >= s.commands
 	})
+	if _, _, isLog := fieldNamed(r.fields, log).partsOfEntry(); log != "" && !isLog {
+		r.questions = append(r.questions, log+" is no slice of structs with a term and a command. "+
+			"The guide says what to do then.")
+	}
 	r.Dummies = r.fresh.values[log]
 	// At the end of a round, the whole log is committed.
 	lag := func(name string, s sample) int { return s.values[log] - r.Dummies - s.values[name] }
 	commit := r.choose(commitIndex, "commit", samples, func(f field, s sample) bool {
 		return lag(f.name, s) == 0 || lag(f.name, s) == 1
 	})
-	if lag(commit, samples[len(samples)-1]) == 1 {
+	if lag(commit, samples[samples[0].leader]) == 1 {
 		r.IndexShift = 1
 	}
 }
@@ -135,7 +139,7 @@ func (r *recognizer) choose(variable, words string, samples []sample,
 	fits func(field, sample) bool) string {
 	best, most := "", len(samples)*9/10
 	named, isNamed := r.named[variable]
-	usualName := "^" + strings.Replace(variable, votedFor, "voted?(for|to)?", 1) + "$"
+	usualName := `(^|\.)` + strings.Replace(variable, votedFor, "voted?(for|to)?", 1) + "$"
 	for _, f := range r.fields {
 		count := 0
 		for _, each := range samples {

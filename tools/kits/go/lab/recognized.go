@@ -87,16 +87,10 @@ type reader struct {
 
 func (r *reader) findFields(raft reflect.Type) {
 	r.fields = map[string]field{}
-	for _, f := range fieldsIn(raft) {
-		for variable, name := range r.Fields {
-			if f.name == name {
-				r.fields[variable] = f
-			}
-		}
+	for variable, name := range r.Fields {
+		r.fields[variable] = fieldNamed(fieldsIn(raft), name)
 	}
-	if log, ok := r.fields[logEntries]; ok {
-		r.entryTerm, r.entryCommand, _ = log.partsOfEntry()
-	}
+	r.entryTerm, r.entryCommand, _ = r.fields[logEntries].partsOfEntry()
 }
 
 func (r *reader) status(raft any) (s Status) {

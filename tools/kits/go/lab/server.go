@@ -35,7 +35,8 @@ type server struct {
 	applied position
 	offers  chan labSnapshot // the states that Whitewater asks to have compacted
 
-	indexShift       int // as in layout
+	lastIgnored      uint64 // see execute
+	indexShift       int    // as in layout
 	lacksPersistence bool
 }
 
@@ -103,7 +104,11 @@ func (s *server) apply(f *fields) {
 
 // execute applies the command of an ApplyMsg, after checking its index. "" stands for a no-op.
 func (s *server) execute(commandIndex uint64, command string) {
-	if last := s.applied.CommandIndex; commandIndex <= last {
+	// In 2021, commands could still be on their way when the service had installed a snapshot with
+	// CondInstallSnapshot, and it ignored them. It also ignored the dummy entry, at index 0.
+	if commandIndex <= s.lastIgnored && (commandIndex > 0 || command == "") {
+		return
+	} else if last := s.applied.CommandIndex; commandIndex <= last {
 		s.breaks("it applied index %d again, after %d", commandIndex, last)
 	} else if commandIndex > last+1 {
 		s.breaks("it skipped from index %d to %d on applyCh", last, commandIndex)
@@ -125,6 +130,9 @@ func (s *server) install(term, index int, snapshot []byte) {
 		return
 	}
 	restored := decodeSnapshot(snapshot)
+	if ok {
+		s.lastIgnored = restored.CommandIndex
+	}
 	if restored.CommandIndex != uint64(index) {
 		s.breaks("it applied a snapshot up to index %d as one up to %d",
 			restored.CommandIndex, index)

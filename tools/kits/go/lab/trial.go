@@ -63,6 +63,7 @@ func startTrial[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made) *trial
 		peers := makePeers[E](len(t.servers), func(to int, call rpc) bool {
 			return t.deliver(s, &t.servers[to], call)
 		})
+		time.Sleep(time.Millisecond) // some solutions seed their timeouts from the clock
 		s.disk = any(persister).(*Persister)
 		s.raft = any(Make(peers, me, persister, applyCh)).(trialRaft)
 	}
@@ -82,7 +83,7 @@ func (t *trial) deliver(from, to *trialServer, call rpc) bool {
 	if time.Sleep(time.Millisecond); from.isCutOff || to.isCutOff || to.raft == nil {
 		time.Sleep(100 * time.Millisecond)
 		return false
-	} else if kindOf(call.method) == ww.AppendEntries {
+	} else if kindOf(call.method) != ww.RequestVote {
 		to.lastHeartbeat = time.Now()
 	}
 	received, err := receive(to.raft, call.method, data)

@@ -80,14 +80,14 @@ func compileLab(out, scratch, result string) error {
 	return b.Compile("-o="+out, source)
 }
 
-var debugFunction = regexp.MustCompile(`func DPrintf\(.*\{\s*if `)
+var debugFunction = regexp.MustCompile(`(func DPrintf\(.*\{\s*if )(Debug( > 0)? \{)`)
 
 // switchOnDebugLines lets the course's DPrintf print in each run that is recorded, so that a report
 // has the student's lines even if Debug is false.
 func (b *Build) switchOnDebugLines() {
 	file, _ := filepath.Abs("util.go")
 	if text, err := b.files.read(file); err == nil && debugFunction.MatchString(text) {
-		text = debugFunction.ReplaceAllString(text, "${0}whitewaterLab.IsRecorded() || ")
+		text = debugFunction.ReplaceAllString(text, "${1}whitewaterLab.IsRecorded() || ${2}")
 		// The import stays in the line of the package, so that no line number changes.
 		b.files[file] = regexp.MustCompile(`(?m)^package \w+`).ReplaceAllString(text,
 			`${0}; import whitewaterLab "whitewater/lab"`)
