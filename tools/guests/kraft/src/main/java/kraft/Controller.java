@@ -79,7 +79,7 @@ final class Controller implements RaftClient.Listener<byte[]> {
     enqueue(() -> restore(reader));
   }
 
-  @Override
+  // This has no @Override, because Kafka 4.2 passes that snapshot to handleLoadSnapshot instead.
   public void handleLoadBootstrap(SnapshotReader<byte[]> reader) {
     reader.close();
   }

@@ -1,12 +1,12 @@
 package kraft;
 
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.raft.errors.NotLeaderException;
-import org.apache.kafka.server.common.KRaftVersion;
 import whitewater.Change;
 import whitewater.Host;
 
@@ -20,18 +20,21 @@ record Operator(Host host, KafkaRaftClient<?> client) {
     } else if (change.kind() == Change.Kind.REMOVE) {
       submit(RaftUtil.removeVoterRequest(Addresses.CLUSTER_ID, Addresses.key(id)));
     } else {
-      int timeout = QuorumConfig.DEFAULT_QUORUM_REQUEST_TIMEOUT_MS;
+      // RaftUtil.addVoterRequest would do, but it has other parameters before Kafka 4.2.
       submit(
-          RaftUtil.addVoterRequest(
-              Addresses.CLUSTER_ID, timeout, Addresses.key(id), Addresses.endpoints(id), true));
+          new AddRaftVoterRequestData()
+              .setClusterId(Addresses.CLUSTER_ID)
+              .setTimeoutMs(QuorumConfig.DEFAULT_QUORUM_REQUEST_TIMEOUT_MS)
+              .setVoterId(id)
+              .setVoterDirectoryId(Addresses.directory(id))
+              .setListeners(Addresses.endpoints(id).toAddVoterRequest()));
     }
   }
 
   /** Turns static voters into dynamic ones. The leader refuses until it has heard from each. */
   void upgrade() {
     try {
-      client.upgradeKRaftVersion(
-          client.leaderAndEpoch().epoch(), KRaftVersion.KRAFT_VERSION_1, false);
+      Version.upgrade(client);
     } catch (NotLeaderException | InvalidUpdateVersionException refusal) {
       host.log(refusal.getMessage());
     }

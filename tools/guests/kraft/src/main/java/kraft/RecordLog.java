@@ -18,7 +18,6 @@ import org.apache.kafka.raft.Isolation;
 import org.apache.kafka.raft.LogAppendInfo;
 import org.apache.kafka.raft.LogFetchInfo;
 import org.apache.kafka.raft.LogOffsetMetadata;
-import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.NotifyingRawSnapshotWriter;
 import org.apache.kafka.snapshot.RawSnapshotReader;
@@ -35,7 +34,7 @@ import whitewater.Save;
  * <p>The log begins at offset 0, or at the end of its earliest snapshot. Our disk holds only the
  * latest snapshot, so a restart finds the log cleaned up to there.
  */
-final class RecordLog implements RaftLog {
+final class RecordLog implements Version.Log {
   private final Disk disk;
   private final long keep;
   private final NavigableMap<Long, StoredBatch> batchesByEnd = new TreeMap<>();

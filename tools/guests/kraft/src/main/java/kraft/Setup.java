@@ -61,13 +61,8 @@ final class Setup {
         .option("applying", "at-once", "after-poll")
         // Whether a response that can't be encoded becomes an error, as in Kafka, or a finding.
         .option("encoding-errors", "answered", "reported")
-        // These are controller.quorum.append.linger.ms and controller.quorum.fetch.max.bytes.
-        .option("linger-ms", "25", "0")
-        .option("fetch-bytes", "1048576", "1", "400")
-        // This is controller.quorum.fetch.snapshot.max.bytes. It doesn't follow a scenario's
-        // `chunk`, which may be one byte. Unlike TCP, our channel never resends, and a follower
-        // starts over after each timeout, so a snapshot in that many chunks might never arrive.
-        .option("snapshot-bytes", "1048576", "256");
+        // This is controller.quorum.append.linger.ms.
+        .option("linger-ms", "25", "0");
   }
 
   static boolean hasStaticVoters(Start start) {
@@ -123,11 +118,8 @@ final class Setup {
   }
 
   private static QuorumConfig config(Start start) {
-    Map<String, Object> values =
-        Map.of(
-            QuorumConfig.QUORUM_LINGER_MS_CONFIG, start.option("linger-ms"),
-            QuorumConfig.QUORUM_FETCH_MAX_BYTES_CONFIG, start.option("fetch-bytes"),
-            QuorumConfig.QUORUM_FETCH_SNAPSHOT_MAX_BYTES_CONFIG, start.option("snapshot-bytes"));
+    Map<String, String> values = new TreeMap<>(Version.settings(start));
+    values.put(QuorumConfig.QUORUM_LINGER_MS_CONFIG, start.option("linger-ms"));
     return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
   }
 }
