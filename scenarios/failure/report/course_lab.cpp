@@ -65,7 +65,8 @@ constexpr RuleOfPaper rules_of_paper[] = {
      "on them."},
     {"impossible_snapshot state_machine_safety.snapshot failure.it_saved failure.it_applied_a_snap",
      LabPart::snapshots,
-     "Figure 13: a snapshot replaces exactly the entries up to its index. Save it and the shorter log in one call."},
+     "Figure 13: a snapshot replaces exactly the entries up to its index. Save it and the shorter "
+     "log in one call."},
     {"state_machine_safety apply_within_commit impossible_state linearizability failure.it_",
      LabPart::log, "Figure 2, All Servers: apply each committed entry once, and in order."},
     {"recovery.no_leader", LabPart::elections,
