@@ -34,8 +34,8 @@ int list_rafts(const Parsed& parsed) {
         const Result<Manifest> found = manifest_of(name);
         if (!found) return report_errors(found.errors());
         const Manifest& manifest = found.value();
-        print_out("{:<12} {:<27} {:<7} tried: {:<18} {}\n", name, manifest.library,
-                  manifest.version, tried_versions(manifest), manifest.folder.string());
+        print_out("{:<12} {:<27} {:<7} {}  (tried: {})\n", name, manifest.library, manifest.version,
+                  manifest.folder.string(), tried_versions(manifest));
     }
     return 0;
 }

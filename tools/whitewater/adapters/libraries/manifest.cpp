@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
@@ -75,14 +76,12 @@ std::optional<Diagnostic> read_manifest(const std::string& file, const Read& rea
     }
 }
 
-// Returns 1, 7, and 3 for "v1.7.3" and for "1.7.3-rc1".
-std::vector<std::uint64_t> numbers_of_version(const std::string& version) {
+// Returns 1, 7, and 3 for "v1.7.3" and for "1.7.3-rc1". A missing number counts as 0.
+std::array<std::uint64_t, 3> numbers_of_version(const std::string& version) {
     std::istringstream text(version.substr(version.starts_with('v') ? 1 : 0));
-    std::vector<std::uint64_t> numbers;
-    for (std::uint64_t number = 0; text >> number;) {
-        numbers.push_back(number);
-        if (text.get() != '.') break;
-    }
+    std::array<std::uint64_t, 3> numbers{};
+    for (std::uint64_t& number : numbers)
+        if (!(text >> number) || text.get() != '.') break;
     return numbers;
 }
 
@@ -95,10 +94,9 @@ std::string tried_versions(const Manifest& manifest) {
 }
 
 bool is_untried(const Manifest& manifest, const std::string& version) {
-    const std::vector<std::uint64_t> numbers = numbers_of_version(version);
-    return !version.empty() && !manifest.tried.empty() &&
-           (numbers < numbers_of_version(manifest.tried.front()) ||
-            numbers > numbers_of_version(manifest.tried.back()));
+    if (version.empty() || manifest.tried.empty()) return false;
+    return numbers_of_version(version) < numbers_of_version(manifest.tried.front()) ||
+           numbers_of_version(version) > numbers_of_version(manifest.tried.back());
 }
 
 bool names_library(const std::string& raft) {
@@ -121,6 +119,11 @@ Result<Manifest> manifest_of(const std::string& raft) {
         if (json.contains("tried")) field("tried").get_to(manifest.tried);
     };
     if (const auto error = read_manifest(manifest.folder / manifest_name, read)) return *error;
+    const Words& ends = manifest.tried;
+    if (!ends.empty() &&
+        (ends.size() != 2 || numbers_of_version(ends[0]) > numbers_of_version(ends[1])))
+        return about(manifest.folder / manifest_name,
+                     "\"tried\" must list the oldest version, and then the newest");
     return manifest;
 }
 
