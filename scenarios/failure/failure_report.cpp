@@ -71,8 +71,8 @@ class ReportText {
     }
 
     std::string text() const {
-        const std::string top = title() + harm() + difference() + cause() + self_stop_section() +
-                                details() + files() + members() +
+        const std::string top = title() + harm() + difference() + cause() + rule_of_lab() +
+                                self_stop_section() + details() + files() + members() +
                                 section("The scenario", scenario()) + logs();
         std::string diagram =
             is_storage_failure() || is_outside_raft_log(run_) ? "" : report_diagram(run_);
@@ -109,6 +109,11 @@ class ReportText {
         return fmt::format("# {} {} {}\n", markdown_escaped(capitalized(common_name(worst()))),
                            is_advice ? "on" : "in",
                            markdown_escaped(raft.substr(0, raft.rfind(", "))));
+    }
+
+    std::string rule_of_lab() const {
+        const std::string rule = is_course_lab(raft_name()) ? rule_for_student(id()) : "";
+        return rule.empty() ? "" : "\n" + rule + "\n";
     }
 
     std::string loss_of(const Finding& finding) const {

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <sstream>
 
 #include "scenarios/runner/faults/counts.hpp"
@@ -12,9 +13,14 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Package lab of the kit for Go declares a name and a version that give a title such as
-// "6.5840 lab to part C".
-constexpr std::string_view name_of_lab = "6.5840 lab", title_before_part = "6.5840 lab to part ";
+// Returns the part whose letter follows `opening` in the text.
+std::optional<LabPart> part_after(std::string_view opening, std::string_view text) {
+    const std::size_t at = text.find(opening);
+    if (at == std::string_view::npos || at + opening.size() == text.size()) return std::nullopt;
+    const std::size_t number = std::string_view("ABCDabcd").find(text[at + opening.size()]);
+    if (number == std::string_view::npos) return std::nullopt;
+    return static_cast<LabPart>(number % 4);
+}
 
 std::string title_of_part(LabPart part) {
     constexpr const char* titles[] = {"A (elections)", "B (log)", "C (persistence)",
@@ -61,8 +67,8 @@ constexpr RuleOfPaper rules_of_paper[] = {
      "this term."},
     {"persisted_before_sent acknowledged_before_durable durab failure.it_lost",
      LabPart::persistence,
-     "Figure 2, State: update and persist currentTerm, votedFor, and log before a message depends "
-     "on them."},
+     "Figure 2, State: update currentTerm, votedFor, and log before you reply. From part C on, "
+     "persist them first."},
     {"impossible_snapshot state_machine_safety.snapshot failure.it_saved failure.it_applied_a_snap",
      LabPart::snapshots,
      "Figure 13: a snapshot replaces exactly the entries up to its index. Save it and the shorter "
@@ -88,14 +94,12 @@ const RuleOfPaper* rule_of_paper_for(const std::string& id) {
 }  // namespace
 
 bool is_course_lab(std::string_view raft_title) {
-    return raft_title.starts_with(name_of_lab);
+    return raft_title.starts_with(
+        "6.5840 lab");  // package lab of the kit for Go declares this name
 }
 
 LabPart last_finished_part(std::string_view raft_title) {
-    if (!raft_title.starts_with(title_before_part)) return LabPart::snapshots;
-    const std::string_view rest = raft_title.substr(title_before_part.size());
-    return static_cast<LabPart>(
-        std::min<std::size_t>(std::string_view("ABCD").find(rest.substr(0, 1)), 3));
+    return part_after("6.5840 lab to part ", raft_title).value_or(LabPart::snapshots);
 }
 
 std::string fit_to_lab(Scenario& scenario, LabPart last) {
@@ -106,20 +110,25 @@ std::string fit_to_lab(Scenario& scenario, LabPart last) {
     return {};
 }
 
+std::string rule_for_student(const std::string& id) {
+    const RuleOfPaper* const rule = rule_of_paper_for(id);
+    return rule == nullptr ? "" : rule->rule;
+}
+
 std::vector<std::string> notes_for_student(std::string_view raft_title, const std::string& id,
-                                           const std::vector<std::string>& needs) {
+                                           const std::vector<std::string>& needs,
+                                           const std::string& run) {
     if (!is_course_lab(raft_title)) return {};
     const RuleOfPaper* const rule = rule_of_paper_for(id);
-    LabPart part = rule == nullptr ? LabPart::elections : rule->part;
+    std::optional<LabPart> part = rule == nullptr ? part_after("@mit/3", run) : rule->part;
     for (const std::string& each : needs) {
         if (each.starts_with("a snapshot")) part = LabPart::snapshots;
         if (each.starts_with("a restart") || each.starts_with("a crash"))
-            part = std::max(part, LabPart::persistence);
+            part = std::max(part.value_or(LabPart::elections), LabPart::persistence);
     }
-    // A panic, for example, may come from any part.
-    if (rule == nullptr && part == LabPart::elections) return {};
-    part = std::min(part, last_finished_part(raft_title));
-    const std::string opening = fmt::format("Part {}.", title_of_part(part));
+    if (!part) return {};  // a panic in a random scenario may come from any part
+    const std::string opening =
+        fmt::format("Part {}.", title_of_part(std::min(*part, last_finished_part(raft_title))));
     return {rule == nullptr ? opening : opening + " " + rule->rule};
 }
 

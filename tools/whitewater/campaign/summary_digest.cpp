@@ -136,8 +136,8 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
             each.resembles =
                 similar_upstream_bugs(plan_.raft_name, each.finding.id, each.other_ids);
     for (ListedFailure& each : list)
-        for (const std::string& note :
-             scenarios::notes_for_student(plan_.raft_title, each.finding.id, each.needs))
+        for (const std::string& note : scenarios::notes_for_student(
+                 plan_.raft_title, each.finding.id, each.needs, each.first_run))
             each.notes.push_back(note);
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;

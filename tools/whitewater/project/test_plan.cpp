@@ -31,6 +31,10 @@ Seeds fresh_seeds() {
     return {lowest + std::random_device()(), UINT64_MAX};
 }
 
+scenarios::LabPart last_part_of(const Guest& guest) {
+    return scenarios::last_finished_part(guest.raft().title());
+}
+
 class TestPlanner {
   public:
     TestPlanner(TestPlan& plan, Parsed parsed) : plan_(plan), parsed_(std::move(parsed)) {}
@@ -167,6 +171,12 @@ class TestPlanner {
             return;
         }
         if (const std::optional<Base> opened = checked(std::move(base), base_)) {
+            // Otherwise, a change that breaks a student's persist() would only skip part C, and
+            // pass.
+            if (guest != nullptr && opened->guest != nullptr &&
+                last_part_of(*guest) < last_part_of(*opened->guest))
+                errors_.push_back(
+                    base_.mistake("a part of the lab that works in the base has stopped working"));
             plan_.options.base = opened->guest;
             plan_.base_name = base_.text;
             plan_.base_title = opened->title;
@@ -188,8 +198,7 @@ std::optional<int> complete(TestPlan& plan, Parsed parsed) {
     if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
     // Each random scenario has clients, which a student's Raft serves only from part B on.
     const Guest* guest = plan.options.guest.get();
-    if (guest != nullptr &&
-        scenarios::last_finished_part(guest->raft().title()) == scenarios::LabPart::elections)
+    if (guest != nullptr && last_part_of(*guest) == scenarios::LabPart::elections)
         plan.searches = false;
 
     // The settings of the command line come last, so they win.

@@ -81,9 +81,9 @@ func (p *Persister) checkRecovery() {
 	}
 }
 
-// standIn saves in the place of a solution that doesn't persist yet, because the checks learn of
-// votes and entries only from saves. Such a solution is never restarted.
-func (p *Persister) standIn() {
+// saveForSolution saves in the place of a solution that doesn't persist yet, because the checks
+// learn of votes and entries only from saves. Such a solution is never restarted.
+func (p *Persister) saveForSolution() {
 	if p.server.lacksPersistence && p.server.status != nil {
 		p.flush()
 	}

@@ -21,6 +21,9 @@ const (
 	lastIncludedTerm  = "lastIncludedTerm"
 )
 
+// parts is the word by which a user fixes the parts to test.
+const parts = "parts"
+
 var variables = []string{
 	currentTerm, role, votedFor, logEntries, commitIndex, lastIncludedIndex, lastIncludedTerm}
 
@@ -55,7 +58,7 @@ func (t *trial) recognize(named map[string]string) (layout, []string) {
 	if t.commands > 0 {
 		r.Parts = "AB"
 		r.recognizeLog(t.samples[:plain])
-		if len(t.servers[0].disk.state) > 0 {
+		if len(t.servers[0].disk.state) > 0 && t.tries("C") {
 			r.Parts = "ABC"
 		}
 	}
@@ -158,7 +161,8 @@ func (r *recognizer) choose(variable, words string, samples []sample,
 			"Correct it in the line `build` of whitewater.toml.", variable, named))
 	} else if best == "" {
 		r.questions = append(r.questions, fmt.Sprintf("Which field of your Raft holds %s? Add "+
-			"%[1]s=FIELD or %[1]s=OUTER.INNER to the line `build` of whitewater.toml.", variable))
+			"%[1]s=FIELD or %[1]s=OUTER.INNER to the line `build` of whitewater.toml, "+
+			"before the closing quote.", variable))
 	}
 	r.Fields[variable] = best
 	return best

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
 	"strings"
 	"time"
 
@@ -24,14 +25,12 @@ const prefix = "\nlab: "
 func Recognize[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, result string) {
 	needStandIns[E, P]()
 	if result == "" {
-		const stuck = "A trial on three servers never ended. Look for a deadlock, or for a loop " +
-			"that never sleeps."
-		time.AfterFunc(time.Minute, func() { exit(prefix + stuck) })
-		var t *trial
-		if !sim.Rehearse(time.Hour, func() { t = startTrial(Make); t.run() }) {
-			exit(prefix + stuck)
+		named := parseWords(os.Args[2:])
+		t := &trial{wantedParts: named[parts]}
+		if !sim.Rehearse(time.Hour, func() { startTrial(t, Make); t.run() }) {
+			exit(prefix + "A trial on three servers never ended. Look for a deadlock.")
 		}
-		conclude(t, os.Args[1], os.Args[2:])
+		conclude(t, os.Args[1], named)
 		return
 	}
 	r := &reader{}
@@ -41,18 +40,25 @@ func Recognize[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, result 
 	run(Make, Solution[any]{r.ElectionTimeout, r.Parts == "ABCD", r.status}, r.layout)
 }
 
-// conclude writes the layout to a file, and tells the user about it.
-func conclude(t *trial, file string, words []string) {
-	if len(t.samples) == 0 {
-		exit(prefix + "In a trial without faults, no leader was elected. Finish part A first.")
-	}
+// parseWords returns the value after each name, for words such as votedFor=FIELD and parts=AB.
+func parseWords(words []string) map[string]string {
+	form := regexp.MustCompile("^((" + strings.Join(variables, "|") + ")=.+|parts=A(B(CD?)?)?)$")
 	named := map[string]string{}
 	for _, word := range words {
-		variable, name, _ := strings.Cut(word, "=")
-		if named[variable] = name; !hasInName(word, "^(?-i)("+strings.Join(variables, "|")+")=") {
-			exit(fmt.Sprintf("%sExpected VARIABLE=FIELD, but found %q. The variables are %s.",
-				prefix, word, strings.Join(variables, ", ")))
+		if !form.MatchString(word) {
+			exit(fmt.Sprintf("%sExpected a word such as parts=ABC or VARIABLE=FIELD, but found "+
+				"%q. The variables are %s.", prefix, word, strings.Join(variables, ", ")))
 		}
+		name, value, _ := strings.Cut(word, "=")
+		named[name] = value
+	}
+	return named
+}
+
+// conclude writes the layout to a file, and tells the user about it.
+func conclude(t *trial, file string, named map[string]string) {
+	if len(t.samples) == 0 {
+		exit(prefix + "In a trial without faults, no leader was elected. Finish part A first.")
 	}
 	found, questions := t.recognize(named)
 	if len(questions) > 0 {
@@ -65,9 +71,11 @@ func conclude(t *trial, file string, words []string) {
 		}
 	}
 	fmt.Fprintln(os.Stderr, prefix+"recognized", strings.Join(pairs, " "))
-	if skipped := "ABCD"[len(found.Parts):]; skipped != "" {
+	if next := 'A' + len(found.Parts); len(found.Parts) < len(t.wantedParts) {
+		exit(fmt.Sprintf("%sPart %c doesn't work in a trial without faults.", prefix, next))
+	} else if found.Parts != "ABCD" && t.wantedParts == "" {
 		fmt.Fprintf(os.Stderr, "lab: part %c doesn't work yet in a trial without faults, so "+
-			"the tests end with part %c\n", skipped[0], skipped[0]-1)
+			"the tests end with part %c\n", next, next-1)
 	}
 	result, err := json.Marshal(found)
 	if err == nil {

@@ -67,7 +67,7 @@ func receive(raft solutionRaft, name string, data []byte) (rpc, error) {
 const callTimeout = 4 // in election timeouts
 
 func (s *server) send(to int, call rpc) bool {
-	s.disk.standIn()
+	s.disk.saveForSolution()
 	request, _ := s.describeRequest(call.method, fieldsOf(call.arguments))
 	request.Data = codec.LikeGob.Encode(call.method)
 	request.Data = append(request.Data, codec.LikeGob.Encode(call.arguments)...)
@@ -90,7 +90,7 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	// Describe the request before the call, because the handler may change its arguments.
 	asked, isClear := s.describeRequest(name, fieldsOf(call.arguments))
 	call.handle()
-	s.disk.standIn()
+	s.disk.saveForSolution()
 	answer := s.describeReply(asked, fieldsOf(call.reply))
 	if !isClear && answer.Answer == ww.Accepted {
 		answer.Answer = ww.NotTold

@@ -150,7 +150,7 @@ func decodeSnapshot(snapshot []byte) (decoded labSnapshot) {
 }
 
 func (s *server) Status() ww.Status {
-	s.disk.standIn()
+	s.disk.saveForSolution()
 	status := s.status()
 	told := ww.Status{Role: ww.Follower, Term: uint64(status.Term),
 		CommitIndex: uint64(atLeast0(status.CommitIndex))}

@@ -5,7 +5,9 @@ package lab
 
 import (
 	"fmt"
+	"os"
 	"reflect"
+	"strings"
 	"time"
 
 	"whitewater/internal/codec"
@@ -16,6 +18,8 @@ import (
 const trialRounds, snapshotRound = 12, 7
 
 type trial struct {
+	wantedParts string // such as "AB"; empty: all that work
+
 	servers  [3]trialServer
 	fields   []field
 	fresh    sample          // of a server that has just been made
@@ -48,8 +52,7 @@ type sample struct {
 	hasSnapshot  bool
 }
 
-func startTrial[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made) *trial {
-	t := &trial{}
+func startTrial[E, P, M, Made any](t *trial, Make func([]*E, int, *P, chan M) Made) {
 	for me := range t.servers {
 		s, persister, applyCh := &t.servers[me], new(P), make(chan M)
 		go func() {
@@ -69,7 +72,10 @@ func startTrial[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made) *trial
 	}
 	t.fields = fieldsIn(reflect.TypeOf(t.servers[0].raft))
 	t.fresh = t.sampleOf(&t.servers[len(t.servers)-1], -1)
-	return t
+}
+
+func (t *trial) tries(part string) bool {
+	return t.wantedParts == "" || strings.Contains(t.wantedParts, part)
 }
 
 func (t *trial) deliver(from, to *trialServer, call rpc) bool {
@@ -101,17 +107,18 @@ func (t *trial) deliver(from, to *trialServer, call rpc) bool {
 	}
 }
 
-// run plays the rounds. It stops early if a round elects no leader.
+// run plays the rounds. It stops early if a round elects no leader, or if Snapshot panics.
 func (t *trial) run() {
 	for round, leader := 1, -1; round <= trialRounds; round++ {
 		if leader = t.replaceLeader(leader); leader < 0 {
 			return
 		}
-		for i := 0; i < 2; i++ {
+		// A command that is never applied costs ten seconds, so two such rounds are enough.
+		for i := 0; i < 2 && t.tries("B") && (round <= 2 || t.commands > 0); i++ {
 			t.agree(leader, fmt.Sprint("command ", round, " ", i))
 		}
-		if round == snapshotRound && t.commands > 0 {
-			t.takeSnapshots(leader)
+		if round == snapshotRound && t.commands > 0 && t.tries("D") && !t.takeSnapshots(leader) {
+			return
 		}
 		for i := range t.servers {
 			t.samples = append(t.samples, t.sampleOf(&t.servers[i], leader))
@@ -150,7 +157,13 @@ func (t *trial) agree(leader int, command string) {
 	}
 }
 
-func (t *trial) takeSnapshots(leader int) {
+// takeSnapshots returns false after a panic, with which some students mark unfinished code.
+func (t *trial) takeSnapshots(leader int) bool {
+	defer func() {
+		if reason := recover(); reason != nil {
+			fmt.Fprint(os.Stderr, prefix, "Snapshot panics: ", reason)
+		}
+	}()
 	before := t.sampleOf(&t.servers[leader], leader)
 	for i := range t.servers {
 		t.servers[i].raft.Snapshot(t.servers[i].commandIndex, []byte("snapshot"))
@@ -159,6 +172,7 @@ func (t *trial) takeSnapshots(leader int) {
 		t.snapshot = &before
 		time.Sleep(time.Second) // some solutions cut their logs in the background
 	}
+	return true
 }
 
 func (t *trial) sampleOf(s *trialServer, leader int) sample {

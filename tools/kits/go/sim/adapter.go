@@ -136,7 +136,7 @@ func serve[S anyServer](adapter Adapter, start func(*Node) S) {
 	time.Local = time.UTC
 	log.SetFlags(0)
 	log.SetOutput(currentLog{})
-	go watchForEndlessLoops()
+	go watchForEndlessLoops(&current)
 	adapter.Supports |= ww.SupportsThreads
 	ww.Serve(adapter.Raft, func(harness *ww.Harness, from *ww.Start) ww.Server {
 		code := &alone

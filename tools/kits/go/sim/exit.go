@@ -10,6 +10,7 @@ import (
 	"os"
 	"runtime"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -17,11 +18,12 @@ import (
 	"whitewater/ww"
 )
 
-// watchForEndlessLoops ends the program if one event computes for seconds.
-func watchForEndlessLoops() {
+// watchForEndlessLoops ends the program if one event computes for seconds. running holds the server
+// whose event that is, or nil between events.
+func watchForEndlessLoops(running *atomic.Pointer[Node]) {
 	const longest = 3 * time.Second
 	for event, began := uint64(0), processorTime(); ; time.Sleep(longest / 4) {
-		n := current.Load()
+		n := running.Load()
 		if n == nil || events.Load() != event {
 			event, began = events.Load(), processorTime()
 		} else if processorTime()-began > longest {

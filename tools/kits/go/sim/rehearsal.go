@@ -2,7 +2,12 @@
 
 package sim
 
-import "time"
+import (
+	"sync/atomic"
+	"time"
+
+	"whitewater/ww"
+)
 
 // Rehearse runs f and the goroutines that it starts in simulated time, and then ends them all. It
 // gives the same run each time. It returns false if f hasn't returned within the limit, or if the
@@ -18,7 +23,12 @@ func Rehearse(limit time.Duration, f func()) (hasReturned bool) {
 		}
 	})
 	defer w.Kill()
+	var running atomic.Pointer[Node]
+	running.Store(&Node{Start: &ww.Start{ID: 1}, world: w})
+	defer running.Store(nil)
+	go watchForEndlessLoops(&running)
 	for now := int64(year2000); now != 0 && now < year2000+int64(limit) && !hasReturned; {
+		events.Add(1)
 		w.Enter(now)
 		if now == year2000 {
 			go func() { f(); hasReturned = true }()

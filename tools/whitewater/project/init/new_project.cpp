@@ -179,7 +179,8 @@ Result<NewProject> project_for_lab(const std::string& folder) {
                      "this name can't be written into whitewater.toml; run init in that folder");
     const NewProject project{
         .files = {{"whitewater/.gitignore", "/lab\n"}},
-        .about = fmt::format("This is the Raft lab of MIT 6.5840, in {}.", folder),
+        .about = fmt::format("This is the Raft lab of MIT 6.5840, in {}.",
+                             folder == "." ? "this folder" : folder),
         .next_steps = {"Run 'whitewater test'. It skips the parts that you haven't finished.",
                        "Read each failure's REPORT.md, in which n1 is peers[0].",
                        "Find your log lines in calls.txt beside it, even if Debug is false."},

@@ -18,7 +18,7 @@ const usage = `Builds an adapter for Whitewater that is written in Go.
 usage: whitewater-go build [-o FILE] [-tags A,B] [PACKAGE | FILE.go...]
        whitewater-go vet [-tags A,B] [PACKAGE... | FILE.go...]
        whitewater-go test [the arguments of go test]
-       whitewater-go lab OUT PACKAGE [VARIABLE=FIELD]...
+       whitewater-go lab OUT PACKAGE [parts=PARTS] [VARIABLE=FIELD]...
        whitewater-go library OUT [--version VERSION | --source FOLDER] [--coverage]
        whitewater-go coverage OUT COUNTERS
 
@@ -28,7 +28,8 @@ goroutines, which needs Go 1.25 or later. Neither your installation of Go nor yo
 GOFLAGS sets other flags, such as -trimpath=false for a debugger.
 
 "lab" builds the program OUT for the solution of MIT's Raft lab in the folder PACKAGE. It recognizes
-the fields in a short trial, and asks for a word such as votedFor=state.vote if it can't.
+the fields in a short trial, and asks for a word such as votedFor=state.vote if it can't. The word
+parts=ABC tests exactly those parts, and fails if one doesn't work.
 
 Whitewater runs the last two for --raft @NAME, in a folder with a library.json. "library" builds
 OUT/adapter. "coverage" prints a line for each function of the library: its file, line, and name,

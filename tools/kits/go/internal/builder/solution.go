@@ -88,6 +88,7 @@ func (b *Build) switchOnDebugLines() {
 	file, _ := filepath.Abs("util.go")
 	if text, err := b.files.read(file); err == nil && debugFunction.MatchString(text) {
 		text = debugFunction.ReplaceAllString(text, "${1}whitewaterLab.IsRecorded() || ${2}")
+		text += "\nvar _ = whitewaterLab.IsRecorded\n" // that DPrintf may be within a comment
 		// The import stays in the line of the package, so that no line number changes.
 		b.files[file] = regexp.MustCompile(`(?m)^package \w+`).ReplaceAllString(text,
 			`${0}; import whitewaterLab "whitewater/lab"`)
