@@ -1,0 +1,198 @@
+// Connects a Raft in C++17 or later to Whitewater. tools/docs/cpp.md is the guide.
+//
+//     class Mine : public ww::Server {
+//       public:
+//         Mine(ww::Host& host, const ww::Start& start);
+//         ...
+//     };
+//
+//     const ww_raft* whitewater_raft() { return ww::describe<Mine>({"mine", "1.0"}); }
+//
+// The same class serves a Raft that works step by step, and one with threads. In the first, no call
+// may block. In the second, the constructor and each handler have a thread, and may block.
+#pragma once
+
+#include <cxxabi.h>
+
+#include <cstdlib>
+#include <cstring>
+#include <exception>
+#include <memory>
+#include <optional>
+#include <typeinfo>
+#include <whitewater/host.hpp>
+
+// A project may hide its symbols by default.
+extern "C" [[gnu::visibility("default")]] const ww_raft* whitewater_raft();  // NOLINT
+
+namespace ww {
+
+// One start of one server. Its constructor takes a Host& and a const Start&.
+class Server {
+  public:
+    virtual ~Server() = default;
+
+    virtual void on_message(ServerId from, const std::string& data) = 0;
+    // Appends the command to the log, or calls Host::refuse().
+    virtual void on_propose(RequestId request, const std::string& command) = 0;
+    // With threads, this runs while all of them stand still. Locks then do nothing, so it may call
+    // your library's getters.
+    virtual Status status() = 0;
+
+    // The clock has reached Status::next_tick.
+    virtual void on_tick() {}
+    // This result of Host::begin_save() is on disk, and so are all earlier saves.
+    virtual void on_saved(SaveId /*save*/) {}
+
+    // Each of the others needs a flag in Raft::supports.
+
+    // WW_SUPPORTS_READS. Calls Host::serve_read() or Host::refuse().
+    virtual void on_read(RequestId /*request*/) {}
+    // WW_SUPPORTS_SNAPSHOTS. Offers the state at an applied index.
+    virtual void on_snapshot(Index /*index*/, const std::string& /*state*/) {}
+    // WW_SUPPORTS_MEMBERSHIP and WW_PLANNED_CHANGES. Proposes these changes as one entry. It may
+    // fail silently, because Whitewater asks again.
+    virtual void on_change(const std::vector<Change>& /*changes*/) {}
+    // WW_SUPPORTS_TRANSFER. It is also repeated until it has happened.
+    virtual void on_transfer(ServerId /*to*/) {}
+};
+
+namespace internal {
+
+inline std::string demangled(const char* name) {
+    const std::unique_ptr<char, void (*)(void*)> text(
+        abi::__cxa_demangle(name, nullptr, nullptr, nullptr), std::free);
+    return text ? text.get() : name;
+}
+
+inline Start start_of(const ww_start& from, const std::vector<ww_option>& options) {
+    using std::chrono::milliseconds;
+    Start start{from.id,
+                from.incarnation,
+                from.seed,
+                {from.members, from.members + from.member_count},
+                milliseconds(from.election_timeout_min_ms),
+                milliseconds(from.election_timeout_max_ms),
+                milliseconds(from.heartbeat_interval_ms),
+                from.pre_vote != 0,
+                from.check_quorum != 0};
+    for (std::size_t i = 0; i < options.size(); ++i)
+        start.options[options[i].name] = from.options[i];
+    start.disk = {from.term, from.voted_for, from.first_index};
+    for (const ww_entry* each = from.entries; each != from.entries + from.entry_count; ++each)
+        start.disk.entries.push_back(
+            {each->term, text_of(each->data), static_cast<EntryKind>(each->kind), each->tag});
+    start.disk.snapshot = {from.snapshot.index, from.snapshot.term, text_of(from.snapshot.state),
+                           text_of(from.snapshot.metadata)};
+    for (const ww_key* each = from.keys; each != from.keys + from.key_count; ++each)
+        start.disk.keys[text_of(each->key)] = text_of(each->value);
+    return start;
+}
+
+// A server as whitewater.h sees it.
+template <class Mine>
+class Instance {
+  public:
+    Instance(ww_harness* harness, const ww_start& from, const Raft& raft)
+        : host_(harness, Time(from.now_us)), initial_members_(from.member_count) {
+        guarded([&] { server_.emplace(host_, start_of(from, raft.options)); });
+    }
+
+    void step(const ww_event& event) {
+        host_.now_ = Time(event.now_us);
+        if (server_) guarded([&] { deliver(event, *server_); });
+    }
+
+    void report(ww_status& out) {
+        if (server_) status_ = static_cast<Server&>(*server_).status();
+        // Whitewater reads one match index for each member, so a list of another length is dropped.
+        const std::size_t members =
+            status_.members.empty() ? initial_members_ : status_.members.size();
+        if (status_.match_index.size() != members) status_.match_index.clear();
+        out.role = static_cast<std::uint32_t>(status_.role);
+        out.leader = status_.leader;
+        out.term = status_.term;
+        out.commit_index = status_.commit_index;
+        out.next_tick_us = static_cast<std::uint64_t>(status_.next_tick.count());
+        if (!status_.match_index.empty()) out.match_index = status_.match_index.data();
+        if (!status_.members.empty()) out.members = status_.members.data();
+        out.member_count = static_cast<std::uint32_t>(status_.members.size());
+    }
+
+  private:
+    static void deliver(const ww_event& event, Server& server) {
+        switch (event.kind) {
+            case WW_TICK:
+                return server.on_tick();
+            case WW_MESSAGE:
+                return server.on_message(event.peer, text_of(event.data));
+            case WW_SAVED:
+                return server.on_saved(event.id);
+            case WW_PROPOSE:
+                return server.on_propose(event.id, text_of(event.data));
+            case WW_READ:
+                return server.on_read(event.id);
+            case WW_SNAPSHOT_TAKEN:
+                return server.on_snapshot(event.id, text_of(event.data));
+            case WW_TRANSFER_LEADERSHIP:
+                return server.on_transfer(event.peer);
+            case WW_CHANGE_STEP: {
+                std::vector<Change> changes(event.data.size / sizeof(Change));
+                std::memcpy(changes.data(), event.data.data, event.data.size);
+                return server.on_change(changes);
+            }
+            default:
+                return;
+        }
+    }
+
+    // Turns an exception into a finding.
+    template <class Call>
+    void guarded(const Call& call) {
+#ifdef WHITEWATER_THREADS
+        call();  // the core reports an exception that nobody catches, with its stack
+#else
+        try {
+            call();
+        } catch (const std::exception& error) {
+            const std::string kind = demangled(typeid(error).name());
+            const ww_crash crash{sizeof(ww_crash), kind.c_str(), error.what(), nullptr, 0};
+            host_.harness_->crashed(host_.harness_, &crash);
+        }
+#endif
+    }
+
+    Host host_;
+    std::size_t initial_members_;
+    std::optional<Mine> server_;  // empty if its constructor has thrown
+    Status status_;
+};
+
+}  // namespace internal
+
+// Returns what whitewater_raft() must return for your class, which derives from Server.
+template <class Mine>
+const ww_raft* describe(const Raft& description) {
+    using Instance = internal::Instance<Mine>;
+    static const Raft kept = description;
+    static ww_raft raft{};
+    raft.struct_size = sizeof raft;
+    raft.header_version = WW_HEADER_VERSION;
+    raft.name = kept.name;
+    raft.version = kept.version;
+    raft.supports = kept.supports;
+    raft.needs = kept.needs;
+    raft.options = kept.options.data();
+    raft.option_count = static_cast<std::uint32_t>(kept.options.size());
+    raft.start = [](ww_harness* harness, const ww_start* from) -> void* {
+        return new Instance(harness, *from, kept);
+    };
+    raft.step = [](void* self, const ww_event* event) {
+        static_cast<Instance*>(self)->step(*event);
+    };
+    raft.status = [](void* self, ww_status* out) { static_cast<Instance*>(self)->report(*out); };
+    raft.crash = [](void* self) { delete static_cast<Instance*>(self); };
+    return &raft;
+}
+
+}  // namespace ww

@@ -1,0 +1,125 @@
+// A server's disk, network, clock, and state machine.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+#include <whitewater/values.hpp>
+
+namespace ww {
+
+namespace internal {
+
+template <class Server>
+class Instance;
+
+inline ww_bytes bytes_of(std::string_view text) {
+    return {text.data(), text.size()};
+}
+
+inline std::string text_of(ww_bytes bytes) {
+    return bytes.size == 0 ? "" : std::string(static_cast<const char*>(bytes.data), bytes.size);
+}
+
+}  // namespace internal
+
+// The calls take effect in their order, and a crash can fall between any two. With threads, any
+// thread may call them without a lock, because only one runs at a time.
+class Host {
+  public:
+    Host(ww_harness* harness, Time now) : harness_(harness), now_(now) {}
+
+    // Returns the time of the latest event. With threads, use the usual clocks instead.
+    Time now() const { return now_; }
+
+    // Returns once the data is on disk. With threads, the other threads go on meanwhile.
+    void save(const Save& save) { write(save, 0); }
+
+    // Returns at once. Server::on_saved() follows, with the result of this call.
+    SaveId begin_save(const Save& save) {
+        write(save, ++last_save_);
+        return last_save_;
+    }
+
+    void send(const Message& message) {
+        ww_message sent{};
+        sent.struct_size = sizeof sent;
+        sent.to = message.to;
+        sent.kind = static_cast<std::uint32_t>(message.kind);
+        sent.accepted = static_cast<std::uint32_t>(message.answer);
+        sent.data = internal::bytes_of(message.data);
+        sent.term = message.term;
+        sent.index = message.index;
+        sent.last_term = message.last_term;
+        sent.prev_index = message.prev_index;
+        sent.prev_term = message.prev_term;
+        sent.commit_index = message.commit_index;
+        sent.after_save = message.after_save;
+        harness_->send(harness_, &sent);
+    }
+
+    // Applies a committed command: each one once, and in order. The index 0 means the next one.
+    void apply(Index index, std::string_view command) {
+        harness_->apply(harness_, index, internal::bytes_of(command));
+    }
+
+    // Promises that a proposal or a read never takes effect. `leader` might accept it.
+    void refuse(RequestId request, ServerId leader = 0) {
+        harness_->refuse(harness_, request, leader);
+    }
+
+    // Says that a read is linearizable once this index is applied.
+    void serve_read(RequestId request, Index index) {
+        harness_->serve_read(harness_, request, index);
+    }
+
+    // Returns the state for a snapshot. REQUIRES: apply() got exactly the commands up to `index`.
+    std::string state(Index index) { return internal::text_of(harness_->state(harness_, index)); }
+
+    // Replaces the applied state by that of a snapshot from another server.
+    void restore(Index index, std::string_view state) {
+        harness_->restore(harness_, index, internal::bytes_of(state));
+    }
+
+    // Adds a line to the trace, which doesn't change the run.
+    void log(const std::string& line) { harness_->log(harness_, line.c_str()); }
+
+    // Ends the run with a finding that has this reason.
+    void fail(const std::string& reason) { harness_->fail(harness_, reason.c_str()); }
+
+    // Returns the interface in C, which has the rarer calls.
+    ww_harness* harness() const { return harness_; }
+
+  private:
+    template <class Server>
+    friend class internal::Instance;
+
+    void write(const Save& save, SaveId id) {
+        using internal::bytes_of;
+        std::vector<ww_entry> entries;
+        for (const Entry& each : save.entries)
+            entries.push_back(
+                {each.term, static_cast<std::uint32_t>(each.kind), each.tag, bytes_of(each.data)});
+        std::vector<ww_key> keys;
+        for (const auto& [key, value] : save.keys) keys.push_back({bytes_of(key), bytes_of(value)});
+        ww_save written{};
+        written.struct_size = sizeof written;
+        written.id = id;
+        written.term = save.term;
+        written.voted_for = save.voted_for;
+        written.first_index = save.first_index;
+        written.entries = entries.data();
+        written.entry_count = entries.size();
+        written.snapshot = {save.snapshot.index, save.snapshot.term, bytes_of(save.snapshot.state),
+                            bytes_of(save.snapshot.metadata)};
+        written.keys = keys.data();
+        written.key_count = keys.size();
+        harness_->save(harness_, &written);
+    }
+
+    ww_harness* harness_;
+    Time now_;
+    SaveId last_save_ = 0;
+};
+
+}  // namespace ww

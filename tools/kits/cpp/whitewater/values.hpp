@@ -1,0 +1,133 @@
+// The values that a server and Whitewater exchange. Each owns its bytes. whitewater.h documents the
+// fields, which have the same names there.
+#pragma once
+
+#include <whitewater.h>
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace ww {
+
+// These count from 1, and 0 means none.
+using ServerId = std::uint32_t;
+using Term = std::uint64_t;
+using Index = std::uint64_t;
+using RequestId = std::uint64_t;
+using SaveId = std::uint64_t;
+
+// A duration, or a reading of the server's clock.
+using Time = std::chrono::microseconds;
+
+using Member = ww_member;
+using Change = ww_change;
+
+enum class EntryKind : std::uint32_t {
+    command = WW_COMMAND,
+    noop = WW_NOOP,
+    configuration = WW_CONFIGURATION,
+    wrapped_command = WW_WRAPPED_COMMAND,
+};
+
+struct Entry {
+    Term term = 0;
+    std::string data{};
+    EntryKind kind = EntryKind::command;
+    std::uint32_t tag = 0;
+};
+
+struct Snapshot {
+    Index index = 0;  // 0: there is none
+    Term term = 0;
+    std::string state{};
+    std::string metadata{};
+};
+
+// One write to the disk, which happens completely or not at all. It also says what a disk holds.
+struct Save {
+    Term term = 0;  // always give the current term and vote
+    ServerId voted_for = 0;
+    Index first_index = 0;  // `entries` replace the log from here on; 0: the log stays
+    std::vector<Entry> entries{};
+    Snapshot snapshot{};
+    std::map<std::string, std::string> keys{};  // anything else; an empty value removes its key
+};
+
+struct Start {
+    ServerId id = 0;
+    std::uint64_t incarnation = 0;
+    std::uint64_t seed = 0;
+    std::vector<Member> members{};  // the initial ones
+    Time election_timeout_min{}, election_timeout_max{}, heartbeat_interval{};
+    bool has_pre_vote = false, has_check_quorum = false;
+    std::map<std::string, std::string> options{};  // the value of each of Raft::options
+    Save disk{};                                   // all that has survived
+};
+
+enum class MessageKind : std::uint32_t {
+    other = WW_OTHER_MESSAGE,
+    request_vote = WW_REQUEST_VOTE,
+    request_vote_reply = WW_REQUEST_VOTE_REPLY,
+    pre_vote = WW_PRE_VOTE,
+    pre_vote_reply = WW_PRE_VOTE_REPLY,
+    append_entries = WW_APPEND_ENTRIES,
+    append_entries_reply = WW_APPEND_ENTRIES_REPLY,
+    install_snapshot = WW_INSTALL_SNAPSHOT,
+    install_snapshot_reply = WW_INSTALL_SNAPSHOT_REPLY,
+    timeout_now = WW_TIMEOUT_NOW,
+    plain = WW_PLAIN_MESSAGE,
+};
+
+enum class Answer : std::uint32_t {
+    not_told = WW_NOT_TOLD,
+    accepted = WW_ACCEPTED,
+    rejected = WW_REJECTED,
+};
+
+// Only `data` arrives. The checks and the faults read the other fields.
+struct Message {
+    ServerId to = 0;
+    MessageKind kind = MessageKind::other;
+    std::string data{};
+    Term term = 0;
+    Answer answer = Answer::not_told;  // of a reply
+    Index index = 0;                   // of the last entry; in an accepting reply, the match index
+    Term last_term = 0;
+    Index prev_index = 0;
+    Term prev_term = 0;
+    Index commit_index = 0;
+    SaveId after_save = 0;  // it leaves once this save is on disk
+};
+
+enum class Role : std::uint32_t {
+    follower = WW_FOLLOWER,
+    pre_candidate = WW_PRE_CANDIDATE,
+    candidate = WW_CANDIDATE,
+    leader = WW_LEADER,
+    learner = WW_LEARNER,
+};
+
+// Fill in what you know. A check that lacks its input is skipped, and the output says so.
+struct Status {
+    Role role = Role::follower;
+    Term term = 0;
+    Index commit_index = 0;
+    ServerId leader = 0;
+    Time next_tick{};                  // when the server wants on_tick(); 0: never
+    std::vector<Index> match_index{};  // of a leader, one for each member
+    std::vector<Member> members{};     // empty: the initial ones
+};
+
+// Describes the library under test.
+struct Raft {
+    const char* name = "";
+    const char* version = "";
+    std::uint64_t supports = 0;  // flags such as WW_SUPPORTS_SNAPSHOTS
+    std::uint64_t needs = 0;     // flags such as WW_NEEDS_ORDERED_LINKS
+    std::vector<ww_option> options{};
+};
+
+}  // namespace ww
