@@ -1,0 +1,28 @@
+// The ways in which a server ends by itself: crashes, deadlocks, and calls that aren't simulated.
+#pragma once
+
+#include <pthread.h>
+
+#include <string>
+
+namespace ww::threads {
+
+// Ends the run with a finding that has the caller's stack.
+[[noreturn]] void crash(const char* kind, const char* message);
+
+// Ends the run without blame.
+[[noreturn]] void refuse(const char* sentence);
+
+// Crashes if the running thread would wait for this mutex forever, because of a cycle of owners.
+void check_for_deadlock(const pthread_mutex_t* mutex);
+
+// Turns exceptions that nobody catches, signals such as SIGSEGV, and endless loops into crashes.
+void watch_for_crashes();
+
+// Tells the watch for endless loops that an event has begun.
+void note_progress();
+
+// Returns the lines that say where threads wait without a deadline.
+std::string endless_waits();
+
+}  // namespace ww::threads

@@ -1,0 +1,52 @@
+// The core's way to the real kernel, and the trap that catches everybody else's system calls.
+#pragma once
+
+#include <ucontext.h>
+
+#include <array>
+#include <csignal>
+
+namespace ww::threads {
+
+struct SystemCall {
+    long number = 0;
+    std::array<long, 6> arguments{};
+
+    template <class T>
+    T* pointer(std::size_t position) const {
+        return reinterpret_cast<T*>(arguments[position]);
+    }
+    int integer(std::size_t position) const { return static_cast<int>(arguments[position]); }
+};
+
+// Makes a call that isn't trapped. An error is a negative result, such as -EINVAL.
+long call_kernel(const SystemCall& call);
+
+template <class T>
+long as_argument(T* pointer) {
+    return reinterpret_cast<long>(pointer);
+}
+
+using SignalHandler = void (*)(int, siginfo_t*, void*);
+
+// Handles a signal on the stack of whichever thread runs. The handler may switch to another thread.
+void handle_signal(int signal, SignalHandler handler);
+
+// Lets each system call outside of call_kernel() raise SIGSYS. Returns false if the kernel can't.
+bool trap_system_calls();
+
+// The registers of a thread that doesn't run.
+struct Context {
+    void* stack_pointer = nullptr;
+    long thread_pointer = 0;  // by which glibc finds errno and the other thread-local variables
+};
+
+Context context_of_caller();
+
+// Returns a context that goes on as the child of the trapped clone(), on its own stack.
+Context context_after_clone(const SystemCall& clone, const ucontext_t& trapped);
+
+// Saves the caller in `from`, and returns when somebody switches back to that.
+void switch_context(Context& from, const Context& to);
+
+}  // namespace ww::threads

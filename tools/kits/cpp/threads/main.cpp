@@ -1,0 +1,138 @@
+// The program of an adapter with threads. Each start of a server gets a process of its own.
+#include <cstdio>
+#include <cstring>
+#include <threads/actions.hpp>
+#include <threads/endings.hpp>
+#include <threads/pipe.hpp>
+#include <threads/system_calls.hpp>
+#include <threads/threaded_server.hpp>
+#include <whitewater/host.hpp>
+
+namespace ww::threads {
+
+namespace {
+
+void write_hello(const ww_raft& raft) {
+    constexpr std::uint64_t pipe_version = 1, has_initial_entry = 0;
+    FrameWriter frame('H');
+    frame << pipe_version << raft.name << (raft.version == nullptr ? "" : raft.version)
+          << (raft.supports | WW_SUPPORTS_THREADS) << (raft.needs | WW_NEEDS_NEW_PROCESS)
+          << raft.min_election_timeout_ms << has_initial_entry << raft.header_version << raft.obeys
+          << raft.min_heartbeat_interval_ms << raft.option_count;
+    for (std::uint32_t i = 0; i < raft.option_count; ++i)
+        frame << raft.options[i].name << raft.options[i].values;
+}
+
+// The frame that boots a server, and the lists to which its ww_start points.
+class Boot {
+  public:
+    Boot() {
+        frame_.number();  // the handle; this process has only one server
+        start_.struct_size = sizeof start_;
+        frame_.read(start_.id, start_.incarnation, start_.seed, start_.now_us);
+        members_.resize(frame_.number());
+        for (ww_member& each : members_) frame_.read(each.id, each.voter);
+        frame_.read(start_.pre_vote, start_.check_quorum, start_.election_timeout_min_ms,
+                    start_.election_timeout_max_ms, start_.heartbeat_interval_ms, start_.term,
+                    start_.voted_for, start_.first_index);
+        entries_.resize(frame_.number());
+        for (ww_entry& each : entries_) frame_.read(each.term, each.kind, each.tag, each.data);
+        frame_.read(start_.snapshot.index, start_.snapshot.term, start_.snapshot.state,
+                    start_.snapshot.metadata, start_.keep, start_.lease_reads,
+                    start_.drift_bound_ppm, start_.batch, start_.inflight, start_.chunk);
+        keys_.resize(frame_.number());
+        for (ww_key& each : keys_) frame_.read(each.key, each.value);
+        values_.resize(frame_.number());
+        for (std::string& each : values_) {
+            each = internal::text_of(frame_.bytes());
+            options_.push_back(each.c_str());
+        }
+        frame_.read(start_.is_recorded, start_.yield_ppm, start_.stall_ppm, start_.longest_stall_us,
+                    start_.apply_delay_us);
+        start_.members = members_.data();
+        start_.member_count = static_cast<std::uint32_t>(members_.size());
+        start_.entries = entries_.data();
+        start_.entry_count = entries_.size();
+        start_.keys = keys_.data();
+        start_.key_count = keys_.size();
+        start_.options = options_.data();
+        start_.option_count = static_cast<std::uint32_t>(options_.size());
+    }
+
+    const ww_start& start() const { return start_; }
+
+  private:
+    FrameReader frame_;
+    ww_start start_{};
+    std::vector<ww_member> members_;
+    std::vector<ww_entry> entries_;
+    std::vector<ww_key> keys_;
+    std::vector<std::string> values_;
+    std::vector<const char*> options_;
+};
+
+void handle_event(FrameReader& frame, ThreadedServer& server) {
+    ww_event event{};
+    event.struct_size = sizeof event;
+    frame.number();  // the handle
+    frame.read(event.kind, event.peer, event.now_us, event.id, event.data, event.apply_delay_us);
+    // The pipe has 64 bits for each number of a ww_member or a ww_change, and whitewater.h has 32.
+    std::vector<std::uint32_t> narrow;
+    if (event.kind == WW_CHANGE_MEMBERS || event.kind == WW_CHANGE_STEP) {
+        const auto* const wide = static_cast<const char*>(event.data.data);
+        narrow.resize(event.data.size / sizeof(std::uint64_t) - 1);  // the first is their count
+        for (std::size_t i = 0; i < narrow.size(); ++i)
+            std::memcpy(&narrow[i], wide + (i + 1) * sizeof(std::uint64_t), sizeof narrow[i]);
+        event.data = {narrow.data(), narrow.size() * sizeof narrow[0]};
+    }
+    note_progress();
+    server.step(event);
+    write_status('D', server.status());
+}
+
+// Runs before all constructors, because those may open a socket, print, or seed a generator.
+void prepare(int /*count*/, char** /*arguments*/, char** environment) {
+    open_pipe();
+    static ww_harness before_boot = harness_before_boot();
+    constexpr std::string_view variable = "WHITEWATER_START_SEED=";
+    std::uint64_t seed = 0;
+    for (char** each = environment; *each != nullptr; ++each)  // getenv() doesn't work yet
+        if (std::string_view(*each).substr(0, variable.size()) == variable)
+            seed = std::strtoull(*each + variable.size(), nullptr, 10);
+    scheduler().prepare(&before_boot, seed);
+    if (!simulate_system_calls())
+        exit_program(
+            "this kernel or container can't trap system calls, so threads can't be simulated; that "
+            "needs Linux 5.11 or later, and prctl(PR_SET_SYSCALL_USER_DISPATCH)");
+}
+[[gnu::used, gnu::section(".preinit_array")]] constexpr auto* call_of_prepare = &prepare;
+
+[[noreturn]] void serve(const ww_raft& raft) {
+    if (raft.bootstrap_entry != nullptr || raft.quorum_count != 0 ||
+        (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
+        exit_program("with threads, the kit has no files, own state, quorums, or bootstrap entry");
+    const FrameReader hello;
+    write_hello(raft);
+    const Boot boot;
+    ww_harness harness = harness_for(boot.start());
+    scheduler().begin(&harness, boot.start());
+    watch_for_crashes();
+    std::setvbuf(stdout, nullptr, _IOLBF, 0);  // each line then joins the trace at its own event
+    ThreadedServer server(raft, harness, boot.start());
+    write_status('D', server.status());
+    for (;;) {
+        FrameReader frame;
+        if (frame.letter() == 'E') handle_event(frame, server);
+        if (frame.letter() != 'W') continue;
+        const std::string lines = endless_waits();
+        FrameWriter('W') << lines;
+    }
+}
+
+}  // namespace
+
+}  // namespace ww::threads
+
+int main() {
+    ww::threads::serve(*whitewater_raft());
+}

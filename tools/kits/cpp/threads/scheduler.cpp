@@ -1,0 +1,174 @@
+// Picks the next thread, and decides where threads yield and stall.
+#include <algorithm>
+#include <cstdlib>
+#include <threads/pipe.hpp>
+#include <threads/scheduler.hpp>
+#include <threads/stacks.hpp>
+#include <utility>
+
+namespace ww::threads {
+
+namespace {
+
+// Returns the next number of the generator SplitMix64.
+std::uint64_t draw(std::uint64_t& state) {
+    std::uint64_t z = state += 0x9e3779b97f4a7c15;
+    z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9;
+    z = (z ^ (z >> 27)) * 0x94d049bb133111eb;
+    return z ^ (z >> 31);
+}
+
+}  // namespace
+
+Scheduler& scheduler() {
+    alignas(Scheduler) static char room[sizeof(Scheduler)];
+    static auto* const only = new (room) Scheduler;
+    return *only;
+}
+
+void Scheduler::prepare(ww_harness* harness, std::uint64_t seed) {
+    harness_ = harness;
+    entropy_ = ~seed;
+    clock_offset_ = draw(entropy_) % 1'000;
+}
+
+void Scheduler::begin(ww_harness* harness, const ww_start& start) {
+    harness_ = harness;
+    now_ = start.now_us;
+    choices_ = start.seed;
+    faults_ = {start.yield_ppm, start.stall_ppm, std::max<Instant>(start.longest_stall_us, 1)};
+    driver_ = context_of_caller();
+}
+
+void Scheduler::advance_to(Instant now) {
+    now_ = now;
+    places_in_event_ = 0;
+}
+
+bool Scheduler::run_one() {
+    Thread* chosen = nullptr;
+    std::uint64_t candidates = 0;
+    for (Thread& each : threads_)
+        if (each.runs_at <= now_ && draw(choices_) % ++candidates == 0) chosen = &each;
+    if (chosen == nullptr || has_ended_) return false;
+    running_ = chosen;
+    switch_context(driver_, chosen->context);
+    running_ = nullptr;
+    if (chosen->has_exited) threads_.remove_if([](const Thread& each) { return each.has_exited; });
+    return true;
+}
+
+Instant Scheduler::next_wake_up() const {
+    Instant next = never;
+    for (const Thread& each : threads_) next = std::min(next, each.runs_at);
+    return has_ended_ ? never : next;
+}
+
+// Only a thread can unwind its own stack. So it is resumed just for that, and goes back to waiting.
+void Scheduler::switch_to_driver() {
+    constexpr std::size_t most_frames = 8;
+    Thread& caller = *running_;
+    switch_context(caller.context, driver_);
+    while (stack_request_ != nullptr) {
+        stack_request_->stack = functions_on_stack(most_frames);
+        switch_context(caller.context, stack_request_->asker);
+    }
+}
+
+std::vector<std::string> Scheduler::stack_of(Thread& thread) {
+    StackRequest request{context_of_caller(), {}};
+    stack_request_ = &request;
+    Thread* const asker = std::exchange(running_, nullptr);  // so the unwinder's locks don't yield
+    switch_context(request.asker, thread.context);
+    running_ = asker;
+    stack_request_ = nullptr;
+    return request.stack;
+}
+
+bool Scheduler::block(const void* object, Instant deadline) {
+    if (running_ == nullptr) {
+        const ww_crash crash{sizeof(ww_crash), "deadlock",
+                             "status() and global constructors must not block", nullptr, 0};
+        harness_->crashed(harness_, &crash);
+        exit_program();
+    }
+    Thread& caller = *running_;
+    caller.waits_for = object;
+    caller.runs_at = std::min(deadline, never);
+    caller.blocked_at = now_;
+    switch_to_driver();
+    caller.runs_at = 0;
+    return std::exchange(caller.waits_for, nullptr) != object;
+}
+
+long Scheduler::wake(const void* object, long most) {
+    long woken = 0;
+    for (; woken < most; ++woken) {
+        Thread* chosen = nullptr;
+        std::uint64_t candidates = 0;
+        for (Thread& each : threads_)
+            if (each.waits_for == object && draw(choices_) % ++candidates == 0) chosen = &each;
+        if (chosen == nullptr) break;
+        chosen->waits_for = nullptr;
+        chosen->runs_at = 0;
+    }
+    return woken;
+}
+
+void Scheduler::interrupt(const void* place, unsigned weight) {
+    // Computing takes no simulated time, so a loop that polls would never let time advance. After
+    // this many places in one event, a thread therefore sleeps for a moment.
+    constexpr std::uint64_t busy_places = 4'000, busy_sleep = 1'000, million = 1'000'000;
+    if (running_ == nullptr || has_ended_) return;
+    if ((places_in_event_ += weight) >= busy_places) {
+        block(nullptr, now_ + busy_sleep);
+    } else if (const std::uint64_t chance = draw(choices_) % million; chance < faults_.stall_ppm) {
+        stall(place);
+    } else if (chance < faults_.stall_ppm + faults_.yield_ppm || weight > 1) {
+        switch_to_driver();
+    }
+}
+
+void Scheduler::stall(const void* place) {
+    // C++ takes far more locks than Go. If a hot one stalled each time that the seed says so, a
+    // correct leader would look cut off. So a place rests for ten times as long as it has stalled.
+    constexpr std::uint64_t rest = 10;
+    Instant& allowed_at = next_stall_at_[place];
+    if (now_ < allowed_at) return;
+    // Short stalls are the most frequent, but long ones let a message arrive in between.
+    const std::uint64_t longest = draw(choices_) % faults_.longest_stall;
+    const std::uint64_t duration = 1 + (longest >> (draw(choices_) % 8));
+    allowed_at = now_ + (1 + rest) * duration;
+    // Name the place even if the run isn't recorded, or the heap would differ from that of a
+    // replay.
+    Thread* const caller = std::exchange(running_, nullptr);
+    const std::vector<std::string> names = functions_on_stack(1);
+    running_ = caller;
+    harness_->stall(harness_, duration, names.empty() ? "" : names.front().c_str());
+    block(nullptr, now_ + duration);
+}
+
+int Scheduler::add_thread(const Context& context, int* cleared_at_exit) {
+    threads_.push_back({++last_id_, context, cleared_at_exit});
+    return last_id_;
+}
+
+void Scheduler::exit_thread() {
+    running_->has_exited = true;
+    *running_->cleared_at_exit = 0;
+    wake(running_->cleared_at_exit);
+    switch_to_driver();
+    std::abort();
+}
+
+void Scheduler::end_server() {
+    has_ended_ = true;
+    block(nullptr);
+    std::abort();
+}
+
+std::uint64_t Scheduler::draw_for_program() {
+    return draw(entropy_);
+}
+
+}  // namespace ww::threads

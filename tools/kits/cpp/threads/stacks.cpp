@@ -1,0 +1,84 @@
+// Reads the program's own table of symbols, which also has the functions that it doesn't export.
+#include <elf.h>
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+#include <unwind.h>
+
+#include <threads/kernel.hpp>
+#include <threads/stacks.hpp>
+#include <whitewater.hpp>
+
+namespace ww::threads {
+
+namespace {
+
+const char* map_program() {
+    const long file = call_kernel({SYS_open, {as_argument("/proc/self/exe"), O_RDONLY}});
+    const long size = call_kernel({SYS_lseek, {file, 0, SEEK_END}});
+    const long address = call_kernel({SYS_mmap, {0, size, PROT_READ, MAP_PRIVATE, file, 0}});
+    call_kernel({SYS_close, {file}});
+    return address < 0 ? nullptr : reinterpret_cast<const char*>(address);
+}
+
+// Returns the mangled name of the function at an address, or null.
+const char* symbol_at(Elf64_Addr address) {
+    static const char* const program = map_program();
+    if (program == nullptr) return nullptr;
+    const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(program);
+    const auto* const sections = reinterpret_cast<const Elf64_Shdr*>(program + header.e_shoff);
+    for (const Elf64_Shdr* table = sections; table != sections + header.e_shnum; ++table) {
+        if (table->sh_type != SHT_SYMTAB) continue;
+        const auto* const first = reinterpret_cast<const Elf64_Sym*>(program + table->sh_offset);
+        for (const Elf64_Sym* each = first; each != first + table->sh_size / sizeof *each; ++each)
+            if (address - each->st_value < each->st_size)
+                return program + sections[table->sh_link].sh_offset + each->st_name;
+    }
+    return nullptr;
+}
+
+// Turns "void a::b<int>(int) const" into "a::b", and a lambda into its function and "{lambda#1}".
+std::string plain_name(const std::string& signature) {
+    std::string name;
+    int depth = 0;
+    for (const char c : signature.substr(0, signature.find(" ["))) {  // such as " [clone .cold]"
+        // The rest of an operator's name may have spaces and single brackets.
+        if (name.size() >= 10 && name.compare(name.size() - 10, 10, "::operator") == 0) break;
+        if (c == '(' || c == '<') ++depth;
+        if (depth == 0) name += c;
+        if (depth > 0 && (c == ')' || c == '>')) --depth;
+    }
+    for (std::size_t at = 0; (at = name.find(" const")) != std::string::npos;) name.erase(at, 6);
+    name.erase(0, name.rfind(' ') + 1);                         // the result of a template
+    return name.substr(name.compare(0, 2, "::") == 0 ? 2 : 0);  // an anonymous namespace
+}
+
+bool tells_place(const std::string& name) {
+    for (const char* beginning :
+         {"ww::", "std::", "_", "pthread_", "clock_gettime", "gettimeofday"})
+        if (name.rfind(beginning, 0) == 0) return false;
+    return !name.empty();
+}
+
+}  // namespace
+
+std::vector<std::string> functions_on_stack(std::size_t most) {
+    struct Walk {
+        std::size_t most;
+        std::vector<std::string> names;
+    } walk{most, {}};
+    const auto visit = [](_Unwind_Context* frame, void* argument) {
+        Walk& found = *static_cast<Walk*>(argument);
+        int is_exact = 0;  // otherwise, it is the address after a call
+        const Elf64_Addr address = _Unwind_GetIPInfo(frame, &is_exact);
+        if (const char* const symbol = symbol_at(address - (is_exact != 0 ? 0 : 1)))
+            if (std::string name = plain_name(internal::demangled(symbol)); tells_place(name))
+                found.names.push_back(std::move(name));
+        return found.names.size() < found.most ? _URC_NO_REASON : _URC_END_OF_STACK;
+    };
+    _Unwind_Backtrace(visit, &walk);
+    return walk.names;
+}
+
+}  // namespace ww::threads

@@ -1,0 +1,138 @@
+// Turns events into jobs for threads, and lets a save block only the thread that makes it.
+#include <algorithm>
+#include <thread>
+#include <threads/replaced_functions.hpp>
+#include <threads/threaded_server.hpp>
+#include <utility>
+#include <whitewater/host.hpp>
+
+namespace ww::threads {
+
+ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
+                               const ww_start& start)
+    : raft_(raft), outer_(harness), inner_{harness, this} {
+    inner_.save = [](ww_harness* self, const ww_save* save) {
+        static_cast<Harness*>(self)->server->save(*save);
+    };
+    inner_.send = [](ww_harness* self, const ww_message* message) {
+        static_cast<Harness*>(self)->server->send(*message);
+    };
+    inner_.report = [](ww_harness*) {};  // the status is read at each switch of threads
+    status_.role = WW_FOLLOWER;
+    status_.term = start.term;
+    status_.commit_index = start.snapshot.index;
+    run_in_thread([this, &start] {
+        server_ = raft_.start(&inner_, &start);
+        scheduler().wake(&server_);
+    });
+    run_threads();
+}
+
+void ThreadedServer::step(const ww_event& event) {
+    scheduler().advance_to(event.now_us);
+    if (event.kind == WW_SAVED)
+        on_saved(event.id);
+    else if (event.kind != WW_TICK)
+        deliver(event);
+    // Threads cause ticks, too. And a server that is slow to handle its tick must not get it twice.
+    if (!is_handling_tick_ && status_.next_tick_us != 0 && status_.next_tick_us <= event.now_us) {
+        is_handling_tick_ = true;
+        deliver({sizeof(ww_event), WW_TICK});
+    }
+    run_threads();
+}
+
+ww_status ThreadedServer::status() const {
+    ww_status told = status_;
+    const Instant own_tick =
+        is_handling_tick_ || status_.next_tick_us == 0 ? never : status_.next_tick_us;
+    const Instant next = std::min(own_tick, scheduler().next_wake_up());
+    told.next_tick_us = next >= never / 8 || scheduler().has_ended() ? 0 : next;
+    return told;
+}
+
+// Handlers may overtake each other, except where that would break a promise of order.
+ThreadedServer::Line* ThreadedServer::line_for(const ww_event& event) {
+    const bool is_ordered = event.kind == WW_MESSAGE && (raft_.needs & WW_NEEDS_ORDERED_LINKS) != 0;
+    return is_ordered || event.kind == WW_SAVED ? &lines_[event.peer] : nullptr;
+}
+
+void ThreadedServer::deliver(const ww_event& event) {
+    Line* const line = line_for(event);
+    const std::uint64_t earlier = line == nullptr ? 0 : line->delivered++;
+    run_in_thread(
+        [this, line, earlier, copy = event, data = internal::text_of(event.data)]() mutable {
+            while (server_ == nullptr) scheduler().block(&server_);
+            while (line != nullptr && line->handled < earlier) scheduler().block(line);
+            copy.now_us = scheduler().now();
+            copy.data = internal::bytes_of(data);
+            raft_.step(server_, &copy);
+            if (copy.kind == WW_TICK) is_handling_tick_ = false;
+            if (line == nullptr) return;
+            ++line->handled;
+            scheduler().wake(line);
+        });
+}
+
+// Making a thread costs several traps, so a thread that has finished its job waits for another.
+void ThreadedServer::run_in_thread(std::function<void()> job) {
+    jobs_.push_back(std::move(job));
+    if (scheduler().wake(&jobs_, 1) == 0) std::thread([this] { work(); }).detach();
+}
+
+void ThreadedServer::work() {
+    for (;; scheduler().block(&jobs_)) {
+        const std::function<void()> job = std::move(jobs_.front());
+        jobs_.pop_front();
+        job();
+    }
+}
+
+// One event can hold many steps of the algorithm, and the checks need their order. So this reports
+// each change of the status between two threads.
+void ThreadedServer::run_threads() {
+    while (scheduler().run_one())
+        if (observe()) outer_.report_status(&outer_, &status_);
+}
+
+// Reads the status, and returns true if the role, the term, or the commit index has changed.
+bool ThreadedServer::observe() {
+    if (server_ == nullptr || scheduler().has_ended()) return false;
+    const ww_status before = status_;
+    const WithoutLocks without_locks;
+    status_ = {};
+    status_.struct_size = sizeof status_;
+    raft_.status(server_, &status_);
+    return status_.role != before.role || status_.term != before.term ||
+           status_.commit_index != before.commit_index;
+}
+
+void ThreadedServer::save(ww_save save) {
+    // A starting server has no status to report yet, so it can't wait in the background.
+    if (server_ == nullptr && save.id == 0) return outer_.save(&outer_, &save);
+    const PendingSave pending{++last_save_, save.id};
+    pending_saves_.push_back(pending);
+    save.id = pending.number;
+    outer_.save(&outer_, &save);
+    while (pending.own_number == 0 && !pending_saves_.empty() &&
+           pending_saves_.front().number <= pending.number)
+        scheduler().block(&pending_saves_);
+}
+
+void ThreadedServer::send(ww_message message) {
+    const std::uint64_t own_number = std::exchange(message.after_save, 0);
+    for (const PendingSave& each : pending_saves_)
+        if (own_number != 0 && each.own_number == own_number) message.after_save = each.number;
+    outer_.send(&outer_, &message);
+}
+
+void ThreadedServer::on_saved(std::uint64_t number) {
+    ww_event event{sizeof(ww_event), WW_SAVED};
+    for (; !pending_saves_.empty() && pending_saves_.front().number <= number;
+         pending_saves_.pop_front())
+        event.id = std::max(event.id, pending_saves_.front().own_number);
+    scheduler().wake(&pending_saves_);
+    if (event.id != 0) deliver(event);
+}
+
+}  // namespace ww::threads

@@ -1,0 +1,38 @@
+# The CMake package of the kit for C++. It has one function:
+#
+#   whitewater_add_adapter(NAME [THREADS] SOURCE...)
+#
+# That adds the target NAME, to which you link your library. It is the shared object NAME.so, for
+# `raft` in whitewater.toml. With THREADS, it is the program NAME, for `command`.
+get_filename_component(whitewater_kit ${CMAKE_CURRENT_LIST_DIR} REALPATH)
+# whitewater.h lies in the first folder in an installation, and in the second in a checkout.
+find_path(whitewater_include whitewater.h NO_CACHE REQUIRED
+  HINTS ${whitewater_kit}/../../../../include ${whitewater_kit}/../../../raft/guest
+    ENV WHITEWATER_INCLUDE)
+set_property(GLOBAL PROPERTY whitewater_kit_folders ${whitewater_kit} ${whitewater_include})
+
+function(whitewater_add_adapter name)
+  cmake_parse_arguments(ARG "THREADS" "" "" ${ARGN})
+  get_property(folders GLOBAL PROPERTY whitewater_kit_folders)
+  if(NOT ARG_THREADS)
+    add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS})
+    set_target_properties(${name} PROPERTIES PREFIX "")
+  else()
+    if(NOT TARGET whitewater_threads)
+      list(GET folders 0 kit)
+      file(GLOB sources ${kit}/threads/*.cpp)
+      add_library(whitewater_threads OBJECT ${sources})
+      target_include_directories(whitewater_threads PRIVATE ${folders})
+      target_compile_features(whitewater_threads PRIVATE cxx_std_17)
+      target_compile_options(whitewater_threads PRIVATE -O2)
+      set_target_properties(whitewater_threads PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+    endif()
+    add_executable(${name} ${ARG_UNPARSED_ARGUMENTS})
+    target_compile_definitions(${name} PRIVATE WHITEWATER_THREADS)
+    target_link_libraries(${name} PRIVATE whitewater_threads ${CMAKE_DL_LIBS})
+    # The program's own addresses must be the same in each process.
+    target_link_options(${name} PRIVATE -no-pie -pthread)
+  endif()
+  target_include_directories(${name} SYSTEM PRIVATE ${folders})
+  target_compile_features(${name} PRIVATE cxx_std_17)
+endfunction()
