@@ -98,6 +98,12 @@ whitewater_script(libraries/versions guests TIER all COMMAND ${with_rust} ${with
 # Plain tests show some bugs of those libraries without Whitewater.
 whitewater_script(proofs guests TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
 
+# The kit for C++
+foreach(part core example)
+  whitewater_script(cpp/${part} kits TIER ci
+    COMMAND ${tests}/tools/cpp/${part} ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/cpp/${part})
+endforeach()
+
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
     library coverage defaults project files sockets store store_mistakes)

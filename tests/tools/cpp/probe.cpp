@@ -1,0 +1,115 @@
+// A Raft of one server, with or without threads. Before it leads, it does what PROBE says.
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <cassert>
+#include <cstdio>
+#include <fstream>
+#include <future>
+#include <mutex>
+#include <random>
+#include <thread>
+#include <whitewater.hpp>
+
+#include "tests/tools/cpp/primitives.hpp"
+
+namespace probe {
+
+[[gnu::noinline]] void lock_both(std::mutex& first, std::mutex& second) {
+    const std::lock_guard outer(first);
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    const std::lock_guard inner(second);
+}
+
+[[gnu::noinline]] void misbehave(const std::string& how) {
+    std::mutex a, b;
+    assert(how != "assertion");
+    if (how == "exception") throw std::range_error("it is on purpose");
+    if (how == "signal") *static_cast<volatile char*>(nullptr) = 0;  // NOLINT
+    if (how == "abort") std::fputs("its last words\n", stderr), std::abort();
+    if (how == "socket") socket(AF_INET, SOCK_STREAM, 0);
+    if (how == "fork") fork();
+    if (how == "call") sync();
+    if (how == "file") std::ofstream("real.txt") << "state";
+    if (std::promise<void> promise; how == "wait") promise.get_future().wait();
+    for (std::atomic<bool> spins = how == "loop"; spins;) continue;
+    if (how != "deadlock") return;
+    std::thread other(lock_both, std::ref(a), std::ref(b));
+    lock_both(b, a);
+    other.join();
+}
+
+// These happen before main().
+const unsigned early_number = std::random_device()();
+const bool has_early_socket =
+    std::getenv("EARLY_SOCKET") != nullptr && socket(AF_INET, SOCK_STREAM, 0) >= 0;
+
+// Returns a text that differs between processes, unless all of its sources are simulated.
+std::string accidents() {
+    const auto object = std::make_unique<int>();
+    const int local = 0;
+    std::string text = "early " + std::to_string(early_number) + ", ";
+    for (const auto each : {reinterpret_cast<long>(object.get()), reinterpret_cast<long>(&local),
+                            long{std::random_device()()}, time(nullptr), long{getpid()},
+                            std::chrono::steady_clock::now().time_since_epoch().count()})
+        text += std::to_string(each) + " ";
+    return text;
+}
+
+class Solo : public ww::Server {
+  public:
+    Solo(ww::Host& host, const ww::Start& start) : host_(host), disk_(start.disk) {
+        status_.term = disk_.term;
+        status_.next_tick = host.now() + start.election_timeout_min;
+    }
+
+    void on_tick() override {
+        const std::string how = std::getenv("PROBE") == nullptr ? "" : std::getenv("PROBE");
+#ifdef WHITEWATER_THREADS
+        if (how == "primitives") test_primitives();
+        if (how == "accidents") host_.log("accidents: " + accidents());
+#endif
+        misbehave(how);
+        status_ = {ww::Role::candidate, status_.term + 1};
+        host_.save(
+            {status_.term, 1, disk_.entries.size() + 1, {{status_.term, "", ww::EntryKind::noop}}});
+        disk_.entries.push_back({status_.term, "", ww::EntryKind::noop});
+        status_.role = ww::Role::leader;
+        commit(disk_.entries.size());
+    }
+
+    void on_propose(ww::RequestId request, const std::string& command) override {
+        if (status_.role != ww::Role::leader) return host_.refuse(request);
+        disk_.entries.push_back({status_.term, command});
+        const ww::Index index = disk_.entries.size();
+        saved_up_to_[host_.begin_save({status_.term, 1, index, {disk_.entries.back()}})] = index;
+    }
+
+    void on_saved(ww::SaveId save) override {
+        commit(saved_up_to_.at(save));
+    }
+    void on_message(ww::ServerId /*from*/, const std::string& /*data*/) override {}
+    ww::Status status() override {
+        return status_;
+    }
+
+  private:
+    void commit(ww::Index index) {
+        while (status_.commit_index < index) {
+            const ww::Entry& entry = disk_.entries[status_.commit_index++];
+            if (entry.kind == ww::EntryKind::command) host_.apply(status_.commit_index, entry.data);
+        }
+    }
+
+    ww::Host& host_;
+    ww::Save disk_;
+    ww::Status status_;
+    std::map<ww::SaveId, ww::Index> saved_up_to_;
+};
+
+}  // namespace probe
+
+const ww_raft* whitewater_raft() {
+    return ww::describe<probe::Solo>({"probe"});
+}
