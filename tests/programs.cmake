@@ -78,7 +78,7 @@ whitewater_test(scenarios/checkers LINKS ${bugs} whitewater::scenarios)
 whitewater_test(scenarios/language LINKS whitewater::language)
 whitewater_test(scenarios WITHOUT fingerprint SLOW Shrinker/StoryOfABug.* Swarm/FindsAPlantedBug.*
   LINKS ${bugs} whitewater::testing whitewater::budgets)
-whitewater_test(tools WITHOUT server replay
+whitewater_test(tools WITHOUT cpp server replay
   SLOW Explore.PassesACorrectRaft* Explore.ShowsTheHarm* Folders.KeepAnEditedScenario*
   LINKS ${bugs} whitewater::tools)
 if(TARGET whitewater-server AND ci IN_LIST running_tiers)

@@ -24,8 +24,8 @@ bool is_vague_type(std::string_view name) {
 
 // Returns whether the name belongs to the standard library, JSON, or Boost, so we didn't choose it.
 bool is_foreign(const Word& word) {
-    constexpr std::array<std::string_view, 4> others = {"get_option_name", "get_ptr", "get_ref",
-                                                        "get_to"};
+    constexpr std::array<std::string_view, 5> others = {"get_future", "get_option_name", "get_ptr",
+                                                        "get_ref", "get_to"};
     return word.qualified.starts_with("std::") || is_one_of(others, word.name);
 }
 
