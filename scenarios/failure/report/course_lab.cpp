@@ -93,9 +93,9 @@ const RuleOfPaper* rule_of_paper_for(const std::string& id) {
 
 }  // namespace
 
+// Package lab of the kit for Go declares this name, and a version such as "to part C".
 bool is_course_lab(std::string_view raft_title) {
-    return raft_title.starts_with(
-        "6.5840 lab");  // package lab of the kit for Go declares this name
+    return raft_title.starts_with("6.5840 lab");
 }
 
 LabPart last_finished_part(std::string_view raft_title) {
