@@ -14,6 +14,7 @@ if(PROJECT_IS_TOP_LEVEL)
   set(required REQUIRED)
 else()
   set_directory_properties(PROPERTIES EXCLUDE_FROM_ALL ON)
+  include(tools/kits/cpp/whitewater-kit-config.cmake)
   set(required "")
 endif()
 
@@ -86,7 +87,9 @@ if(TOMLPLUSPLUS_INCLUDE)
   target_include_directories(whitewater_failure SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
   target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_HAS_TOML)
 endif()
-whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::failure whitewater::swarm)
+whitewater_layer(programs FOLDER scenarios/programs LINKS whitewater::scenarios ${CMAKE_DL_LIBS})
+whitewater_layer(testing FOLDER scenarios/testing
+  LINKS whitewater::failure whitewater::programs whitewater::swarm)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
 target_include_directories(whitewater_testing INTERFACE
   $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:include>)

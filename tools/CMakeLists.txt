@@ -7,7 +7,7 @@ target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT
   PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
 target_link_libraries(whitewater_tools
   PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
-    whitewater::failure Boost::program_options ${CMAKE_DL_LIBS}
+    whitewater::failure whitewater::programs Boost::program_options
   PRIVATE whitewater::warnings)
 target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_unite(whitewater_tools)

@@ -1,6 +1,7 @@
 // Turns scenarios into tests of GoogleTest.
 //
 //     WHITEWATER_RAFT(whitewater_raft());           // your adapter; without it, Whitewater's Raft
+//     WHITEWATER_ADAPTER("build/adapter");          // or one in a file, which may have threads
 //     WHITEWATER_OPTION("storage", "async");        // like --raft-option
 //     WHITEWATER_KNOWN("commits_own_term_only");    // like --known
 //     WHITEWATER_SCENARIO("split_brain.scenario");  // a file next to this one
@@ -80,7 +81,7 @@ inline bool register_scenario(const char* source, const char* file, int line) {
     [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
         ::whitewater::testing::run_options().known.insert(word).second
 
-// It must come after WHITEWATER_RAFT, in the same file.
+// It must come after WHITEWATER_RAFT or WHITEWATER_ADAPTER, in the same file.
 #define WHITEWATER_OPTION(name, value)                              \
     [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
         (::whitewater::testing::use_option(name, value), true)
@@ -88,3 +89,7 @@ inline bool register_scenario(const char* source, const char* file, int line) {
 #define WHITEWATER_RAFT(adapter)                                    \
     [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
         (::whitewater::testing::use_raft(*(adapter)), true)
+
+#define WHITEWATER_ADAPTER(file)                                    \
+    [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
+        (::whitewater::testing::use_adapter(file), true)

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -11,7 +12,10 @@
 #include <stdexcept>
 #include <utility>
 
+#include "scenarios/failure/words.hpp"
 #include "scenarios/language/lint/warnings.hpp"
+#include "scenarios/programs/pipe.hpp"
+#include "scenarios/programs/shared_object.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -178,6 +182,16 @@ void use_raft(const ww_raft& raft) {
     run_options().raft = guest()->title();
     run_options().guest = guest().get();
     fixed_options().clear();
+}
+
+void use_adapter(const std::string& file) {
+    const bool is_program = !file.ends_with(".so");
+    if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
+    const Result<const ww_raft*> raft = is_program
+                                            ? programs::open_pipe(scenarios::shell_word(file))
+                                            : programs::load_shared_object(file);
+    if (!raft) throw std::runtime_error(raft.errors().front().message);
+    use_raft(*raft.value());
 }
 
 void use_option(const std::string& name, const std::string& value) {

@@ -23,6 +23,10 @@ scenarios::RunOptions& run_options();
 // its adapter is wrong. `raft` must stay valid.
 void use_raft(const ww_raft& raft);
 
+// Does the same for an adapter in a file. That is a shared object if its name ends in ".so", and
+// otherwise a program, such as one with threads.
+void use_adapter(const std::string& file);
+
 // Sets an option of that Raft's adapter in all scenarios, like --raft-option. Call it after
 // use_raft(). Throws std::runtime_error if the name or the value is unknown.
 void use_option(const std::string& name, const std::string& value);

@@ -39,7 +39,7 @@ install(FILES whitewater-config.cmake
 # The other layers and the programs
 install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_raft whitewater_kv
   whitewater_language whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm
-  whitewater_failure whitewater_testing whitewater_budgets whitewater)
+  whitewater_failure whitewater_programs whitewater_testing whitewater_budgets whitewater)
 install(CODE "install_headers(. [[${checker_headers}]])" COMPONENT simulator)
 if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)
@@ -52,6 +52,8 @@ set(beside ${PROJECT_BINARY_DIR}/tools/cmake)
 export(TARGETS ${exported} whitewater_warnings NAMESPACE whitewater:: FILE ${beside}/targets.cmake)
 configure_file(checkout-config.cmake.in ${beside}/whitewater-config.cmake @ONLY)
 file(COPY ${CMAKE_CURRENT_BINARY_DIR}/whitewater-config-version.cmake DESTINATION ${beside})
+file(CONFIGURE OUTPUT ${beside}/whitewater-kit-config.cmake
+  CONTENT "include([[${PROJECT_SOURCE_DIR}/tools/kits/cpp/whitewater-kit-config.cmake]])\n")
 
 # What both packages have: the header for adapters, scenarios, example adapters, and the manual
 install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include COMPONENT data)
@@ -65,7 +67,7 @@ install_folder(data tools/guests [[\.java$|/pom\.xml$|/src/main/resources/]] ${g
 install_folder(data tools/github . share/whitewater/github)
 # The kits lie among the adapters, so that a copy of their folder can be built anywhere.
 install_folder(data tools/guests [[^threads/.*\.(.pp|txt)$]] ${guests})
-install_folder(data tools/kits [[^cpp/.*\.(.pp|txt|cmake)$]] ${guests})
+install_folder(data tools/kits [[^cpp/.*\.(.pp|txt|cmake|awk)$]] ${guests})
 install(FILES whitewater-kit-config.cmake DESTINATION share/cmake/whitewater-kit COMPONENT data)
 install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
 install_folder(data tools/kits [[^rust/.*\.(rs|toml|lock|env|awk|md)$]] ${guests})

@@ -10,9 +10,10 @@
 #include <utility>
 
 #include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/programs/pipe.hpp"
+#include "scenarios/programs/shared_object.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/adapters/guest/pipe.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -51,26 +52,6 @@ ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
     changed.min_election_timeout_ms = 0;
     changed.min_heartbeat_interval_ms = 0;
     return changed;
-}
-
-// The object stays loaded until the program ends.
-Result<const ww_raft*> load_shared_object(const std::string& file) {
-    const std::string path = std::filesystem::absolute(file);
-    void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
-    if (object == nullptr)
-        return about("--raft", fmt::format("cannot load {}: {}", file, dlerror()));
-    const auto adapter = reinterpret_cast<const ww_raft* (*)()>(dlsym(object, "whitewater_raft"));
-    if (adapter == nullptr)
-        return about(
-            "--raft",
-            file + " has no function whitewater_raft(); in Rust, whitewater::export! defines it");
-    const ww_raft* raft = adapter();
-    if (const std::string problem = raft::guest::Adapter::problem_with(raft); !problem.empty())
-        return about("--raft", fmt::format("{}: {}", file, problem));
-    if ((raft->needs & WW_NEEDS_NEW_PROCESS) != 0)
-        return about("--raft",
-                     file + ": WW_NEEDS_NEW_PROCESS works only for a program, with --raft-command");
-    return raft;
 }
 
 // Commands and folders name the version that was built. Then they still run the same code once
@@ -114,7 +95,7 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     if (!content && manifest_of("@" + file))
         return about("--raft", fmt::format("there is no file {0}; did you mean '@{0}'?", file));
     if (!content) return content.errors();
-    const Result<const ww_raft*> raft = load_shared_object(file);
+    const Result<const ww_raft*> raft = programs::load_shared_object(file);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
         new Guest(*raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
@@ -136,8 +117,9 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built.value().file;
-    const Result<const ww_raft*> raft =
-        file.extension() == ".so" ? load_shared_object(file) : open_pipe(shell_word(file), name);
+    const Result<const ww_raft*> raft = file.extension() == ".so"
+                                            ? programs::load_shared_object(file)
+                                            : programs::open_pipe(shell_word(file), name);
     if (!raft) return about("--raft", caveat + raft.errors().front().message);
     const scenarios::RaftSource source{
         .file = name,
@@ -154,14 +136,14 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
     const std::string whole =
         directory == "." ? command
                          : fmt::format("cd {} && {}", shell_word("./" + directory), command);
-    const Result<const ww_raft*> raft = open_pipe(whole);
+    const Result<const ww_raft*> raft = programs::open_pipe(whole);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
         new Guest(*raft.value(), hash_of_files_in(command, directory), {.command = whole}, terms));
 }
 
 void Guest::save_coverage(const std::string& folder) const {
-    if (is_program()) return tools::save_coverage(folder);
+    if (is_program()) return programs::save_coverage(folder);
     void* object = dlopen(built_->file.c_str(), RTLD_NOW | RTLD_NOLOAD);
     const auto save =
         reinterpret_cast<int (*)(const char*)>(dlsym(object, "whitewater_save_coverage"));

@@ -8,9 +8,9 @@
 #include <algorithm>
 
 #include "scenarios/failure/words.hpp"
+#include "scenarios/programs/captured_output.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/adapters/guest/captured_output.hpp"
 #include "tools/whitewater/campaign/base/side_by_side.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
@@ -73,7 +73,7 @@ class CallCounter {
     }
 
   private:
-    CapturedOutput file_;
+    programs::CapturedOutput file_;
 };
 
 class SideBySideRun {

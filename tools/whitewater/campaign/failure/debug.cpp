@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/programs/process_tree.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "tools/whitewater/campaign/failure/replay.hpp"
@@ -15,7 +16,6 @@
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/process_tree.hpp"
 
 namespace whitewater::tools {
 
@@ -41,7 +41,7 @@ void await_enter() {
 // Prints a gdb command for each process of the program, and waits for Enter. It lists them all,
 // because the first one is often only a shell.
 void await_debugger_of_program() {
-    const std::vector<pid_t> processes = descendants_of(::getpid()).processes;
+    const std::vector<pid_t> processes = programs::descendants_of(::getpid()).processes;
     for (const pid_t process : processes) {
         std::string name;
         std::getline(std::ifstream(fmt::format("/proc/{}/comm", process)), name);

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
+#include "scenarios/programs/captured_output.hpp"
 #include "sim/base/check.hpp"
-#include "tools/whitewater/adapters/guest/captured_output.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
@@ -21,7 +21,7 @@ void append_call_part(int file, const CallPart& part) {
     CHECK(written == static_cast<ssize_t>(bytes.size()), "there is no memory for the calls");
 }
 
-std::vector<CallPart> call_parts_in(const CapturedOutput& file) {
+std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
     const std::string bytes = file.text(INT64_MAX / 2);
     std::vector<CallPart> parts;
     for (Reader from(as_bytes(bytes)); from.ok() && !from.at_end();) {
@@ -34,7 +34,7 @@ std::vector<CallPart> call_parts_in(const CapturedOutput& file) {
 }  // namespace
 
 Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options) {
-    const CapturedOutput calls;
+    const programs::CapturedOutput calls;
     const std::vector<scenarios::Scenario> alone{run.scenario};
     const Task tapped = task_of(
         alone, {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {

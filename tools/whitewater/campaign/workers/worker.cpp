@@ -19,10 +19,10 @@
 #include <new>
 #include <system_error>
 
+#include "scenarios/programs/process_tree.hpp"
 #include "tools/whitewater/campaign/workers/keep_memory.hpp"
 #include "tools/whitewater/campaign/workers/stack.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/process_tree.hpp"
 
 namespace whitewater::tools {
 
@@ -66,8 +66,9 @@ Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
 // Returns how many bytes to keep from each end of a run's output. A shared object gets more,
 // because people debug it by printing. A program's log is only stored with a failure.
 std::int64_t output_to_keep(const Activity& activity) {
-    return activity.program == Activity::Program::none ? CapturedOutput::bytes_kept_at_each_end
-                                                       : 64 << 10;
+    return activity.program == Activity::Program::none
+               ? programs::CapturedOutput::bytes_kept_at_each_end
+               : 64 << 10;
 }
 
 }  // namespace
@@ -259,7 +260,7 @@ void Worker::request_stop() {
 void Worker::kill(Death::Cause cause) {
     if (death().has_value()) return;
     killed_for_ = cause;
-    const Descendants programs = descendants_of(process_);
+    const programs::Descendants programs = programs::descendants_of(process_);
     ::kill(process_, SIGKILL);  // first, or it would report that its programs crashed
     for (const pid_t program : programs.processes) ::kill(program, SIGKILL);
 }
@@ -300,13 +301,13 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
         return std::nullopt;
     }
     if (cpu_time() - cpu_at_step_ >= limits.busy) return Death::Cause::hang;
-    if (!is_asleep(process_)) return std::nullopt;
+    if (!programs::is_asleep(process_)) return std::nullopt;
 
-    const Descendants programs = descendants_of(process_);
+    const programs::Descendants programs = programs::descendants_of(process_);
     if (!programs_cpu_at_step_) programs_cpu_at_step_ = programs.cpu_time;
     if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
         return Death::Cause::hang;
-    if (std::all_of(programs.processes.begin(), programs.processes.end(), is_asleep))
+    if (std::all_of(programs.processes.begin(), programs.processes.end(), programs::is_asleep))
         idle_ += std::min(since_check, longest_interval);
     if (idle_ >= limits.idle) return Death::Cause::sleep;
     return std::nullopt;

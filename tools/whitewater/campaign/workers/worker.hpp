@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/programs/captured_output.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/bytes.hpp"
-#include "tools/whitewater/adapters/guest/captured_output.hpp"
 
 namespace whitewater::tools {
 
@@ -125,7 +125,7 @@ class Worker {
     void send_orders();
     std::chrono::nanoseconds cpu_time() const;
 
-    CapturedOutput output_;
+    programs::CapturedOutput output_;
     SharedState* shared_ = nullptr;  // shared with the process
     pid_t process_ = -1;
     int socket_ = -1;  // each process has one end

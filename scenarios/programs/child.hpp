@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/programs/captured_output.hpp"
+#include "scenarios/programs/transport/transport.hpp"
 #include "sim/base/bytes.hpp"
-#include "tools/whitewater/adapters/guest/captured_output.hpp"
-#include "tools/whitewater/adapters/guest/transport/transport.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 // The fields of ww_crash.
 struct ToldCrash {
@@ -55,4 +55,4 @@ class Child {
     std::size_t taken_ = 0;  // bytes of `received_` that were returned
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -9,7 +9,7 @@
 
 #include <chrono>
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 class SharedCore {
   public:
@@ -33,4 +33,4 @@ class SharedCore {
     int unpinned_waits_ = 0;  // waits until the process is pinned again; 0 while it is pinned
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,5 +1,5 @@
 // Switches stacks and thread pointers on x86-64.
-#include "tools/whitewater/adapters/guest/transport/turns.hpp"
+#include "scenarios/programs/transport/turns.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -15,7 +15,7 @@
 #include <atomic>
 #include <csignal>
 
-#include "tools/whitewater/adapters/guest/transport/transport.hpp"
+#include "scenarios/programs/transport/transport.hpp"
 
 #ifdef __x86_64__
 
@@ -41,7 +41,7 @@ whitewater_switch_stacks:
 // A weak symbol whose address is null unless Whitewater was built with a sanitizer.
 extern "C" [[gnu::weak]] void sanitizer_function() asm("__sanitizer_print_stack_trace");
 
-namespace whitewater::tools::turns {
+namespace whitewater::programs::turns {
 
 namespace {
 
@@ -238,6 +238,6 @@ void end_of_turn() {
     whitewater_switch_stacks(&theirs.stack, &ours.stack);
 }
 
-}  // namespace whitewater::tools::turns
+}  // namespace whitewater::programs::turns
 
 #endif

@@ -8,12 +8,12 @@
 #include <optional>
 #include <string>
 
-#include "tools/whitewater/adapters/guest/child.hpp"
-#include "tools/whitewater/adapters/guest/frame.hpp"
-#include "tools/whitewater/adapters/guest/hello.hpp"
-#include "tools/whitewater/adapters/guest/transport/executable.hpp"
+#include "scenarios/programs/child.hpp"
+#include "scenarios/programs/frame.hpp"
+#include "scenarios/programs/hello.hpp"
+#include "scenarios/programs/transport/executable.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 // All functions throw raft::ConsensusFailure if the program ends, hangs, or breaks the protocol.
 // Then the next run starts it again.
@@ -68,4 +68,4 @@ class Program {
     std::optional<Hello> described_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "tools/whitewater/adapters/guest/frame.hpp"
+#include "scenarios/programs/frame.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 class Hello {
   public:
@@ -60,4 +60,4 @@ class Hello {
     bool has_first_entry_ = false;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

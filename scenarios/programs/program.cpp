@@ -1,5 +1,5 @@
 // Talking to a program in frames.
-#include "tools/whitewater/adapters/guest/program.hpp"
+#include "scenarios/programs/program.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -11,7 +11,7 @@
 #include "sim/base/activity.hpp"
 #include "sim/base/utf8.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 using raft::ConsensusFailure;
 
@@ -166,4 +166,4 @@ void Program::fail(const std::string& what) {
     throw ConsensusFailure{"adapter", fmt::format("'{}' {}", name_, what), "", "protocol"};
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,11 +1,11 @@
 // Executing the frames of an answer.
-#include "tools/whitewater/adapters/guest/pipe_server.hpp"
+#include "scenarios/programs/pipe_server.hpp"
 
 #include <fmt/format.h>
 
 #include <string>
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 ww_entry read_entry(FrameReader& frame) {
     // Braces evaluate their items in order.
@@ -64,6 +64,8 @@ void send(Program& program, FrameReader& frame, ww_harness& harness) {
     message.chunk_end = frame.number();
     message.snapshot_size = frame.number();
     message.is_retransmission = frame.short_number();
+    message.stream = frame.number();
+    message.stream_action = frame.short_number();
     program.expect_end(frame);
     harness.send(&harness, &message);
 }
@@ -275,4 +277,4 @@ void execute_answer(Program& program, PipeServer& server) {
     }
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

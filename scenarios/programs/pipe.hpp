@@ -6,7 +6,7 @@
 #include "raft/guest/whitewater.h"
 #include "sim/base/result.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 // Starts the command to ask for its name, and returns an adapter for it. Each process that uses the
 // adapter starts the command again, once for all servers. Only the last two adapters stay valid.
@@ -17,4 +17,4 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
 // has just ended.
 void save_coverage(const std::string& folder);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

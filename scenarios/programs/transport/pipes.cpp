@@ -10,11 +10,11 @@
 #include <csignal>
 #include <cstring>
 
+#include "scenarios/programs/transport/shared_core.hpp"
+#include "scenarios/programs/transport/transport.hpp"
 #include "sim/base/check.hpp"
-#include "tools/whitewater/adapters/guest/transport/shared_core.hpp"
-#include "tools/whitewater/adapters/guest/transport/transport.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -109,4 +109,4 @@ std::unique_ptr<Transport> start_with_pipes(const std::string& command, int erro
     return std::make_unique<Pipes>(command, errors);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

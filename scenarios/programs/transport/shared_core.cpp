@@ -1,11 +1,11 @@
 // Sets the affinity of threads. If that fails, the runs are only slower.
-#include "tools/whitewater/adapters/guest/transport/shared_core.hpp"
+#include "scenarios/programs/transport/shared_core.hpp"
 
 #include <unistd.h>
 
-#include "tools/whitewater/support/process_tree.hpp"
+#include "scenarios/programs/process_tree.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -51,4 +51,4 @@ void SharedCore::unpin() const {
     ::sched_setaffinity(0, sizeof allowed_, &allowed_);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,5 +1,5 @@
 // Reads the states of processes and threads from /proc.
-#include "tools/whitewater/support/process_tree.hpp"
+#include "scenarios/programs/process_tree.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -10,7 +10,7 @@
 #include <sstream>
 #include <string>
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -76,4 +76,4 @@ Descendants descendants_of(pid_t process) {
     return found;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

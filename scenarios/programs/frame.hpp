@@ -9,7 +9,7 @@
 #include "raft/guest/whitewater.h"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 // The version of the protocol, which both sides name in their hello. New fields and frames don't
 // change it, because a program may insist on it. They come with a new WW_HEADER_VERSION.
@@ -102,4 +102,4 @@ class FrameReader {
     bool ok_ = true;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,22 +1,22 @@
 // The functions of whitewater.h, as frames.
-#include "tools/whitewater/adapters/guest/pipe.hpp"
+#include "scenarios/programs/pipe.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
+#include <cstdio>
 #include <memory>
 #include <span>
 #include <string_view>
 
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
+#include "scenarios/programs/pipe_server.hpp"
+#include "scenarios/programs/program.hpp"
 #include "sim/base/activity.hpp"
-#include "tools/whitewater/adapters/guest/pipe_server.hpp"
-#include "tools/whitewater/adapters/guest/program.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "sim/base/printable.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -160,7 +160,7 @@ void save_counters(Program& program) {
         program.ask('V');
     } catch (const raft::ConsensusFailure& failure) {
         // The disk may be full. That is no finding about the Raft, and can only lower its coverage.
-        print_err("cannot save the coverage: {}\n", failure.sentence);
+        std::fprintf(stderr, "cannot save the coverage: %s\n", printable(failure.sentence).c_str());
     }
 }
 
@@ -194,7 +194,7 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     try {
         running->ensure_started();
     } catch (const raft::ConsensusFailure& failure) {
-        return about("--raft-command", failure.sentence);
+        return Diagnostic{{"--raft-command"}, failure.sentence, ""};
     }
     running->stop();
     raft = running->described().raft();
@@ -206,9 +206,9 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     if (running->described().has_first_entry())
         raft.bootstrap_entry = slot == 0 ? first_entry<0> : first_entry<1>;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
-        return about("--raft-command", fmt::format("'{}': {}", command, problem));
+        return Diagnostic{{"--raft-command"}, fmt::format("'{}': {}", command, problem), ""};
     latest_slot = slot;
     return static_cast<const ww_raft*>(&raft);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

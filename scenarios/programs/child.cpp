@@ -1,20 +1,21 @@
 // Starting, feeding, and ending another program.
-#include "tools/whitewater/adapters/guest/child.hpp"
+#include "scenarios/programs/child.hpp"
 
 #include <fmt/format.h>
 #include <sys/wait.h>
 
 #include <csignal>
+#include <cstdio>
 #include <cstring>
 #include <utility>
 
 #include "raft/consensus.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "sim/base/activity.hpp"
+#include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/support/output/print.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -59,7 +60,8 @@ void Child::await_start() const {
     for (int waited = 1; !transport_->wait_for_output(); ++waited) {
         errors_->trim();
         if (waited == usual_start_s && own_errors_)
-            print_err("waiting for the hello of '{}'; does it flush its output?\n", name_);
+            std::fprintf(stderr, "waiting for the hello of '%s'; does it flush its output?\n",
+                         printable(name_).c_str());
         if (waited == startup_timeout_s)
             throw raft::ConsensusFailure{
                 "hang", fmt::format("'{}' gave no answer for {} s", name_, waited), "", "program"};
@@ -91,4 +93,4 @@ void Child::report_end() {
     throw raft::ConsensusFailure(std::move(failure));
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -4,11 +4,11 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "tools/whitewater/adapters/guest/transport/executable.hpp"
-#include "tools/whitewater/adapters/guest/transport/transport.hpp"
-#include "tools/whitewater/adapters/guest/transport/turns.hpp"
+#include "scenarios/programs/transport/executable.hpp"
+#include "scenarios/programs/transport/transport.hpp"
+#include "scenarios/programs/transport/turns.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 #ifdef __x86_64__
 
@@ -107,4 +107,4 @@ std::unique_ptr<Transport> start_in_our_memory(const Executable&) {
 
 #endif
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,5 +1,5 @@
 // Reads and maps the segments of a static ELF file.
-#include "tools/whitewater/adapters/guest/transport/executable.hpp"
+#include "scenarios/programs/transport/executable.hpp"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -9,7 +9,7 @@
 #include <cstring>
 #include <utility>
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -125,4 +125,4 @@ bool Executable::load(const Elf64_Phdr& segment) const {
     return true;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,5 +1,5 @@
 // Reads and trims the file that captures output.
-#include "tools/whitewater/adapters/guest/captured_output.hpp"
+#include "scenarios/programs/captured_output.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <system_error>
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -66,4 +66,4 @@ void CapturedOutput::trim() const {
                     middle);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -6,9 +6,9 @@
 
 #include <memory>
 #include "raft/guest/whitewater.h"
-#include "tools/whitewater/adapters/guest/program.hpp"
+#include "scenarios/programs/program.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 struct PipeServer {
     std::uint64_t number = 0;  // differs for each start
@@ -28,4 +28,4 @@ void execute_answer(Program& program, PipeServer& server);
 
 ww_entry read_entry(FrameReader& frame);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

@@ -1,0 +1,14 @@
+// A Raft in a shared object, which runs in our own process.
+#pragma once
+
+#include <string>
+
+#include "raft/guest/whitewater.h"
+#include "sim/base/result.hpp"
+
+namespace whitewater::programs {
+
+// Returns the adapter that the file exports. The object stays loaded until the program ends.
+Result<const ww_raft*> load_shared_object(const std::string& file);
+
+}  // namespace whitewater::programs
