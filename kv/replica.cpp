@@ -77,6 +77,10 @@ bool Replica::shut_down() {
     return true;
 }
 
+void Replica::stream_failed(NodeId peer, FailedStream stream) {
+    step(raft::Packet{peer, {}, stream});
+}
+
 void Replica::step(const raft::Input& input) {
     consensus_->step(machine_.now(), input, effects_);
     execute_effects();
@@ -205,6 +209,7 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     label.kind = static_cast<std::uint8_t>(message.kind);
     label.term = message.term.value;
     label.index = message.index.value;
+    if (message.stream.id != 0) label.stream = &message.stream;
     // n2 fetches after its entry 7. That accepts or rejects, depending on the leader's log.
     if (message.content && !message.promise.is_fetch)
         label.answer = message.content->refusal == raft::Refusal::none ? ReplyAnswer::accepted

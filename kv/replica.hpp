@@ -83,6 +83,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     void synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult result) override;
     bool verifies_messages_from(NodeId from) const override;
     bool shut_down() override;
+    void stream_failed(NodeId peer, FailedStream stream) override;
 
     // Lets consensus replace the log that was applied so far by a snapshot of the store.
     void take_snapshot();

@@ -13,6 +13,7 @@
 #include "raft/types.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/base/disk/file_change.hpp"
+#include "sim/base/stream.hpp"
 
 namespace whitewater::raft {
 
@@ -53,6 +54,7 @@ struct DeadlinePassed {};  // the last Effects::deadline has passed
 struct Packet {            // a message from another server; its bytes are valid during the step
     NodeId from;
     ByteView bytes;
+    FailedStream failed{};  // if it has an ID, this only says that a stream to `from` has failed
 };
 enum class SyncOutcome : std::uint8_t { durable, failed };
 struct Synced {  // the sync that was requested with this token has ended
@@ -145,6 +147,7 @@ struct Outgoing {
         0;  // that many bytes at the end aren't sent, but describe it in traces
     bool precedes_save = false;      // a blocking save of the same call comes after it
     bool is_retransmission = false;  // it repeats an earlier message, so it promises nothing new
+    StreamLabel stream{};
 };
 
 struct FileWrite {

@@ -18,6 +18,7 @@ enum class EventKind : std::uint8_t {
     call,        // slot = the actor's call
     undo,        // stamp = the fault's ordinal
     stall_ends,  // node, stamp = the ordinal of the crash that waits for that
+    retry,       // slot = a lost write to a stream
 };
 
 // An event has 32 bytes. Larger data is in a slab.

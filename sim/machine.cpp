@@ -81,7 +81,7 @@ void World::State::send_farewell(Host& host) {
     if (label.content != nullptr) recorder.annotate(label.content->view());
     if (label.words != nullptr) recorder.remark(from, *label.words);
     const Fate& fate = network.send(from, to, label, now);
-    if (fate.outcome == Fate::Outcome::dropped) {
+    if (fate.outcome == Fate::Outcome::dropped && label.stream == nullptr) {
         record_drop(from, to, label, {sent, fate.cause});
         return sent;
     }
@@ -96,9 +96,13 @@ void World::State::send_farewell(Host& host) {
         packet.copy = copy;
         packet.bytes.assign(bytes.begin(), bytes.end());
         packet.sent_checksum.reset();
-        if (fate.damage) flip_a_bit(packet, *fate.damage);
+        if (fate.damage && label.stream == nullptr) flip_a_bit(packet, *fate.damage);
         return slot;
     };
+    if (label.stream != nullptr) {
+        write_to_stream(host, pack(0), fate);
+        return sent;
+    }
     if (fate.outcome == Fate::Outcome::held) {
         network.hold({pack(0), fate.holder, label.kind, from, to});
         return sent;

@@ -7,6 +7,7 @@
 #include "sim/base/disk/file_change.hpp"
 #include "sim/base/fault.hpp"
 #include "sim/base/ids.hpp"
+#include "sim/base/stream.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace.hpp"
 
@@ -31,7 +32,8 @@ struct MessageLabel {
     const DetailList* content = nullptr;      // for the trace; valid during Machine::send()
     const std::string_view* words = nullptr;  // likewise
     ReplyAnswer answer = ReplyAnswer::any;
-    bool confirms_write = false;  // to a client, for "crash n1 after answer #1"
+    bool confirms_write = false;          // to a client, for "crash n1 after answer #1"
+    const StreamLabel* stream = nullptr;  // if it is a write to one; valid during Machine::send()
 };
 
 // A running program. A crash destroys the object, and a restart constructs a new one that can only
@@ -51,6 +53,8 @@ class Process {
     virtual bool verifies_messages_from(NodeId) const { return false; }
     // Returns true if the program begins a clean shutdown, which it ends with Machine::halt().
     virtual bool shut_down() { return false; }
+    // The writes to this stream that haven't arrived are lost.
+    virtual void stream_failed(NodeId /*peer*/, FailedStream /*stream*/) {}
 };
 
 // The machine that a process runs on. It outlives the process. The simulator has one implementation

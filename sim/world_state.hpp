@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -18,6 +19,22 @@
 
 namespace whitewater::sim {
 
+// One direction of a stream, while some of its writes haven't arrived.
+struct Flow {
+    struct Key {
+        std::uint32_t sender = 0;
+        std::uint64_t incarnation = 0, stream = 0;
+        friend auto operator<=>(const Key&, const Key&) = default;
+    } key;
+    StreamLabel label{};                  // of the latest write
+    std::deque<std::uint32_t> packets{};  // oldest first
+    Time moved_at;                        // when it began, or when a write last arrived
+    DropCause loss{};                     // why a write was last lost
+    bool awaits_retry = false;
+    bool is_reset = false;  // it fails at its next retry
+    bool has_failed = false;
+};
+
 // A message in transit.
 struct Packet {
     NodeId from;
@@ -29,6 +46,10 @@ struct Packet {
     // always match for the others.
     std::optional<std::uint32_t> sent_checksum;
     Bytes bytes;
+
+    std::shared_ptr<Flow> flow;  // null unless it is a write to a stream
+    // A held write travels, too. An early one has arrived, and waits for those before it.
+    enum class Stage : std::uint8_t { travels, lost, early } stage{};
 };
 
 // A sync in progress on some machine.
@@ -96,6 +117,16 @@ struct World::State : Timeline {
     static std::optional<PendingCrash> due_crash(Host& host, CrashAt::IoAction action);
     void crash_in_stall(const Event& event);
     void send_farewell(Host& host);
+
+    // -- Streams (world_streams.cpp) --------------------------------------------------------------
+    void write_to_stream(const Host& host, std::uint32_t packet, const Fate& fate);
+    void transmit_write(std::uint32_t packet, const Fate& fate);
+    // Takes the place of drop().
+    void stall_write(std::uint32_t packet, DropCause why);
+    // Returns true if a write that has arrived may be delivered now.
+    bool admit_write(const Host& receiver, std::uint32_t packet);
+    void retry_writes(const Event& event);
+    void fail_stream(Flow& flow);
 
     // -- Machines up and down (world_machines.cpp) ------------------------------------------------
     Host& host(NodeId id) const {
@@ -181,6 +212,7 @@ struct World::State : Timeline {
     Slab<Packet> packets;
     Slab<RunningSync> syncs;
     Slab<Call> calls;
+    std::map<Flow::Key, std::shared_ptr<Flow>> flows;
 
     std::array<std::unique_ptr<Host>, max_addresses> hosts;
     NodeSet machines;

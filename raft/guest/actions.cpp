@@ -136,22 +136,26 @@ void ActionRecorder::send(const ww_message& message) {
             fmt::format("send() got a retransmission to {}, but no earlier message of this "
                         "start was the same, or WW_RETRANSMITS isn't declared",
                         name_of(to)));
+    const Promise promise = promise_of(message);
+    Envelope envelope{context_.settings.incarnation, ++sent_[to.value],
+                      promise.kind == Promise::Kind::vote ? Term{message.term} : Term{},
+                      message_kinds[message.kind], claim_of(message, promise)};
+    const std::optional<StreamLabel> stream =
+        message.stream == 0 ? StreamLabel{} : streams_.write(message, envelope);
+    if (!stream) return;
     awaited_save_id_ = std::max(awaited_save_id_, message.after_save);
     auto& sending = std::get<Call::Sending>(
         context_.call.actions.emplace_back(std::in_place_type<Call::Sending>));
     sending.after_save = std::max(message.after_save, original->after_save);
     Outgoing& outgoing = sending.message;
     outgoing.to = to;
-    outgoing.kind = message_kinds[message.kind];
+    outgoing.kind = envelope.kind;
     outgoing.term = {message.term};
     outgoing.index = {message.index};
-    outgoing.promise = promise_of(message);
+    outgoing.promise = promise;
     filter_.sends(outgoing);
     outgoing.is_retransmission = message.is_retransmission != 0;
-    const bool is_vote = outgoing.promise.kind == Promise::Kind::vote;
-    const Envelope envelope{context_.settings.incarnation, ++sent_[to.value],
-                            is_vote ? outgoing.term : Term{}, outgoing.kind,
-                            claim_of(message, outgoing.promise)};
+    outgoing.stream = *stream;
     if (envelope.claim == Envelope::Claim::unknown) {
         if (message.kind == WW_REQUEST_VOTE_REPLY) context_.observer.missing(Evidence::votes_sent);
         if (message.kind == WW_APPEND_ENTRIES_REPLY) context_.observer.missing(Evidence::acks_sent);

@@ -7,6 +7,7 @@
 
 #include "raft/guest/status_filter.hpp"
 #include "raft/guest/store.hpp"
+#include "raft/guest/streams.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -38,6 +39,8 @@ class ActionRecorder {
     // Fails if a message waits for a save, but the server hasn't made it.
     void require_awaited_saves();
 
+    Streams& streams() { return streams_; }
+
   private:
     // A message that the server may retransmit.
     struct RetransmittableMessage {
@@ -51,6 +54,7 @@ class ActionRecorder {
     Applier& applier_;
     const Store& store_;
     StatusFilter filter_;
+    Streams streams_{context_};
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // the count of messages to each server
     std::vector<RetransmittableMessage>
         retransmittable_;                // filled only if the adapter declares WW_RETRANSMITS

@@ -75,9 +75,9 @@ class Applier {
     Call::Part apply_non_commands_up_to(const Log& log, Index end);
     bool has_applied(Index index) const;
 
-    // The applied commands whose entries are unknown, as positions in Call::actions.
     Context& context_;
     Index reported_applied_;  // the applied index in the server's last status
+    // The applied commands whose entries are unknown, as positions in Call::actions.
     std::vector<std::size_t> unmatched_commands_;
     Index applied_;
     Index last_command_;

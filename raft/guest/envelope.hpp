@@ -20,6 +20,12 @@ struct Envelope {
     // Apart from a vote. `unknown`: the adapter doesn't say what the message promises.
     enum class Claim : std::uint8_t { nothing, acknowledgement, unknown };
     Claim claim{};
+    // On a stream, `number` counts the writes to that.
+    struct Stream {
+        std::uint8_t action = 0;  // such as WW_STREAM_WRITE; 0: it is a plain message
+        bool is_from_dialer = false;
+        std::uint32_t number = 0;  // as the dialer knows the stream
+    } stream{};
 
     static constexpr std::size_t size = 32;
 
@@ -31,6 +37,9 @@ struct Envelope {
         store_le(vote.value, out.data() + begin + 16);
         out[begin + 24] = static_cast<std::uint8_t>(kind);
         out[begin + 25] = static_cast<std::uint8_t>(claim);
+        out[begin + 26] = stream.action;
+        out[begin + 27] = stream.is_from_dialer ? 1 : 0;
+        store_le(stream.number, out.data() + begin + 28);
     }
 
     // Returns nullopt if the packet is too short.
@@ -40,7 +49,8 @@ struct Envelope {
                         load_le64(packet.data() + 8),
                         {load_le64(packet.data() + 16)},
                         static_cast<MessageKind>(packet[24]),
-                        static_cast<Claim>(packet[25])};
+                        static_cast<Claim>(packet[25]),
+                        {packet[26], packet[27] != 0, load_le<std::uint32_t>(packet.data() + 28)}};
     }
 };
 

@@ -86,12 +86,31 @@ void Guest::begin_step(LocalTime now, Effects& effects) {
 }
 
 void Guest::accept(const Packet& packet) {
+    Streams& streams = recorder_->streams();
+    if (const std::optional<Streams::News> news = streams.fail(packet.failed))
+        return accept(Event{news->kind, {}, news->stream, packet.from});
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
-    if (envelope && envelope->number == 0 && context_->adapter.supports(WW_SUPPORTS_STREAMS))
-        return accept(Event{WW_PEER_ENDED, {}, envelope->incarnation, packet.from});
-    if (!envelope || (links_ && !links_->accept(packet.from, *envelope))) return;
-    accept(Event{WW_MESSAGE, packet.bytes.subspan(Envelope::size), 0, packet.from, envelope->kind,
-                 envelope->claim, envelope->vote});
+    if (!envelope) return;
+    if (envelope->number == 0 && context_->adapter.supports(WW_SUPPORTS_STREAMS))
+        return peer_ended(packet.from, envelope->incarnation);
+    Streams::News news{WW_MESSAGE};
+    if (envelope->stream.action != 0) {
+        if (store_->is_recovering()) return streams.refuse(packet.from, *envelope);
+        news = streams.receive(packet.from, *envelope).value_or(Streams::News{});
+        if (news.kind == 0) return;
+        if (news.kind == WW_STREAM_RESET)
+            return accept(Event{news.kind, {}, news.stream, packet.from});
+    } else if (links_ && !links_->accept(packet.from, *envelope)) {
+        return;
+    }
+    accept(Event{news.kind, packet.bytes.subspan(Envelope::size), news.stream, packet.from,
+                 envelope->kind, envelope->claim, envelope->vote});
+}
+
+void Guest::peer_ended(NodeId peer, std::uint64_t incarnation) {
+    for (const std::uint64_t stream : recorder_->streams().end_all_to(peer, incarnation))
+        waiting_.push_back({{WW_STREAM_RESET, {}, stream, peer}, {}, {}});
+    accept(Event{WW_PEER_ENDED, {}, incarnation, peer});
 }
 
 void Guest::accept(const Propose& proposal) {
@@ -218,10 +237,11 @@ void Guest::call_step(const Event& event) {
     out.disk_faults = store_->disk_faults();
     ww_request request;
     if (event.kind == WW_REQUEST) out.request = &(request = request_in(event.data));
+    const bool is_message = event.kind == WW_MESSAGE || event.kind == WW_STREAM_WRITE;
     const ServerCall call(context_->settings.self, word_for(event),
-                          event.kind == WW_MESSAGE ? event.peer : nobody);
+                          is_message ? event.peer : nobody);
     begin_call();
-    if (event.kind == WW_MESSAGE) context_->call.message = event.message;
+    if (is_message) context_->call.message = event.message;
     if (!context_->hides_log()) context_->observer.got_event(event.peer, event.claim);
     if (event.vote != Term{}) context_->observer.got_vote(event.peer, event.vote);
     try {

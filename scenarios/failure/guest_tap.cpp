@@ -233,7 +233,7 @@ void tapped_step(void* tapped, const ww_event* event) {
     const TappedServer& server = *static_cast<TappedServer*>(tapped);
     GuestTap& owner = *server.owner;
     TappedMessage message;
-    if (event->kind == WW_MESSAGE)
+    if (event->kind == WW_MESSAGE || event->kind == WW_STREAM_WRITE)
         message = owner.sent[key_of_message(event->peer, server.id.value, event->data)];
     owner.tell(PartKind::call, server.id, event_words(*event) + message.text, message.words);
     owner.real.step(server.real_server, event);

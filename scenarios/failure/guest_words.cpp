@@ -95,6 +95,12 @@ std::string member_words(std::span<const ww_member> members) {
     return text;
 }
 
+// REQUIRES: `action` is one of WW_STREAM_CONNECT and the constants after it.
+const char* stream_word(std::uint32_t action) {
+    constexpr std::array words{"connect", "accept", "write", "close", "reset", "timeout"};
+    return words[std::min<std::size_t>(action - WW_STREAM_CONNECT, words.size() - 1)];
+}
+
 std::string reply_words(const ww_message& message) {
     const bool is_vote = message.kind == WW_REQUEST_VOTE_REPLY || message.kind == WW_PRE_VOTE_REPLY;
     if (is_vote) return message.accepted == WW_ACCEPTED ? ", granted" : ", refused";
@@ -163,6 +169,7 @@ std::string event_words(const ww_event& event) {
         case WW_TICK:
             return "tick";
         case WW_MESSAGE:
+        case WW_STREAM_WRITE:
             return fmt::format("receives from n{}: ", event.peer);
         case WW_SAVED:
             return fmt::format("save {} is on disk", event.id);
@@ -193,12 +200,16 @@ std::string event_words(const ww_event& event) {
         case WW_TRANSFER_LEADERSHIP:
             return fmt::format("is asked to transfer its leadership to n{}", event.peer);
         default:
+            if (event.kind >= WW_STREAM_CONNECT)
+                return fmt::format("{} on a stream with n{}", stream_word(event.kind), event.peer);
             if (event.data.size == 0) return "is asked to take a snapshot";
             return fmt::format("gets the state for a snapshot up to entry {}", event.id);
     }
 }
 
 std::string sent_words(const ww_message& message) {
+    if (message.stream != 0 && message.stream_action != WW_STREAM_WRITE)
+        return fmt::format("{} on a stream", stream_word(message.stream_action));
     std::string text = guest_message_name(message.kind);
     if (message.term != 0) text += fmt::format(" term {}", message.term);
     // Read `accepted` only in replies. The checks ignore it in a request, so an adapter may leave

@@ -99,7 +99,13 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
     return fate_;
 }
 
+const Fate& Network::send_again(NodeId from, NodeId to, const MessageLabel& label, Time now) {
+    --link(from, to).kinds[label.kind].sent[static_cast<std::size_t>(label.answer)];
+    return send(from, to, label, now);
+}
+
 const Fate& Network::drop(DropCause cause) {
+    fate_.is_aimed_at_kind = false;
     fate_.outcome = Fate::Outcome::dropped;
     fate_.cause = cause;
     return fate_;
@@ -121,6 +127,7 @@ void Network::apply_faults(MessageInTransit& message) {
         switch (rule.effect) {
             case MessageRule::Effect::drop:
                 drop(DropCause::rule);
+                fate_.is_aimed_at_kind = on->message_kind != any_kind;
                 return;
             case MessageRule::Effect::hold:
                 fate_.outcome = Fate::Outcome::held;

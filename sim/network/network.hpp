@@ -26,6 +26,7 @@ struct Fate {
 
     Outcome outcome{};
     DropCause cause{};                      // dropped only
+    bool is_aimed_at_kind = false;          // dropped only: by a rule for messages of its kind
     std::uint64_t holder = 0;               // held only: the ordinal of the fault that holds it
     std::size_t copies = 0;                 // delivered only: the original and its duplicates
     std::array<Time, max_copies> arrivals;  // when each copy arrives, the original first
@@ -46,6 +47,8 @@ class Network {
 
     // Decides the fate of a message. The result is valid until the next call.
     const Fate& send(NodeId from, NodeId to, const MessageLabel& label, Time now);
+    // Does the same for the retry of a write to a stream, which doesn't count as sent.
+    const Fate& send_again(NodeId from, NodeId to, const MessageLabel& label, Time now);
 
     // Returns false if a partition or cut blocks the link.
     bool is_connected(NodeId from, NodeId to) const { return !blocked_[from.value].contains(to); }

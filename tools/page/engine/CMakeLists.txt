@@ -42,7 +42,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS
 list(FILTER sources EXCLUDE REGEX
   "/(compat|raft/guest|runner/folder|linearizability/readers)/")
 list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")
-list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp)
+list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp ${root}/sim/world_streams.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
   ${root}/tools/whitewater/report/replay_report.cpp)
 # The words for events, and the exports.
@@ -77,7 +77,7 @@ whitewater_unite(small)
 target_sources(fast PRIVATE ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp)
 target_compile_options(small PRIVATE -Oz)
 
-add_executable(whitewater exchange.cpp simulator.cpp without_files.cpp ${reading})
+add_executable(whitewater exchange.cpp simulator.cpp without_guests.cpp ${reading})
 set_source_files_properties(simulator.cpp PROPERTIES COMPILE_OPTIONS -Oz)
 set_target_properties(whitewater PROPERTIES SUFFIX .wasm)
 target_link_libraries(whitewater fast small)

@@ -2,7 +2,7 @@
 
 use std::ffi::{CString, c_char, c_void};
 
-pub const HEADER_VERSION: u32 = 8;
+pub const HEADER_VERSION: u32 = 9;
 
 /// The ID of a client's proposal, read, or request.
 pub type RequestId = u64;
@@ -214,6 +214,8 @@ pub struct Message {
     pub chunk_end: u64,
     pub snapshot_size: u64,
     pub is_retransmission: u32,
+    pub stream: u64,
+    pub stream_action: u32,
 }
 
 #[repr(C)]

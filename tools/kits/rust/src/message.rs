@@ -95,6 +95,8 @@ impl Message {
             chunk_end: self.chunk.end,
             snapshot_size: self.snapshot_size,
             is_retransmission,
+            stream: 0,
+            stream_action: 0,
         };
         let size = self.data.len() + self.text.as_ref().map_or(0, String::len);
         // SAFETY: The data and the text outlive the call.

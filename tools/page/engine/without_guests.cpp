@@ -1,5 +1,5 @@
-// Replaces sim/disk/own_files.cpp by empty functions, to keep the model of a file system out of
-// each page. Only an external Raft writes its own files, and none runs in a page.
+// Replaces sim/disk/own_files.cpp and sim/world_streams.cpp by empty functions, to keep them out of
+// each page. Only an external Raft has its own files or streams, and none runs in a page.
 #include "sim/world_state.hpp"
 
 namespace whitewater::sim {
@@ -24,6 +24,15 @@ const FileTree* World::files_at_start(NodeId /*id*/) const {
 
 Seq World::first_posix_loss() const {
     return 0;
+}
+
+void World::State::write_to_stream(const Host& /*host*/, std::uint32_t /*packet*/,
+                                   const Fate& /*fate*/) {}
+void World::State::stall_write(std::uint32_t /*packet*/, DropCause /*why*/) {}
+void World::State::retry_writes(const Event& /*event*/) {}
+
+bool World::State::admit_write(const Host& /*receiver*/, std::uint32_t /*packet*/) {
+    return true;
 }
 
 }  // namespace whitewater::sim

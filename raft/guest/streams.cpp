@@ -1,0 +1,120 @@
+// Numbers the writes to streams, and decides when a stream is reset.
+#include "raft/guest/streams.hpp"
+
+#include "sim/base/check.hpp"
+
+namespace whitewater::raft::guest {
+
+namespace {
+
+// Linux gives up after these times, with its default settings.
+constexpr Duration timeout_of_connect = seconds(127), timeout_of_write = seconds(925);
+
+constexpr std::uint64_t first_incoming = std::uint64_t{1} << 32;
+
+// Returns the receiver's number for the stream of a packet.
+std::uint64_t stream_of(NodeId from, const Envelope& envelope) {
+    const std::uint64_t dialer = envelope.incarnation * (max_nodes + 1) + from.value;
+    return envelope.stream.number + (envelope.stream.is_from_dialer ? dialer * first_incoming : 0);
+}
+
+Envelope::Stream part_for(std::uint64_t stream, std::uint32_t action) {
+    return {static_cast<std::uint8_t>(action), stream < first_incoming,
+            static_cast<std::uint32_t>(stream)};
+}
+
+}  // namespace
+
+// Linux waits at least 200 ms before it repeats a segment, and up to two minutes after a partition.
+// That would look like a cluster that doesn't recover, because the limits of scenarios assume that
+// a lost message costs one heartbeat.
+StreamLabel Streams::label_of(std::uint64_t stream, const End& end, Duration timeout) const {
+    return {stream, end.incarnation, std::max(context_.settings.heartbeat / 2, milliseconds(1)),
+            timeout};
+}
+
+std::optional<StreamLabel> Streams::write(const ww_message& message, Envelope& envelope) {
+    const std::uint32_t action = message.stream_action;
+    CHECK(context_.adapter.supports(WW_SUPPORTS_STREAMS), "a stream needs WW_SUPPORTS_STREAMS");
+    CHECK(action >= WW_STREAM_CONNECT && action <= WW_STREAM_RESET, "{} is no action on a stream",
+          action);
+    CHECK(message.after_save == 0, "a write to a stream can't wait for a save");
+    if (action == WW_STREAM_CONNECT)
+        CHECK(message.stream < first_incoming &&
+                  ends_.try_emplace(message.stream, End{{message.to}}).second,
+              "a new stream needs a new number below 2^32");
+    const auto found = ends_.find(message.stream);
+    if (found == ends_.end()) return std::nullopt;
+    End& end = found->second;
+    const bool is_dialing = end.incarnation == 0;
+    CHECK(end.peer.value == message.to, "the stream leads to {}", name_of(end.peer));
+    CHECK(!is_dialing || action == WW_STREAM_CONNECT || action == WW_STREAM_RESET,
+          "the stream isn't accepted yet");
+    envelope.number = ++end.written;
+    envelope.stream = part_for(message.stream, action);
+    end.has_closed |= action == WW_STREAM_CLOSE;
+    Duration timeout = is_dialing ? timeout_of_connect : timeout_of_write;
+    // A dial that was given up during a partition must not arrive after it.
+    if (is_dialing && action == WW_STREAM_RESET) timeout = {};
+    const StreamLabel label = label_of(message.stream, end, timeout);
+    if (action == WW_STREAM_RESET) ends_.erase(found);
+    return label;
+}
+
+std::optional<Streams::News> Streams::receive(NodeId from, const Envelope& envelope) {
+    const std::uint32_t action = envelope.stream.action;
+    const std::uint64_t stream = stream_of(from, envelope);
+    if (action == WW_STREAM_CONNECT) ends_[stream] = {from};
+    const auto found = ends_.find(stream);
+    if (found == ends_.end()) {
+        // The dialer has given up, and its reset may have been dropped together with its dial.
+        if (action == WW_STREAM_ACCEPT) refuse(from, envelope);
+        return std::nullopt;
+    }
+    End& end = found->second;
+    end.incarnation = envelope.incarnation;
+    end.has_peer_closed |= action == WW_STREAM_CLOSE;
+    // After a gap, the stream has failed at its other end, which had still more to write.
+    if (action != WW_STREAM_RESET && envelope.number == ++end.received) return News{action, stream};
+    ends_.erase(found);
+    return News{WW_STREAM_RESET, stream};
+}
+
+void Streams::refuse(NodeId from, const Envelope& envelope) {
+    send_reset(stream_of(from, envelope), {from, envelope.incarnation});
+}
+
+std::optional<Streams::News> Streams::fail(const FailedStream& failed) {
+    const auto end = ends_.extract(failed.id);
+    if (!end) return std::nullopt;
+    if (end.mapped().incarnation != 0) send_reset(failed.id, end.mapped());
+    return News{failed.has_timed_out ? WW_STREAM_TIMEOUT : WW_STREAM_RESET, failed.id};
+}
+
+std::vector<std::uint64_t> Streams::end_all_to(NodeId peer, std::uint64_t incarnation) {
+    std::vector<std::uint64_t> in_use;
+    std::erase_if(ends_, [&](const auto& each) {
+        const End& end = each.second;
+        if (end.peer != peer || end.incarnation != incarnation) return false;
+        if (!end.has_closed || !end.has_peer_closed) in_use.push_back(each.first);
+        return true;
+    });
+    return in_use;
+}
+
+void Streams::send_reset(std::uint64_t stream, const End& end) {
+    Bytes& bytes = context_.effects->bytes;
+    const auto begin = static_cast<std::uint32_t>(bytes.size());
+    Envelope envelope{context_.settings.incarnation, 1, {}, MessageKind::other};
+    envelope.stream = part_for(stream, WW_STREAM_RESET);
+    envelope.write(bytes);
+    Outgoing& reset = context_.effects->messages.emplace_back();
+    const std::string_view text = context_.settings.is_recorded ? "reset" : "";
+    reset.to = end.peer;
+    reset.kind = MessageKind::other;
+    reset.bytes = {begin, append(as_bytes(text), bytes).end};
+    reset.text_size = static_cast<std::uint32_t>(text.size());
+    reset.stream = label_of(stream, end, timeout_of_write);
+}
+
+}  // namespace whitewater::raft::guest

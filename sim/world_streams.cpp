@@ -1,0 +1,106 @@
+// Carries the writes to streams.
+//
+// The world knows which packets it has lost, so it needs no acknowledgements. The trace has one
+// event for sending a write, and one for its arrival or the failure of its stream. Each retry meets
+// the faults with the write's own label, so it can't pass a hold.
+#include <algorithm>
+
+#include "sim/world_state.hpp"
+
+namespace whitewater::sim {
+
+void World::State::write_to_stream(const Host& host, std::uint32_t slot, const Fate& fate) {
+    Packet& packet = packets[slot];
+    const StreamLabel& label = *packet.label.stream;
+    const Flow::Key key{packet.from.value, host.incarnation, label.id};
+    std::shared_ptr<Flow>& flow = flows[key];
+    if (!flow) flow = std::make_shared<Flow>(Flow{.key = key, .moved_at = now});
+    flow->label = label;
+    flow->packets.push_back(slot);
+    packet.flow = flow;
+    transmit_write(slot, fate);
+}
+
+void World::State::transmit_write(std::uint32_t slot, const Fate& fate) {
+    Packet& packet = packets[slot];
+    packet.stage = Packet::Stage::travels;
+    if (fate.outcome == Fate::Outcome::dropped) {
+        // `drop append_entries` must lose that message, and let a later vote request pass. On a
+        // stream, only a new connection can do that.
+        if (fate.is_aimed_at_kind) packet.flow->is_reset = true;
+        return stall_write(slot, fate.cause);
+    }
+    if (fate.damage) return stall_write(slot, DropCause::rule);  // its checksum fails
+    if (fate.outcome == Fate::Outcome::held)
+        return network.hold({slot, fate.holder, packet.label.kind, packet.from, packet.to});
+    if (fate.is_delayed) delays_end = std::max(delays_end, fate.arrivals[0]);
+    queue_delivery(slot, fate.arrivals[0]);
+}
+
+void World::State::stall_write(std::uint32_t slot, DropCause why) {
+    Packet& packet = packets[slot];
+    Flow& flow = *packet.flow;
+    if (flow.has_failed) {
+        packet.flow.reset();
+        return drop(slot, why);
+    }
+    packet.stage = Packet::Stage::lost;
+    flow.loss = why;
+    if (std::exchange(flow.awaits_retry, true)) return;
+    queue.push(now + flow.label.retry_interval, EventKind::retry).slot = slot;
+}
+
+bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
+    Flow& flow = *packets[slot].flow;
+    const std::uint64_t wanted = flow.label.incarnation;
+    const bool has_restarted = wanted != 0 && wanted != receiver.incarnation;
+    if (has_restarted || flow.has_failed) {
+        flow.is_reset = true;
+        stall_write(slot, has_restarted ? DropCause::down : flow.loss);
+        return false;
+    }
+    if (flow.packets.front() != slot) {
+        packets[slot].stage = Packet::Stage::early;
+        return false;
+    }
+    flow.packets.pop_front();
+    flow.moved_at = now;
+    if (flow.packets.empty()) {
+        flows.erase(flow.key);
+    } else if (Packet& next = packets[flow.packets.front()]; next.stage == Packet::Stage::early) {
+        next.stage = Packet::Stage::travels;
+        queue_delivery(flow.packets.front(), now);
+    }
+    packets[slot].flow.reset();
+    return true;
+}
+
+void World::State::retry_writes(const Event& event) {
+    const std::shared_ptr<Flow> flow = packets[event.slot].flow;
+    const NodeId from = packets[event.slot].from, to = packets[event.slot].to;
+    Host& sender = host(from);
+    flow->awaits_retry = false;
+    if (!sender.is_up || sender.incarnation != flow->key.incarnation) return fail_stream(*flow);
+    if (flow->is_reset || now - flow->moved_at >= flow->label.timeout) {
+        if (sender.holds_back()) return stall_write(event.slot, flow->loss);  // it can't hear yet
+        fail_stream(*flow);
+        cause = recorder.last();
+        const InCall call(running, sender);
+        return sender.process->stream_failed(to, {flow->key.stream, !flow->is_reset});
+    }
+    if (network.stops(from, to)) return stall_write(event.slot, DropCause::cut);
+    if (!host(to).is_up) return stall_write(event.slot, DropCause::down);
+    for (const std::uint32_t slot : flow->packets)
+        if (packets[slot].stage == Packet::Stage::lost)
+            transmit_write(slot, network.send_again(from, to, packets[slot].label, now));
+}
+
+// Packets that still travel are dropped when they arrive.
+void World::State::fail_stream(Flow& flow) {
+    flow.has_failed = true;
+    flows.erase(flow.key);
+    for (const std::uint32_t slot : flow.packets)
+        if (packets[slot].stage != Packet::Stage::travels) stall_write(slot, flow.loss);
+}
+
+}  // namespace whitewater::sim
