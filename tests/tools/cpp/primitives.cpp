@@ -177,6 +177,7 @@ void test_primitives() {
     a_loop_that_polls_lets_time_pass();
     pipes_block_and_end();
     epoll_reports_levels_edges_and_timers();
+    test_sockets();
     std::puts("all primitives work");
 }
 

@@ -3,3 +3,6 @@
 
 // Prints one line if all pass, and fails an assertion otherwise.
 void test_primitives();
+
+// Is a part of that.
+void test_sockets();

@@ -1,4 +1,5 @@
 // A Raft of one server, with or without threads. Before it leads, it does what PROBE says.
+#include <netdb.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -22,13 +23,25 @@ namespace probe {
     const std::lock_guard inner(second);
 }
 
+// Returns the error.
+int dial(const char* name) {
+    addrinfo* found = nullptr;
+    if (const int error = getaddrinfo(name, "80", nullptr, &found); error != 0) return error;
+    return connect(socket(AF_INET, SOCK_STREAM, 0), found->ai_addr, found->ai_addrlen) == 0 ? 0
+                                                                                            : errno;
+}
+
 [[gnu::noinline]] void misbehave(const std::string& how) {
     std::mutex a, b;
     assert(how != "assertion");
     if (how == "exception") throw std::range_error("it is on purpose");
+    if (how == "number") throw 7;
     if (how == "signal") *static_cast<volatile char*>(nullptr) = 0;  // NOLINT
     if (how == "abort") std::fputs("its last words\n", stderr), std::abort();
-    if (how == "socket") socket(AF_INET, SOCK_STREAM, 0);
+    if (how == "datagram") socket(AF_INET, SOCK_DGRAM, 0);
+    if (how == "dial") dial("n2");
+    if (how == "internet")
+        assert(dial("192.0.2.1") == ENETUNREACH && dial("raft.invalid") == EAI_NONAME);
     if (how == "fork") fork();
     if (how == "call") sync();
     if (how == "file") std::ofstream("real.txt") << "state";
@@ -43,7 +56,7 @@ namespace probe {
 // These happen before main().
 const unsigned early_number = std::random_device()();
 const bool has_early_socket =
-    std::getenv("EARLY_SOCKET") != nullptr && socket(AF_INET, SOCK_STREAM, 0) >= 0;
+    std::getenv("EARLY_SOCKET") != nullptr && socket(AF_INET, SOCK_DGRAM, 0) >= 0;
 
 // Returns a text that differs between processes, unless all of its sources are simulated.
 std::string accidents() {
@@ -57,15 +70,24 @@ std::string accidents() {
     return text;
 }
 
+// With PROBE=slow, the timeout is a constant that no scenario would wait for.
+constexpr ww::Time slow_timeout = std::chrono::hours(1);
+std::string chosen() {
+    return std::getenv("PROBE") == nullptr ? "" : std::getenv("PROBE");
+}
+bool is_slow() {
+    return chosen() == "slow";
+}
+
 class Solo : public ww::Server {
   public:
     Solo(ww::Host& host, const ww::Start& start) : host_(host), disk_(start.disk) {
         status_.term = disk_.term;
-        status_.next_tick = host.now() + start.election_timeout_min;
+        status_.next_tick = host.now() + (is_slow() ? slow_timeout : start.election_timeout_min);
     }
 
     void on_tick() override {
-        const std::string how = std::getenv("PROBE") == nullptr ? "" : std::getenv("PROBE");
+        const std::string how = chosen();
 #ifdef WHITEWATER_THREADS
         if (how == "primitives") test_primitives();
         if (how == "accidents") host_.log("accidents: " + accidents());
@@ -89,7 +111,6 @@ class Solo : public ww::Server {
     void on_saved(ww::SaveId save) override {
         commit(saved_up_to_.at(save));
     }
-    void on_message(ww::ServerId /*from*/, const std::string& /*data*/) override {}
     ww::Status status() override {
         return status_;
     }
@@ -111,5 +132,7 @@ class Solo : public ww::Server {
 }  // namespace probe
 
 const ww_raft* whitewater_raft() {
-    return ww::describe<probe::Solo>({"probe"});
+    ww::Raft raft{"probe"};
+    if (probe::is_slow()) raft.fixed_election_timeout = probe::slow_timeout;
+    return ww::describe<probe::Solo>(raft);
 }

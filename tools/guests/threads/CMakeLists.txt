@@ -3,5 +3,6 @@ cmake_minimum_required(VERSION 3.21)
 project(threads LANGUAGES CXX)
 
 find_package(whitewater-kit REQUIRED)
-whitewater_add_adapter(adapter THREADS adapter.cpp raft.cpp)
-target_include_directories(adapter PRIVATE .)
+find_path(ASIO_INCLUDE asio.hpp REQUIRED)  # in Debian: libasio-dev
+whitewater_add_adapter(adapter THREADS adapter.cpp raft.cpp transport.cpp)
+target_include_directories(adapter PRIVATE . ${ASIO_INCLUDE})

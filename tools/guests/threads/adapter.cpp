@@ -1,33 +1,35 @@
 // Connects the Raft of raft.hpp to Whitewater. Copy this file for a Raft of your own.
 #include <raft.hpp>
-#include <sstream>
+#include <transport.hpp>
 #include <whitewater.hpp>
 
 namespace {
 
 using example::Number;
 
-std::string encode(const example::Message& m) {
-    std::ostringstream text;
-    text << m.kind << ' ' << m.term << ' ' << m.index << ' ' << m.index_term << ' '
-         << m.commit_index << ' ' << m.is_accepted;
-    for (const example::Entry& each : m.entries)
-        text << ' ' << each.term << ' ' << each.command.size() << ':' << each.command;
-    return text.str();
-}
-
-example::Message decode(const std::string& data) {
-    std::istringstream text(data);
-    example::Message m;
-    Number kind = 0;
-    text >> kind >> m.term >> m.index >> m.index_term >> m.commit_index >> m.is_accepted;
-    m.kind = static_cast<example::Message::Kind>(kind);
-    std::streamsize size = 0;
-    for (example::Entry each; (text >> each.term >> size).ignore(); m.entries.push_back(each)) {
-        each.command.resize(static_cast<std::size_t>(size));
-        text.read(each.command.data(), size);
+// Tells Whitewater what the transport writes. The more a message says, the more checks apply.
+std::optional<ww::Message> decode(const ww::Connection& connection, std::string_view bytes) {
+    using Kind = ww::MessageKind;
+    constexpr Kind kinds[] = {Kind::request_vote, Kind::request_vote_reply, Kind::append_entries,
+                              Kind::append_entries_reply};
+    const std::optional<example::Frame> frame = example::first_frame(bytes);
+    if (!frame) return std::nullopt;
+    const example::Message& m = frame->message;
+    ww::Message sent{connection.peer, kinds[m.kind], std::string(bytes.substr(0, frame->size)),
+                     m.term};
+    if (sent.kind == Kind::request_vote_reply || sent.kind == Kind::append_entries_reply) {
+        sent.answer = m.is_accepted ? ww::Answer::accepted : ww::Answer::rejected;
+        sent.index = m.is_accepted ? m.index : 0;
+    } else {
+        sent.index = m.index + m.entries.size();
+        sent.last_term = m.entries.empty() ? m.index_term : m.entries.back().term;
     }
-    return m;
+    if (sent.kind == Kind::append_entries) {
+        sent.prev_index = m.index;
+        sent.prev_term = m.index_term;
+        sent.commit_index = m.commit_index;
+    }
+    return sent;
 }
 
 example::Settings settings_of(const ww::Start& start) {
@@ -48,11 +50,11 @@ class Adapter : public ww::Server, example::Environment {
   public:
     Adapter(ww::Host& host, const ww::Start& start)
         : host_(host),
+          transport_(start.id),
           raft_(settings_of(start), *this, {start.disk.term, start.disk.voted_for},
-                log_of(start.disk)) {}
-
-    void on_message(ww::ServerId from, const std::string& data) override {
-        raft_.receive(from, decode(data));
+                log_of(start.disk)) {
+        transport_.listen(
+            [this](Number from, const auto& message) { raft_.receive(from, message); });
     }
 
     void on_propose(ww::RequestId request, const std::string& command) override {
@@ -76,35 +78,18 @@ class Adapter : public ww::Server, example::Environment {
         host_.save(save);
     }
 
-    // The more a message says about itself, the more checks apply.
-    void send(Number to, const example::Message& m) override {
-        using Kind = ww::MessageKind;
-        constexpr Kind kinds[] = {Kind::request_vote, Kind::request_vote_reply,
-                                  Kind::append_entries, Kind::append_entries_reply};
-        ww::Message sent{static_cast<ww::ServerId>(to), kinds[m.kind], encode(m), m.term};
-        if (sent.kind == Kind::request_vote_reply || sent.kind == Kind::append_entries_reply) {
-            sent.answer = m.is_accepted ? ww::Answer::accepted : ww::Answer::rejected;
-            sent.index = m.is_accepted ? m.index : 0;
-        } else {
-            sent.index = m.index + m.entries.size();
-            sent.last_term = m.entries.empty() ? m.index_term : m.entries.back().term;
-        }
-        if (sent.kind == Kind::append_entries) {
-            sent.prev_index = m.index;
-            sent.prev_term = m.index_term;
-            sent.commit_index = m.commit_index;
-        }
-        host_.send(sent);
-    }
-
+    void send(Number to, const example::Message& m) override { transport_.send(to, m); }
     void apply(Number index, const std::string& command) override { host_.apply(index, command); }
 
     ww::Host& host_;
+    example::Transport transport_;
     example::Raft raft_;
 };
 
 }  // namespace
 
 const ww_raft* whitewater_raft() {
-    return ww::describe<Adapter>({"threads", "1", WW_NEVER_PRE_VOTE | WW_NEVER_CHECK_QUORUM});
+    ww::Raft raft{"threads", "1", WW_NEVER_PRE_VOTE | WW_NEVER_CHECK_QUORUM};
+    raft.decode = decode;
+    return ww::describe<Adapter>(raft);
 }

@@ -32,13 +32,14 @@ class Server {
   public:
     virtual ~Server() = default;
 
-    virtual void on_message(ServerId from, const std::string& data) = 0;
     // Appends the command to the log, or calls Host::refuse().
     virtual void on_propose(RequestId request, const std::string& command) = 0;
     // With threads, this runs while all of them stand still. Locks then do nothing, so it may call
     // your library's getters.
     virtual Status status() = 0;
 
+    // Another server has called Host::send().
+    virtual void on_message(ServerId /*from*/, const std::string& /*data*/) {}
     // The clock has reached Status::next_tick.
     virtual void on_tick() {}
     // This result of Host::begin_save() is on disk, and so are all earlier saves.
@@ -58,6 +59,8 @@ class Server {
 };
 
 namespace internal {
+
+inline const Raft* description = nullptr;  // the core reads it
 
 inline std::string demangled(const char* name) {
     const std::unique_ptr<char, void (*)(void*)> text(
@@ -104,7 +107,7 @@ class Instance {
     }
 
     void report(ww_status& out) {
-        if (server_) status_ = static_cast<Server&>(*server_).status();
+        if (server_) guarded([&] { status_ = static_cast<Server&>(*server_).status(); });
         // Whitewater reads one match index for each member, so a list of another length is dropped.
         const std::size_t members =
             status_.members.empty() ? initial_members_ : status_.members.size();
@@ -155,11 +158,17 @@ class Instance {
         try {
             call();
         } catch (const std::exception& error) {
-            const std::string kind = demangled(typeid(error).name());
-            const ww_crash crash{sizeof(ww_crash), kind.c_str(), error.what(), nullptr, 0};
-            host_.harness_->crashed(host_.harness_, &crash);
+            report_exception(error.what());
+        } catch (...) {
+            report_exception("it is no std::exception");
         }
 #endif
+    }
+
+    void report_exception(const char* message) const {
+        const std::string kind = demangled(abi::__cxa_current_exception_type()->name());
+        const ww_crash crash{sizeof(ww_crash), kind.c_str(), message, nullptr, 0};
+        host_.harness_->crashed(host_.harness_, &crash);
     }
 
     Host host_;
@@ -174,7 +183,11 @@ class Instance {
 template <class Mine>
 const ww_raft* describe(const Raft& description) {
     using Instance = internal::Instance<Mine>;
-    static const Raft kept = description;
+    static Raft kept = description;
+    if (kept.decode != nullptr) kept.supports |= WW_SUPPORTS_STREAMS;
+#ifdef WHITEWATER_THREADS
+    internal::description = &kept;
+#endif
     static ww_raft raft{};
     raft.struct_size = sizeof raft;
     raft.header_version = WW_HEADER_VERSION;

@@ -27,7 +27,8 @@ void write_message(ww_harness* /*self*/, const ww_message* m) {
     FrameWriter('M') << m->to << m->kind << m->accepted << m->data << m->term << m->index
                      << m->after_save << (m->text == nullptr ? "" : m->text) << m->last_term
                      << m->prev_index << m->prev_term << m->commit_index << m->chunk_offset
-                     << m->chunk_end << m->snapshot_size << m->is_retransmission;
+                     << m->chunk_end << m->snapshot_size << m->is_retransmission << m->stream
+                     << m->stream_action;
 }
 
 void write_crash(ww_harness* /*self*/, const ww_crash* crash) {

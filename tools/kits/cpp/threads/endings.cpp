@@ -66,6 +66,8 @@ void crash(const char* kind, const char* message) {
     std::vector<const char*> frames(names.size());
     std::transform(names.begin(), names.end(), frames.begin(),
                    [](const std::string& name) { return name.c_str(); });
+    if (!names.empty())
+        scheduler().harness()->log(scheduler().harness(), ("it fails in " + joined(names)).c_str());
     const ww_crash report{sizeof(ww_crash), kind, message, frames.data(),
                           static_cast<std::uint32_t>(frames.size())};
     scheduler().harness()->crashed(scheduler().harness(), &report);

@@ -69,10 +69,15 @@ void handle_signal(int signal, SignalHandler handler) {
     call_kernel({SYS_rt_sigprocmask, {SIG_UNBLOCK, as_argument(&only_this), 0, sizeof only_this}});
 }
 
+constexpr long set_syscall_user_dispatch = 59;  // older headers lack it
+
 bool trap_system_calls() {
-    constexpr long set_syscall_user_dispatch = 59, on = 1;  // older headers lack these
     const long begin = as_argument(&ww_call_kernel), end = as_argument(&ww_end_of_exempt_code);
-    return call_kernel({SYS_prctl, {set_syscall_user_dispatch, on, begin, end - begin}}) == 0;
+    return call_kernel({SYS_prctl, {set_syscall_user_dispatch, 1, begin, end - begin}}) == 0;
+}
+
+void stop_trapping() {
+    call_kernel({SYS_prctl, {set_syscall_user_dispatch, 0}});
 }
 
 Context context_of_caller() {

@@ -34,6 +34,7 @@ void handle_signal(int signal, SignalHandler handler);
 
 // Lets each system call outside of call_kernel() raise SIGSYS. Returns false if the kernel can't.
 bool trap_system_calls();
+void stop_trapping();
 
 // The registers of a thread that doesn't run.
 struct Context {

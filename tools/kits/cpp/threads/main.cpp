@@ -4,9 +4,13 @@
 #include <threads/actions.hpp>
 #include <threads/endings.hpp>
 #include <threads/pipe.hpp>
+#include <threads/sockets.hpp>
 #include <threads/system_calls.hpp>
 #include <threads/threaded_server.hpp>
-#include <whitewater/host.hpp>
+#include <whitewater.hpp>
+
+// Only a build for coverage has it.
+extern "C" [[gnu::weak]] int whitewater_save_coverage(const char* folder);
 
 namespace ww::threads {
 
@@ -90,6 +94,13 @@ void handle_event(FrameReader& frame, ThreadedServer& server) {
     write_status('D', server.status());
 }
 
+// Whitewater kills the process afterwards, so its calls may now reach the kernel.
+void save_coverage(const std::string& folder) {
+    stop_trapping();
+    if (whitewater_save_coverage != nullptr) whitewater_save_coverage(folder.c_str());
+    const FrameWriter frame('V');
+}
+
 // Runs before all constructors, because those may open a socket, print, or seed a generator.
 void prepare(int /*count*/, char** /*arguments*/, char** environment) {
     open_pipe();
@@ -107,6 +118,11 @@ void prepare(int /*count*/, char** /*arguments*/, char** environment) {
 }
 [[gnu::used, gnu::section(".preinit_array")]] constexpr auto* call_of_prepare = &prepare;
 
+Pace pace_for(const Raft& description, const ww_start& start) {
+    const auto fixed = static_cast<std::uint64_t>(description.fixed_election_timeout.count());
+    return fixed == 0 ? Pace{} : Pace{fixed, std::uint64_t{start.election_timeout_min_ms} * 1'000};
+}
+
 [[noreturn]] void serve(const ww_raft& raft) {
     if (raft.bootstrap_entry != nullptr || raft.quorum_count != 0 ||
         (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
@@ -115,14 +131,20 @@ void prepare(int /*count*/, char** /*arguments*/, char** environment) {
     write_hello(raft);
     const Boot boot;
     ww_harness harness = harness_for(boot.start());
-    scheduler().begin(&harness, boot.start());
+    static const Raft plain_c{raft.name, raft.version, raft.supports};
+    const Raft& description = internal::description == nullptr ? plain_c : *internal::description;
+    scheduler().begin(&harness, boot.start(), pace_for(description, boot.start()));
+    join_network(boot.start().id, description);
     watch_for_crashes();
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // each line then joins the trace at its own event
-    ThreadedServer server(raft, harness, boot.start());
+    ww_start start = boot.start();
+    start.now_us = scheduler().now();
+    ThreadedServer server(raft, harness, start);
     write_status('D', server.status());
     for (;;) {
         FrameReader frame;
         if (frame.letter() == 'E') handle_event(frame, server);
+        if (frame.letter() == 'V') save_coverage(internal::text_of(frame.bytes()));
         if (frame.letter() != 'W') continue;
         const std::string lines = endless_waits();
         FrameWriter('W') << lines;

@@ -26,17 +26,25 @@ Scheduler& scheduler() {
     return *only;
 }
 
+Uninterrupted::Uninterrupted() : caller_(std::exchange(scheduler().running_, nullptr)) {}
+
+Uninterrupted::~Uninterrupted() {
+    scheduler().running_ = caller_;
+}
+
 void Scheduler::prepare(ww_harness* harness, std::uint64_t seed) {
     harness_ = harness;
     entropy_ = ~seed;
     clock_offset_ = draw(entropy_) % 1'000;
 }
 
-void Scheduler::begin(ww_harness* harness, const ww_start& start) {
+void Scheduler::begin(ww_harness* harness, const ww_start& start, Pace pace) {
     harness_ = harness;
-    now_ = start.now_us;
+    pace_ = pace;
+    now_ = pace.to_inside(start.now_us);
     choices_ = start.seed;
-    faults_ = {start.yield_ppm, start.stall_ppm, std::max<Instant>(start.longest_stall_us, 1)};
+    faults_ = {start.yield_ppm, start.stall_ppm,
+               std::max<Instant>(pace.to_inside(start.longest_stall_us), 1)};
     driver_ = context_of_caller();
 }
 
@@ -45,11 +53,17 @@ void Scheduler::advance_to(Instant now) {
     places_in_event_ = 0;
 }
 
-bool Scheduler::run_one() {
+template <class Fits>
+Thread* Scheduler::choose(const Fits& fits) {
     Thread* chosen = nullptr;
     std::uint64_t candidates = 0;
     for (Thread& each : threads_)
-        if (each.runs_at <= now_ && draw(choices_) % ++candidates == 0) chosen = &each;
+        if (fits(each) && draw(choices_) % ++candidates == 0) chosen = &each;
+    return chosen;
+}
+
+bool Scheduler::run_one() {
+    Thread* const chosen = choose([this](const Thread& each) { return each.runs_at <= now_; });
     if (chosen == nullptr || has_ended_) return false;
     running_ = chosen;
     switch_context(driver_, chosen->context);
@@ -78,9 +92,8 @@ void Scheduler::switch_to_driver() {
 std::vector<std::string> Scheduler::stack_of(Thread& thread) {
     StackRequest request{context_of_caller(), {}};
     stack_request_ = &request;
-    Thread* const asker = std::exchange(running_, nullptr);  // so the unwinder's locks don't yield
+    const Uninterrupted whole;  // by the unwinder's locks
     switch_context(request.asker, thread.context);
-    running_ = asker;
     stack_request_ = nullptr;
     return request.stack;
 }
@@ -88,7 +101,8 @@ std::vector<std::string> Scheduler::stack_of(Thread& thread) {
 bool Scheduler::block(const void* object, Instant deadline) {
     if (running_ == nullptr) {
         const ww_crash crash{sizeof(ww_crash), "deadlock",
-                             "status() and global constructors must not block", nullptr, 0};
+                             "status(), decode(), and global constructors must not block", nullptr,
+                             0};
         harness_->crashed(harness_, &crash);
         exit_program();
     }
@@ -104,10 +118,7 @@ bool Scheduler::block(const void* object, Instant deadline) {
 long Scheduler::wake(const void* object, long most) {
     long woken = 0;
     for (; woken < most; ++woken) {
-        Thread* chosen = nullptr;
-        std::uint64_t candidates = 0;
-        for (Thread& each : threads_)
-            if (each.waits_for == object && draw(choices_) % ++candidates == 0) chosen = &each;
+        Thread* const chosen = choose([=](const Thread& each) { return each.waits_for == object; });
         if (chosen == nullptr) break;
         chosen->waits_for = nullptr;
         chosen->runs_at = 0;
@@ -141,10 +152,12 @@ void Scheduler::stall(const void* place) {
     allowed_at = now_ + (1 + rest) * duration;
     // Name the place even if the run isn't recorded, or the heap would differ from that of a
     // replay.
-    Thread* const caller = std::exchange(running_, nullptr);
-    const std::vector<std::string> names = functions_on_stack(1);
-    running_ = caller;
-    harness_->stall(harness_, duration, names.empty() ? "" : names.front().c_str());
+    const std::vector<std::string> names = [] {
+        const Uninterrupted whole;
+        return functions_on_stack(1);
+    }();
+    harness_->stall(harness_, pace_.to_outside(duration),
+                    names.empty() ? "" : names.front().c_str());
     block(nullptr, now_ + duration);
 }
 

@@ -21,6 +21,20 @@ namespace ww::threads {
 using Instant = std::uint64_t;
 inline constexpr Instant never = UINT64_MAX / 2;
 
+// Converts between Whitewater's time and the server's, whose clock may run faster or slower. Both
+// round up, so that a timer is due when its tick arrives.
+struct Pace {
+    std::uint64_t inside = 1, outside = 1;  // two equal durations
+
+    Instant to_inside(std::uint64_t time) const { return scaled(time, inside, outside); }
+    std::uint64_t to_outside(Instant time) const { return scaled(time, outside, inside); }
+
+  private:
+    static std::uint64_t scaled(std::uint64_t time, std::uint64_t by, std::uint64_t per) {
+        return time / per * by + (time % per * by + per - 1) / per;
+    }
+};
+
 struct Thread {
     int id = 0;
     Context context{};
@@ -40,7 +54,7 @@ class Scheduler {
 
     // The first is called before main(), and the second when the server boots.
     void prepare(ww_harness* harness, std::uint64_t seed);
-    void begin(ww_harness* harness, const ww_start& start);
+    void begin(ww_harness* harness, const ww_start& start, Pace pace);
 
     // These are for the driver.
 
@@ -72,6 +86,7 @@ class Scheduler {
     std::uint64_t draw_for_program();
 
     Instant now() const { return now_; }
+    const Pace& pace() const { return pace_; }
     // Returns less than a millisecond, so that servers that seed from the clock differ.
     std::uint64_t clock_offset() const { return clock_offset_; }
     ww_harness* harness() const { return harness_; }
@@ -80,11 +95,17 @@ class Scheduler {
     bool has_ended() const { return has_ended_; }
 
   private:
+    friend class Uninterrupted;
+
+    // Returns one of the threads for which `fits` is true, or null.
+    template <class Fits>
+    Thread* choose(const Fits& fits);
     void switch_to_driver();
     void stall(const void* place);
 
     ww_harness* harness_ = nullptr;
     Instant now_ = 0;
+    Pace pace_;
     std::uint64_t clock_offset_ = 0;
     std::uint64_t choices_ = 0, entropy_ = 0;  // the states of two generators
     struct {
@@ -103,6 +124,18 @@ class Scheduler {
         Context asker;
         std::vector<std::string> stack;
     }* stack_request_ = nullptr;
+};
+
+// Keeps the running thread from yielding or stalling during its lifetime.
+class Uninterrupted {
+  public:
+    Uninterrupted();
+    Uninterrupted(const Uninterrupted&) = delete;
+    Uninterrupted& operator=(const Uninterrupted&) = delete;
+    ~Uninterrupted();
+
+  private:
+    Thread* caller_;
 };
 
 // The C library and other people's constructors may call the core before main(), so this is made on

@@ -54,9 +54,18 @@ std::string plain_name(const std::string& signature) {
     return name.substr(name.compare(0, 2, "::") == 0 ? 2 : 0);  // an anonymous namespace
 }
 
+// Each stall asks, and a large library has many symbols, so this remembers its answers.
+const std::string& name_at(Elf64_Addr address) {
+    static auto* const names = new std::map<Elf64_Addr, std::string>;
+    const auto [known, is_new] = names->try_emplace(address);
+    if (const char* const symbol = is_new ? symbol_at(address) : nullptr)
+        known->second = plain_name(internal::demangled(symbol));
+    return known->second;
+}
+
 bool tells_place(const std::string& name) {
     for (const char* beginning :
-         {"ww::", "std::", "_", "pthread_", "clock_gettime", "gettimeofday"})
+         {"ww::", "std::", "asio::", "boost::", "_", "pthread_", "clock_gettime", "gettimeofday"})
         if (name.rfind(beginning, 0) == 0) return false;
     return !name.empty();
 }
@@ -72,9 +81,8 @@ std::vector<std::string> functions_on_stack(std::size_t most) {
         Walk& found = *static_cast<Walk*>(argument);
         int is_exact = 0;  // otherwise, it is the address after a call
         const Elf64_Addr address = _Unwind_GetIPInfo(frame, &is_exact);
-        if (const char* const symbol = symbol_at(address - (is_exact != 0 ? 0 : 1)))
-            if (std::string name = plain_name(internal::demangled(symbol)); tells_place(name))
-                found.names.push_back(std::move(name));
+        const std::string& name = name_at(address - (is_exact != 0 ? 0 : 1));
+        if (tells_place(name)) found.names.push_back(name);
         return found.names.size() < found.most ? _URC_NO_REASON : _URC_END_OF_STACK;
     };
     _Unwind_Backtrace(visit, &walk);

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <linux/futex.h>
 #include <malloc.h>
+#include <poll.h>
 #include <sched.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
@@ -13,9 +14,11 @@
 #include <cstring>
 #include <string_view>
 #include <threads/clocks.hpp>
-#include <threads/descriptors.hpp>
+#include <threads/descriptor.hpp>
 #include <threads/endings.hpp>
+#include <threads/sockets.hpp>
 #include <threads/system_calls.hpp>
+#include <threads/waiting.hpp>
 
 namespace ww::threads {
 
@@ -76,9 +79,21 @@ long write_to_real_file(const SystemCall& call) {
     return written;
 }
 
+long fill_randomly(char* bytes, std::size_t size) {
+    for (std::size_t i = 0; i < size; ++i)
+        bytes[i] = static_cast<char>(scheduler().draw_for_program());
+    return static_cast<long>(size);
+}
+
+class RandomDevice final : public Descriptor {
+    std::uint32_t readiness() const override { return POLLIN; }
+    long read(char* bytes, std::size_t size) override { return fill_randomly(bytes, size); }
+};
+
 long open_real_file(const SystemCall& call) {
     const std::string_view path = call.pointer<const char>(1);
-    if (path == "/dev/urandom" || path == "/dev/random") return open_random_device();
+    if (path == "/dev/urandom" || path == "/dev/random")
+        return install(std::make_shared<RandomDevice>());
     // These files describe the real machine, so a run would depend on it.
     if (path.substr(0, 6) == "/proc/" || path.substr(0, 5) == "/sys/") return -ENOENT;
     if ((call.integer(2) & O_ACCMODE) != O_RDONLY && path != "/dev/null") {
@@ -165,7 +180,8 @@ std::optional<long> answer_for_machine(const SystemCall& call) {
             *call.pointer<timespec>(1) = reading_of(call.integer(0));
             return 0;
         case SYS_getrandom:
-            return fill_randomly(call.pointer<char>(0), call.arguments[1]);
+            return fill_randomly(call.pointer<char>(0),
+                                 static_cast<std::size_t>(call.arguments[1]));
         case SYS_getpid:
         case SYS_getppid:
             return 1;
@@ -213,12 +229,15 @@ long answer(const SystemCall& call, const ucontext_t& trapped) {
     if (call.number == SYS_mmap) return map_memory(call);
     if (const std::optional<long> result = answer_for_machine(call)) return *result;
     if (const std::optional<long> result = answer_for_thread(call, trapped)) return *result;
-    if (const std::optional<long> result = answer_for_descriptor(call)) return *result;
+    for (const auto each : {answer_for_waiting, answer_for_new_socket, answer_for_descriptor})
+        if (const std::optional<long> result = each(call)) return *result;
     if (call.number == SYS_write || call.number == SYS_writev) return write_to_real_file(call);
     if (call.number == SYS_openat) return open_real_file(call);
     if (is_harmless(call.number)) return call_kernel(call);
-    if (call.number == SYS_socket || call.number == SYS_socketpair)
-        refuse("it opens a socket, which the kit for C++ doesn't simulate; send through ww::Host");
+    // A program may use a socket that it has closed, or that it failed to open.
+    if ((call.number >= SYS_connect && call.number <= SYS_getsockopt) ||
+        call.number == SYS_accept4 || call.number == SYS_epoll_ctl)
+        return -EBADF;
     if (call.number == SYS_vfork || call.number == SYS_fork) refuse("it starts a child process");
     refuse(("it makes the system call " + std::to_string(call.number) + ", which isn't simulated")
                .c_str());

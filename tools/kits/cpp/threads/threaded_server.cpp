@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <thread>
 #include <threads/replaced_functions.hpp>
+#include <threads/sockets.hpp>
 #include <threads/threaded_server.hpp>
 #include <utility>
 #include <whitewater/host.hpp>
@@ -29,13 +30,16 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
 }
 
 void ThreadedServer::step(const ww_event& event) {
-    scheduler().advance_to(event.now_us);
+    scheduler().advance_to(scheduler().pace().to_inside(event.now_us));
     if (event.kind == WW_SAVED)
         on_saved(event.id);
-    else if (event.kind != WW_TICK)
+    else if (event.kind >= WW_STREAM_CONNECT)
+        receive_from_stream(event);
+    else if (event.kind != WW_TICK && event.kind != WW_PEER_ENDED)
         deliver(event);
     // Threads cause ticks, too. And a server that is slow to handle its tick must not get it twice.
-    if (!is_handling_tick_ && status_.next_tick_us != 0 && status_.next_tick_us <= event.now_us) {
+    if (!is_handling_tick_ && status_.next_tick_us != 0 &&
+        status_.next_tick_us <= scheduler().now()) {
         is_handling_tick_ = true;
         deliver({sizeof(ww_event), WW_TICK});
     }
@@ -47,7 +51,9 @@ ww_status ThreadedServer::status() const {
     const Instant own_tick =
         is_handling_tick_ || status_.next_tick_us == 0 ? never : status_.next_tick_us;
     const Instant next = std::min(own_tick, scheduler().next_wake_up());
-    told.next_tick_us = next >= never / 8 || scheduler().has_ended() ? 0 : next;
+    constexpr Instant distant = Instant{1} << 50;  // 35 years
+    told.next_tick_us =
+        next >= distant || scheduler().has_ended() ? 0 : scheduler().pace().to_outside(next);
     return told;
 }
 

@@ -21,6 +21,24 @@ inline std::string text_of(ww_bytes bytes) {
     return bytes.size == 0 ? "" : std::string(static_cast<const char*>(bytes.data), bytes.size);
 }
 
+// The result refers to the data of `message`.
+inline ww_message message_of(const Message& message) {
+    ww_message sent{};
+    sent.struct_size = sizeof sent;
+    sent.to = message.to;
+    sent.kind = static_cast<std::uint32_t>(message.kind);
+    sent.accepted = static_cast<std::uint32_t>(message.answer);
+    sent.data = bytes_of(message.data);
+    sent.term = message.term;
+    sent.index = message.index;
+    sent.last_term = message.last_term;
+    sent.prev_index = message.prev_index;
+    sent.prev_term = message.prev_term;
+    sent.commit_index = message.commit_index;
+    sent.after_save = message.after_save;
+    return sent;
+}
+
 }  // namespace internal
 
 // The calls take effect in their order, and a crash can fall between any two. With threads, any
@@ -42,19 +60,7 @@ class Host {
     }
 
     void send(const Message& message) {
-        ww_message sent{};
-        sent.struct_size = sizeof sent;
-        sent.to = message.to;
-        sent.kind = static_cast<std::uint32_t>(message.kind);
-        sent.accepted = static_cast<std::uint32_t>(message.answer);
-        sent.data = internal::bytes_of(message.data);
-        sent.term = message.term;
-        sent.index = message.index;
-        sent.last_term = message.last_term;
-        sent.prev_index = message.prev_index;
-        sent.prev_term = message.prev_term;
-        sent.commit_index = message.commit_index;
-        sent.after_save = message.after_save;
+        const ww_message sent = internal::message_of(message);
         harness_->send(harness_, &sent);
     }
 

@@ -7,7 +7,9 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ww {
@@ -121,6 +123,13 @@ struct Status {
     std::vector<Member> members{};     // empty: the initial ones
 };
 
+// A TCP connection to another server.
+struct Connection {
+    std::uint64_t id = 0;  // new within this start
+    ServerId peer = 0;
+    bool is_dialed = false;  // by this server
+};
+
 // Describes the library under test.
 struct Raft {
     const char* name = "";
@@ -128,6 +137,17 @@ struct Raft {
     std::uint64_t supports = 0;  // flags such as WW_SUPPORTS_SNAPSHOTS
     std::uint64_t needs = 0;     // flags such as WW_NEEDS_ORDERED_LINKS
     std::vector<ww_option> options{};
+
+    // These two need threads.
+
+    // For a library with its own sockets. It gets the bytes that were written to a connection, and
+    // returns the first message in them, with exactly its bytes as `data`. It returns nullopt until
+    // that is complete, and must not block.
+    std::optional<Message> (*decode)(const Connection& connection,
+                                     std::string_view bytes) = nullptr;
+    // For a library whose timeouts are constants: its shortest election timeout. Its clock then
+    // runs faster or slower, so that this becomes the scenario's.
+    Time fixed_election_timeout{};
 };
 
 }  // namespace ww
