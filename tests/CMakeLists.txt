@@ -50,7 +50,7 @@ whitewater_script(stored/ad55aacd/go stored TIER ci COMMAND ${check} go_kit)
 whitewater_script(stored/ad55aacd/jvm stored TIER ci COMMAND ${with_jvm} ${check} jvm_kit)
 whitewater_script(stored/ad55aacd/python stored TIER ci COMMAND ${check} python_kit)
 whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${check} rust_kit)
-foreach(version version_5 version_6 version_7 version_8)
+foreach(version version_5 version_6 version_7 version_8 version_9)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()
@@ -99,7 +99,7 @@ whitewater_script(libraries/versions guests TIER all COMMAND ${with_rust} ${with
 whitewater_script(proofs guests TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
 
 # The kit for C++
-foreach(part core example)
+foreach(part core example project)
   whitewater_script(cpp/${part} kits TIER ci
     COMMAND ${tests}/tools/cpp/${part} ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/cpp/${part})
 endforeach()

@@ -1,20 +1,19 @@
 // Tests the Raft of adapter.cpp with GoogleTest and RapidCheck. properties.md in the manual shows
 // how to add a property or a generator of your own.
-#include <whitewater.h>
-
 #include "scenarios/testing/googletest.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
 
 using namespace whitewater::testing;
 
-WHITEWATER_RAFT(whitewater_raft());
+WHITEWATER_ADAPTER(ADAPTER_FILE);  // CMakeLists.txt defines that
 
-// A scenario runs with 100 seeds. The example has only one server; give your Raft more.
+// A scenario runs with 100 seeds.
 WHITEWATER_SCENARIO(R"(
-    nodes  1
+    nodes  3
     await  leader  within 5s
     c1     put x 1  -> ok
     crash  leader for 100ms
+    await  converged  within 5s
     c1     get x    -> 1
 )");
 

@@ -2,8 +2,8 @@
 #
 #   whitewater_add_adapter(NAME [THREADS] SOURCE...)
 #
-# That adds the target NAME, to which you link your library. It is the shared object NAME.so, for
-# `raft` in whitewater.toml. With THREADS, it is the program NAME, for `command`.
+# That adds the target NAME, to which you link your library. It is the shared object NAME.so, or with
+# THREADS, the program NAME.
 get_filename_component(whitewater_kit ${CMAKE_CURRENT_LIST_DIR} REALPATH)
 # whitewater.h lies in the first folder in an installation, and in the second in a checkout.
 find_path(whitewater_include whitewater.h NO_CACHE REQUIRED
@@ -14,12 +14,12 @@ set_property(GLOBAL PROPERTY whitewater_kit_folders ${whitewater_kit} ${whitewat
 function(whitewater_add_adapter name)
   cmake_parse_arguments(ARG "THREADS" "" "" ${ARGN})
   get_property(folders GLOBAL PROPERTY whitewater_kit_folders)
+  list(GET folders 0 kit)
   if(NOT ARG_THREADS)
     add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS})
     set_target_properties(${name} PROPERTIES PREFIX "")
   else()
     if(NOT TARGET whitewater_threads)
-      list(GET folders 0 kit)
       file(GLOB sources ${kit}/threads/*.cpp)
       add_library(whitewater_threads OBJECT ${sources})
       target_include_directories(whitewater_threads PRIVATE ${folders})
@@ -35,4 +35,10 @@ function(whitewater_add_adapter name)
   endif()
   target_include_directories(${name} SYSTEM PRIVATE ${folders})
   target_compile_features(${name} PRIVATE cxx_std_17)
+  # These two are for whitewater-cpp.
+  file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/whitewater-${name}.path CONTENT $<TARGET_FILE:${name}>
+    CONDITION $<NOT:$<BOOL:${CMAKE_CONFIGURATION_TYPES}>>)
+  if(WHITEWATER_COVERAGE)
+    target_sources(${name} PRIVATE ${kit}/coverage.cpp)
+  endif()
 endfunction()
