@@ -28,7 +28,8 @@ struct Talker {
 
     void step(const ww_event& event) {
         if (event.kind == WW_TICK) {
-            act(++written <= 9 ? WW_STREAM_WRITE : WW_STREAM_CLOSE, 1, std::to_string(written));
+            ++written;
+            act(written <= 9 ? WW_STREAM_WRITE : WW_STREAM_CLOSE, 1, std::to_string(written));
             next_tick_us = written <= 9 ? event.now_us + 10'000 : 0;
         }
         if (event.kind < WW_STREAM_CONNECT) return;

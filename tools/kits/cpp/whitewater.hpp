@@ -89,6 +89,8 @@ inline Start start_of(const ww_start& from, const std::vector<ww_option>& option
                            text_of(from.snapshot.metadata)};
     for (const ww_key* each = from.keys; each != from.keys + from.key_count; ++each)
         start.disk.keys[text_of(each->key)] = text_of(each->value);
+    start.keep = from.keep;
+    start.batch = from.batch;
     return start;
 }
 
@@ -108,16 +110,19 @@ class Instance {
 
     void report(ww_status& out) {
         if (server_) guarded([&] { status_ = static_cast<Server&>(*server_).status(); });
-        // Whitewater reads one match index for each member, so a list of another length is dropped.
+        // Whitewater reads one number for each member, so a list of another length is dropped.
         const std::size_t members =
             status_.members.empty() ? initial_members_ : status_.members.size();
-        if (status_.match_index.size() != members) status_.match_index.clear();
+        if (status_.match_index.size() == members) out.match_index = status_.match_index.data();
+        if (status_.votes_received.size() == members)
+            out.votes_received = status_.votes_received.data();
         out.role = static_cast<std::uint32_t>(status_.role);
         out.leader = status_.leader;
         out.term = status_.term;
         out.commit_index = status_.commit_index;
+        out.applied_index = status_.applied_index;
+        out.members_index = status_.members_index;
         out.next_tick_us = static_cast<std::uint64_t>(status_.next_tick.count());
-        if (!status_.match_index.empty()) out.match_index = status_.match_index.data();
         if (!status_.members.empty()) out.members = status_.members.data();
         out.member_count = static_cast<std::uint32_t>(status_.members.size());
     }
@@ -195,6 +200,7 @@ const ww_raft* describe(const Raft& description) {
     raft.version = kept.version;
     raft.supports = kept.supports;
     raft.needs = kept.needs;
+    raft.obeys = kept.obeys;
     raft.options = kept.options.data();
     raft.option_count = static_cast<std::uint32_t>(kept.options.size());
     raft.start = [](ww_harness* harness, const ww_start* from) -> void* {

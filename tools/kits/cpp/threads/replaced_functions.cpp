@@ -65,6 +65,11 @@ int pthread_mutex_unlock(pthread_mutex_t* mutex) noexcept {
     return call_original(original, __func__, mutex);
 }
 
+// The seed chooses the next thread, so priorities mean nothing.
+int pthread_mutexattr_setprotocol(pthread_mutexattr_t* /*attributes*/, int /*protocol*/) noexcept {
+    return 0;
+}
+
 int pthread_rwlock_rdlock(pthread_rwlock_t* lock) noexcept {
     static int (*original)(pthread_rwlock_t*);
     scheduler().interrupt(__builtin_return_address(0));

@@ -119,8 +119,11 @@ long use_futex(const SystemCall& call) {
         scheduler().interrupt(nullptr);
         return woken;
     }
+    // No mutex has priorities (replaced_functions.cpp), so its bytes only look as if it had.
+    if (operation == FUTEX_LOCK_PI || operation == FUTEX_TRYLOCK_PI || operation == FUTEX_UNLOCK_PI)
+        crash("corrupt mutex", "its memory was freed or overwritten");
     if (operation != FUTEX_WAIT && operation != FUTEX_WAIT_BITSET)
-        refuse("it uses a kind of futex that isn't simulated, such as a lock with priorities");
+        refuse("it uses a kind of futex that isn't simulated");
     // A thread may crash within malloc(), and then need that lock for its report. Nobody else will
     // run again, so it may just take the lock.
     if (scheduler().has_ended()) return *word = 0;

@@ -101,7 +101,8 @@ void ThreadedServer::run_threads() {
         if (observe()) outer_.report_status(&outer_, &status_);
 }
 
-// Reads the status, and returns true if the role, the term, or the commit index has changed.
+// Reads the status, and returns true if the role, the term, the commit index, or the entry of the
+// members has changed.
 bool ThreadedServer::observe() {
     if (server_ == nullptr || scheduler().has_ended()) return false;
     const ww_status before = status_;
@@ -110,7 +111,8 @@ bool ThreadedServer::observe() {
     status_.struct_size = sizeof status_;
     raft_.status(server_, &status_);
     return status_.role != before.role || status_.term != before.term ||
-           status_.commit_index != before.commit_index;
+           status_.commit_index != before.commit_index ||
+           status_.members_index != before.members_index;
 }
 
 void ThreadedServer::save(ww_save save) {

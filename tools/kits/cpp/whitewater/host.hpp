@@ -79,7 +79,8 @@ class Host {
         harness_->serve_read(harness_, request, index);
     }
 
-    // Returns the state for a snapshot. REQUIRES: apply() got exactly the commands up to `index`.
+    // Returns the state for a snapshot. REQUIRES: apply() got exactly the commands up to `index`,
+    // and the saved log isn't compacted beyond it.
     std::string state(Index index) { return internal::text_of(harness_->state(harness_, index)); }
 
     // Replaces the applied state by that of a snapshot from another server.
@@ -120,6 +121,8 @@ class Host {
                             bytes_of(save.snapshot.metadata)};
         written.keys = keys.data();
         written.key_count = keys.size();
+        written.keeps_log = save.keeps_log ? 1 : 0;
+        written.compact_index = save.compact_index;
         harness_->save(harness_, &written);
     }
 

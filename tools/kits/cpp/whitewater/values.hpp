@@ -56,6 +56,8 @@ struct Save {
     std::vector<Entry> entries{};
     Snapshot snapshot{};
     std::map<std::string, std::string> keys{};  // anything else; an empty value removes its key
+    bool keeps_log = false;                     // the snapshot leaves the log as it is
+    Index compact_index = 0;                    // first removes the entries up to here
 };
 
 struct Start {
@@ -67,6 +69,7 @@ struct Start {
     bool has_pre_vote = false, has_check_quorum = false;
     std::map<std::string, std::string> options{};  // the value of each of Raft::options
     Save disk{};                                   // all that has survived
+    std::uint64_t keep = 0, batch = 0;             // see Raft::obeys
 };
 
 enum class MessageKind : std::uint32_t {
@@ -121,6 +124,9 @@ struct Status {
     Time next_tick{};                  // when the server wants on_tick(); 0: never
     std::vector<Index> match_index{};  // of a leader, one for each member
     std::vector<Member> members{};     // empty: the initial ones
+    Index members_index = 0;           // of the entry that they are from; 0: it is inferred
+    Index applied_index = 0;           // with entries of any kind; WW_APPLIES_MEMBERS needs it
+    std::vector<std::uint8_t> votes_received{};  // of a candidate, one for each member
 };
 
 // A TCP connection to another server.
@@ -137,6 +143,7 @@ struct Raft {
     std::uint64_t supports = 0;  // flags such as WW_SUPPORTS_SNAPSHOTS
     std::uint64_t needs = 0;     // flags such as WW_NEEDS_ORDERED_LINKS
     std::vector<ww_option> options{};
+    std::uint64_t obeys = 0;  // WW_OBEYS_KEEP and WW_OBEYS_BATCH, if it uses those of Start
 
     // These two need threads.
 
