@@ -90,6 +90,7 @@ struct Host {
     Seq replaced_at = 0;  // stays 0; only kept for programs that name it
     bool is_up = false;
     bool is_paused = false;
+    bool has_lost_power = false;  // in its last crash; otherwise, its kernel still answers
 
     Clock clock;
     Ratio initial_drift;

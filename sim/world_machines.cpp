@@ -34,7 +34,8 @@ void World::State::boot(Host& host) {
 void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
     const NodeId id = host.machine.id();
     const auto label = static_cast<std::uint8_t>(style);
-    if (!is_power_loss(style)) send_farewell(host);
+    host.has_lost_power = is_power_loss(style);
+    if (!host.has_lost_power) send_farewell(host);
     host.farewell.clear();
     const CausedBy crashing(cause, record({.kind = Kind::crash, .label = label, .node = id}));
     for (const Disk::Loss& loss : host.disk.crash(style))

@@ -46,6 +46,10 @@ void World::State::stall_write(std::uint32_t slot, DropCause why) {
     }
     packet.stage = Packet::Stage::lost;
     flow.loss = why;
+    // A kernel refuses what comes for a process that has ended.
+    const Host* const receiver = hosts[packet.to.value].get();
+    if (why == DropCause::down && receiver != nullptr && !receiver->has_lost_power)
+        flow.is_reset = true;
     if (std::exchange(flow.awaits_retry, true)) return;
     queue.push(now + flow.label.retry_interval, EventKind::retry).slot = slot;
 }
@@ -89,7 +93,8 @@ void World::State::retry_writes(const Event& event) {
         return sender.process->stream_failed(to, {flow->key.stream, !flow->is_reset});
     }
     if (network.stops(from, to)) return stall_write(event.slot, DropCause::cut);
-    if (!host(to).is_up) return stall_write(event.slot, DropCause::down);
+    if (const Host* const receiver = hosts[to.value].get(); receiver == nullptr || !receiver->is_up)
+        return stall_write(event.slot, DropCause::down);
     for (const std::uint32_t slot : flow->packets)
         if (packets[slot].stage == Packet::Stage::lost)
             transmit_write(slot, network.send_again(from, to, packets[slot].label, now));

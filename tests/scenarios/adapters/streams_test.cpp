@@ -113,6 +113,12 @@ TEST(Stream, IsResetAtOnceByAKillButOnlyByAWriteAfterAPowerLoss) {
     EXPECT_EQ(talk(steady + "wait 115ms\ncrash n2 for 1s\n"), "accept  reset| connect 12");
 }
 
+TEST(Stream, IsRefusedByAMachineWithoutItsProcessButWaitsForOneWithoutPower) {
+    const std::string late = "network latency 10ms\nwait 1ms\n";
+    EXPECT_EQ(talk(late + "kill n2 for 1s\n"), " reset| ");
+    EXPECT_EQ(talk(late + "crash n2 for 1s\n"), all_arrives);
+}
+
 TEST(Stream, LosesTheStalledWritesOfAServerThatEnds) {
     EXPECT_EQ(talk(steady + "wait 115ms\nisolate n2 for 1s\nwait 50ms\ncrash n1 for 10ms\n"),
               "accept | connect 12");

@@ -42,6 +42,7 @@ int dial(const char* name) {
     if (how == "dial") dial("n2");
     if (how == "internet")
         assert(dial("192.0.2.1") == ENETUNREACH && dial("raft.invalid") == EAI_NONAME);
+    if (how == "thread") std::thread([] {}).join();
     if (how == "fork") fork();
     if (how == "call") sync();
     if (how == "file") std::ofstream("real.txt") << "state";

@@ -53,12 +53,16 @@ int ready_bits(int descriptor, short events) {
 void bytes_flow_in_order_until_a_half_close() {
     const Sockets s;
     std::thread writer([&] {
-        std::string first = "ab", second = "cde";
-        const iovec parts[] = {{first.data(), 2}, {nullptr, 0}, {second.data(), 3}};
+        std::string text = "abcde";
+        const iovec parts[] = {{text.data(), 2}, {nullptr, 0}, {&text[2], 3}};
         assert(writev(s.client, parts, 3) == 5);
         usleep(10'000);
         assert(send(s.client, "fg", 2, 0) == 2 && shutdown(s.client, SHUT_WR) == 0);
     });
+    char first = 0;
+    iovec part{&first, 1};
+    msghdr header{nullptr, 0, &part, 1, nullptr, 0, 0};
+    assert(recvmsg(s.server, &header, MSG_PEEK) == 1 && first == 'a');
     assert(received(s.server, 3, MSG_PEEK) == "abc" && received(s.server, 1) == "a");
     assert(received(s.server, 5, MSG_WAITALL) == "bcdef");
     writer.join();
@@ -83,6 +87,16 @@ void reads_time_out() {
     FD_SET(s.listener, &readable);
     assert(select(FD_SETSIZE, &readable, nullptr, nullptr, nullptr) == 1);
     assert(FD_ISSET(s.server, &readable) && !FD_ISSET(s.listener, &readable));
+}
+
+void a_loop_that_finds_a_socket_ready_lets_time_pass() {
+    const Sockets s;
+    std::thread writer([&] {
+        usleep(10'000);
+        assert(write(s.client, "a", 1) == 1);
+    });
+    while (ready_bits(s.server, POLLIN | POLLOUT) == POLLOUT) continue;
+    writer.join();
 }
 
 void a_close_with_unread_data_resets() {
@@ -147,6 +161,7 @@ void a_port_refuses_once_its_listener_has_ended() {
 void test_sockets() {
     bytes_flow_in_order_until_a_half_close();
     reads_time_out();
+    a_loop_that_finds_a_socket_ready_lets_time_pass();
     a_close_with_unread_data_resets();
     only_the_first_write_to_a_closed_peer_succeeds();
     both_ends_agree_on_their_addresses();

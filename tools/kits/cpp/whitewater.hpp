@@ -160,6 +160,7 @@ class Instance {
 #ifdef WHITEWATER_THREADS
         call();  // the core reports an exception that nobody catches, with its stack
 #else
+        harness_in_call = host_.harness_;
         try {
             call();
         } catch (const std::exception& error) {

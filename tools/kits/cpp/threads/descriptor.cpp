@@ -24,9 +24,21 @@ struct Transfer {
     int flags;
 };
 
+long peek(Descriptor& from, const Transfer& transfer) {
+    if (!from.await_input()) return -EAGAIN;
+    const std::string_view input = from.input();
+    if (input.empty()) return from.read(nullptr, 0);  // the end, or an error
+    std::size_t total = 0;
+    for (const iovec* part = transfer.begin; part != transfer.end; ++part)
+        total += input.copy(static_cast<char*>(part->iov_base), part->iov_len, total);
+    return static_cast<long>(total);
+}
+
 long receive(Descriptor& from, const Transfer& transfer) {
     constexpr std::uint32_t ends_wait = POLLIN | POLLHUP;
-    if ((transfer.flags & MSG_DONTWAIT) != 0 && (from.readiness() & ends_wait) == 0) return -EAGAIN;
+    if ((transfer.flags & MSG_DONTWAIT) != 0 && (from.readiness() & ends_wait) == 0)
+        return after_retry(-EAGAIN);
+    if ((transfer.flags & MSG_PEEK) != 0) return peek(from, transfer);
     long total = 0;
     for (const iovec* part = transfer.begin; part != transfer.end; ++part) {
         for (std::size_t filled = 0; filled < part->iov_len;) {
@@ -90,11 +102,7 @@ long control(const std::shared_ptr<Descriptor>& descriptor, int command, int arg
 bool Descriptor::await_input() {
     const Instant deadline = longest_wait == 0 ? never : scheduler().now() + longest_wait;
     while ((readiness() & (POLLIN | POLLHUP)) == 0) {
-        if (!is_blocking || deadline <= scheduler().now()) {
-            // The caller may try again in a loop, which must not stop time.
-            scheduler().interrupt(nullptr, Scheduler::weight_of_retry);
-            return false;
-        }
+        if (!is_blocking || deadline <= scheduler().now()) return after_retry(false);
         await_change(std::min(deadline, due()));
     }
     return true;
@@ -134,6 +142,10 @@ std::optional<long> answer_for_descriptor(const SystemCall& call) {
         case SYS_fcntl:
             return control(descriptor, call.integer(1), call.integer(2));
         case SYS_ioctl:
+            if (call.integer(1) == FIONREAD) {
+                *call.pointer<int>(2) = static_cast<int>(descriptor->input().size());
+                return 0;
+            }
             if (call.integer(1) != FIONBIO) return -ENOTTY;
             return control(descriptor, F_SETFL, *call.pointer<int>(2) != 0 ? O_NONBLOCK : 0);
         default:

@@ -22,6 +22,8 @@ class Descriptor {
     // REQUIRES: it is ready for reading.
     virtual long read(char* /*bytes*/, std::size_t /*size*/) { return -EINVAL; }
     virtual long write(std::string_view /*bytes*/) { return -EINVAL; }
+    // Returns the bytes that read() would give, if it keeps any.
+    virtual std::string_view input() const { return {}; }
     // Answers the calls that only this kind has.
     virtual std::optional<long> answer(const SystemCall& /*call*/) { return std::nullopt; }
 
@@ -43,6 +45,13 @@ std::shared_ptr<Descriptor> descriptor_at(int number);
 
 // Blocks until any descriptor changes, or until the deadline.
 void await_change(Instant deadline);
+
+// Returns the result of a call that its thread may repeat in a loop, which must not stop time.
+template <class Result>
+Result after_retry(Result result) {
+    scheduler().interrupt(nullptr, Scheduler::weight_of_retry);
+    return result;
+}
 
 // Answers a call that uses such a descriptor. Returns nullopt for any other.
 std::optional<long> answer_for_descriptor(const SystemCall& call);

@@ -26,10 +26,12 @@ Scheduler& scheduler() {
     return *only;
 }
 
-Uninterrupted::Uninterrupted() : caller_(std::exchange(scheduler().running_, nullptr)) {}
+Uninterrupted::Uninterrupted() {
+    ++scheduler().uninterrupted_;
+}
 
 Uninterrupted::~Uninterrupted() {
-    scheduler().running_ = caller_;
+    --scheduler().uninterrupted_;
 }
 
 void Scheduler::prepare(ww_harness* harness, std::uint64_t seed) {
@@ -101,8 +103,7 @@ std::vector<std::string> Scheduler::stack_of(Thread& thread) {
 bool Scheduler::block(const void* object, Instant deadline) {
     if (running_ == nullptr) {
         const ww_crash crash{sizeof(ww_crash), "deadlock",
-                             "status(), decode(), and global constructors must not block", nullptr,
-                             0};
+                             "status() and global constructors must not block", nullptr, 0};
         harness_->crashed(harness_, &crash);
         exit_program();
     }
@@ -126,18 +127,21 @@ long Scheduler::wake(const void* object, long most) {
     return woken;
 }
 
+// Computing takes no simulated time, so a loop that polls would never let time advance.
+bool Scheduler::count_place(unsigned weight) {
+    constexpr std::uint64_t busy_places = 4'000, busy_sleep = 1'000;
+    if (!may_interrupt() || (places_in_event_ += weight) < busy_places) return false;
+    block(nullptr, now_ + busy_sleep);
+    return true;
+}
+
 void Scheduler::interrupt(const void* place, unsigned weight) {
-    // Computing takes no simulated time, so a loop that polls would never let time advance. After
-    // this many places in one event, a thread therefore sleeps for a moment.
-    constexpr std::uint64_t busy_places = 4'000, busy_sleep = 1'000, million = 1'000'000;
-    if (running_ == nullptr || has_ended_) return;
-    if ((places_in_event_ += weight) >= busy_places) {
-        block(nullptr, now_ + busy_sleep);
-    } else if (const std::uint64_t chance = draw(choices_) % million; chance < faults_.stall_ppm) {
+    constexpr std::uint64_t million = 1'000'000;
+    if (!may_interrupt() || count_place(weight)) return;
+    if (const std::uint64_t chance = draw(choices_) % million; chance < faults_.stall_ppm)
         stall(place);
-    } else if (chance < faults_.stall_ppm + faults_.yield_ppm || weight > 1) {
+    else if (chance < faults_.stall_ppm + faults_.yield_ppm || weight > 1)
         switch_to_driver();
-    }
 }
 
 void Scheduler::stall(const void* place) {

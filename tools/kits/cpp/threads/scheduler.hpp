@@ -69,6 +69,8 @@ class Scheduler {
     bool block(const void* object, Instant deadline = never);
     // Marks a place at which another thread may go first, or at which this one may stall.
     void interrupt(const void* place, unsigned weight = 1);
+    // Sleeps for a moment if the event has had many places, and returns true then.
+    bool count_place(unsigned weight);
     [[noreturn]] void exit_thread();
     // Lets no thread of the server run again.
     [[noreturn]] void end_server();
@@ -100,6 +102,7 @@ class Scheduler {
     // Returns one of the threads for which `fits` is true, or null.
     template <class Fits>
     Thread* choose(const Fits& fits);
+    bool may_interrupt() const { return running_ != nullptr && !has_ended_ && uninterrupted_ == 0; }
     void switch_to_driver();
     void stall(const void* place);
 
@@ -117,6 +120,7 @@ class Scheduler {
     Thread* running_ = nullptr;
     int last_id_ = 0;
     bool has_ended_ = false;
+    int uninterrupted_ = 0;  // counts those objects
 
     std::uint64_t places_in_event_ = 0;
     std::map<const void*, Instant> next_stall_at_;  // by place; only looked up, so in no order
@@ -133,9 +137,6 @@ class Uninterrupted {
     Uninterrupted(const Uninterrupted&) = delete;
     Uninterrupted& operator=(const Uninterrupted&) = delete;
     ~Uninterrupted();
-
-  private:
-    Thread* caller_;
 };
 
 // The C library and other people's constructors may call the core before main(), so this is made on

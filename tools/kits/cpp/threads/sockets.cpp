@@ -1,8 +1,8 @@
-// Simulates sockets. Their buffers are never full, and of their options, only SO_RCVTIMEO and
-// SO_LINGER have an effect.
+// Simulates sockets. Their buffers are never full, and of their options, only the two timeouts
+// and SO_LINGER have an effect.
 #include <poll.h>
-#include <sys/ioctl.h>
 #include <sys/syscall.h>
+#include <sys/utsname.h>
 
 #include <cstring>
 #include <deque>
@@ -60,6 +60,10 @@ void act_on(const Connection& stream, std::uint32_t action, const Message& messa
     sent.stream = stream.id;
     sent.stream_action = action;
     scheduler().harness()->send(scheduler().harness(), &sent);
+}
+
+void warn(const char* sentence) {
+    scheduler().harness()->warn(scheduler().harness(), sentence);
 }
 
 // Copies a result to the buffer at this position of a call. The next argument has its size.
@@ -123,15 +127,13 @@ class Socket final : public Descriptor {
         if (phase_ == Phase::dialing) return -EAGAIN;
         const bool is_broken_pipe = local_.port == 0 && has_input_ended_;
         if (phase_ != Phase::open || has_shut_write_ || is_broken_pipe) return -EPIPE;
-        for (unsent_ += bytes; !unsent_.empty();) {
-            const std::optional<Message> message = first_message();
-            if (!message) break;
-            unsent_.erase(0, message->data.size());
-            act_on(stream_, WW_STREAM_WRITE, *message);
-        }
+        if (unsent_.empty()) unsent_since_ = scheduler().now();
+        unsent_ += bytes;
+        send_whole_messages();
         return static_cast<long>(bytes.size());
     }
 
+    std::string_view input() const override { return unread_; }
     std::optional<long> answer(const SystemCall& call) override;
     void receive(const ww_event& event);
     // Returns false if this listener doesn't have the address that was dialed.
@@ -140,13 +142,12 @@ class Socket final : public Descriptor {
   private:
     enum class Phase { fresh, listening, dialing, open, ended };
 
-    std::optional<Message> first_message() const;
+    void send_whole_messages();
     long bind(Address address);
     long listen();
     long accept(const SystemCall& call);
     long connect(Address remote);
     long shut_down(int how);
-    long peek(const SystemCall& call);
     long set_option(const SystemCall& call);
 
     Phase phase_ = Phase::fresh;
@@ -155,18 +156,29 @@ class Socket final : public Descriptor {
     std::deque<std::shared_ptr<Socket>> backlog_;
     std::string unread_;
     std::string unsent_;  // the beginning of a message
-    int error_ = 0;       // only one call reports it
+    Instant unsent_since_ = 0;
+    std::uint64_t longest_dial_ = 0;  // 0: forever
+    int error_ = 0;                   // only one call reports it
     bool has_input_ended_ = false, has_shut_write_ = false, resets_on_close_ = false;
 };
 
-std::optional<Message> Socket::first_message() const {
-    if (stream_.peer == 0 || network().description->decode == nullptr)
-        return Message{0, MessageKind::other, unsent_};
+void Socket::send_whole_messages() {
+    constexpr std::uint64_t longest_pause = 1'000'000;
+    const auto decode = stream_.peer == 0 ? nullptr : network().description->decode;
     const Uninterrupted whole;  // or another thread might write meanwhile
-    std::optional<Message> message = network().description->decode(stream_, unsent_);
-    if (message && (message->data.empty() || unsent_.rfind(message->data, 0) != 0))
-        refuse("its decode() returns a message whose data isn't the beginning of what was written");
-    return message;
+    for (; !unsent_.empty(); unsent_since_ = scheduler().now()) {
+        const std::optional<Message> message =
+            decode == nullptr ? Message{0, MessageKind::other, unsent_} : decode(stream_, unsent_);
+        if (!message) break;
+        if (message->data.empty() || unsent_.rfind(message->data, 0) != 0)
+            refuse("the data of a message from decode() must be the first bytes that it got");
+        unsent_.erase(0, message->data.size());
+        act_on(stream_, WW_STREAM_WRITE, *message);
+    }
+    if (!unsent_.empty() && scheduler().now() - unsent_since_ > longest_pause)
+        warn(
+            "decode() has found no message in bytes that were written a second ago, so they aren't "
+            "sent; check how it finds a message's end");
 }
 
 long Socket::bind(Address address) {
@@ -225,11 +237,15 @@ long Socket::connect(Address remote) {
     network().streams[stream_.id] = this;
     const Dial dial{local_, remote_};
     act_on(stream_, WW_STREAM_CONNECT, {0, {}, internal::text_of({&dial, sizeof dial})});
+    if (remote.is_loopback() && error_ != 0)
+        warn(
+            "it dials a port of its own 127.0.0.1 at which nobody listens; if it means another "
+            "server, give it an address such as 10.0.0.2");
     if (!is_blocking) return -EINPROGRESS;
-    while (phase_ == Phase::dialing) await_change(never);
-    if (phase_ == Phase::open) return 0;
-    scheduler().interrupt(nullptr, Scheduler::weight_of_retry);  // the caller may dial in a loop
-    return -std::exchange(error_, 0);
+    const Instant deadline = longest_dial_ == 0 ? never : scheduler().now() + longest_dial_;
+    while (phase_ == Phase::dialing && scheduler().now() < deadline) await_change(deadline);
+    if (phase_ == Phase::dialing) return -EINPROGRESS;
+    return phase_ == Phase::open ? 0 : after_retry(-std::exchange(error_, 0));
 }
 
 long Socket::shut_down(int how) {
@@ -248,18 +264,13 @@ long Socket::shut_down(int how) {
     return 0;
 }
 
-long Socket::peek(const SystemCall& call) {
-    const bool may_wait = (call.integer(3) & MSG_DONTWAIT) == 0;
-    if (may_wait ? !await_input() : (readiness() & POLLIN) == 0) return -EAGAIN;
-    if (unread_.empty()) return read(nullptr, 0);
-    return static_cast<long>(
-        unread_.copy(call.pointer<char>(1), static_cast<std::size_t>(call.arguments[2])));
-}
-
 long Socket::set_option(const SystemCall& call) {
     if (call.integer(1) != SOL_SOCKET) return 0;
-    if (const auto* const time = call.pointer<const timeval>(3); call.integer(2) == SO_RCVTIMEO)
-        longest_wait = microseconds_in({time->tv_sec, time->tv_usec * 1'000});
+    if (call.integer(2) == SO_RCVTIMEO || call.integer(2) == SO_SNDTIMEO) {
+        const timeval& time = *call.pointer<const timeval>(3);
+        (call.integer(2) == SO_RCVTIMEO ? longest_wait : longest_dial_) =
+            microseconds_in({time.tv_sec, time.tv_usec * 1'000});
+    }
     if (const auto* const value = call.pointer<const linger>(3); call.integer(2) == SO_LINGER)
         resets_on_close_ = value->l_onoff != 0 && value->l_linger == 0;
     return 0;
@@ -288,12 +299,6 @@ std::optional<long> Socket::answer(const SystemCall& call) {
             if (call.integer(1) != SOL_SOCKET) return give(0, call, 3);
             if (call.integer(2) == SO_ERROR) return give(std::exchange(error_, 0), call, 3);
             return give(call.integer(2) == SO_TYPE ? int{SOCK_STREAM} : 0, call, 3);
-        case SYS_recvfrom:
-            return (call.integer(3) & MSG_PEEK) != 0 ? std::optional(peek(call)) : std::nullopt;
-        case SYS_ioctl:
-            if (call.integer(1) != FIONREAD) return std::nullopt;
-            *call.pointer<int>(2) = static_cast<int>(unread_.size());
-            return 0;
         default:
             return std::nullopt;
     }
@@ -328,7 +333,12 @@ void join_network(ServerId self, const Raft& description) {
     network().description = &description;
 }
 
-std::optional<long> answer_for_new_socket(const SystemCall& call) {
+std::optional<long> answer_for_network(const SystemCall& call) {
+    if (call.number == SYS_uname) {
+        utsname& names = *call.pointer<utsname>(0) = {"Linux", "", "6.1.0", "", "x86_64", ""};
+        ("n" + std::to_string(network().self)).copy(names.nodename, sizeof names.nodename - 1);
+        return 0;
+    }
     const int type = call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (call.number == SYS_pipe2)
         return make_pair_of_sockets(call.pointer<int>(0), call.integer(1));

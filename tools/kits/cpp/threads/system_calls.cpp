@@ -218,11 +218,11 @@ std::optional<long> answer_for_machine(const SystemCall& call) {
 
 bool is_harmless(long number) {
     for (const long each :
-         {SYS_munmap,     SYS_madvise, SYS_mprotect, SYS_read,       SYS_readv,     SYS_pread64,
-          SYS_pwrite64,   SYS_lseek,   SYS_close,    SYS_fcntl,      SYS_ioctl,     SYS_fstat,
-          SYS_newfstatat, SYS_access,  SYS_readlink, SYS_getdents64, SYS_getcwd,    SYS_ftruncate,
-          SYS_mkdir,      SYS_rename,  SYS_unlink,   SYS_uname,      SYS_prlimit64, SYS_getuid,
-          SYS_geteuid,    SYS_getgid,  SYS_getegid})
+         {SYS_munmap,     SYS_madvise, SYS_mprotect, SYS_read,       SYS_readv,  SYS_pread64,
+          SYS_pwrite64,   SYS_lseek,   SYS_close,    SYS_fcntl,      SYS_ioctl,  SYS_fstat,
+          SYS_newfstatat, SYS_access,  SYS_readlink, SYS_getdents64, SYS_getcwd, SYS_ftruncate,
+          SYS_mkdir,      SYS_rename,  SYS_unlink,   SYS_prlimit64,  SYS_getuid, SYS_geteuid,
+          SYS_getgid,     SYS_getegid})
         if (number == each) return true;
     return false;
 }
@@ -232,7 +232,7 @@ long answer(const SystemCall& call, const ucontext_t& trapped) {
     if (call.number == SYS_mmap) return map_memory(call);
     if (const std::optional<long> result = answer_for_machine(call)) return *result;
     if (const std::optional<long> result = answer_for_thread(call, trapped)) return *result;
-    for (const auto each : {answer_for_waiting, answer_for_new_socket, answer_for_descriptor})
+    for (const auto each : {answer_for_waiting, answer_for_network, answer_for_descriptor})
         if (const std::optional<long> result = each(call)) return *result;
     if (call.number == SYS_write || call.number == SYS_writev) return write_to_real_file(call);
     if (call.number == SYS_openat) return open_real_file(call);

@@ -92,14 +92,15 @@ Instant after_milliseconds(int count) {
 // descriptors are ready, and may move wake_up to an earlier time.
 template <class Look>
 long wait_for_any(Instant deadline, const Look& look) {
+    // A loop may also wait for a descriptor that is always ready, such as a writable socket.
+    scheduler().count_place(Scheduler::weight_of_retry / 10);
     for (;;) {
         Instant wake_up = deadline;
-        if (const long ready = look(wake_up); ready > 0) return ready;
-        if (deadline <= scheduler().now()) break;
+        const long ready = look(wake_up);
+        if (ready > 0) return ready;
+        if (deadline <= scheduler().now()) return after_retry(0L);
         await_change(wake_up);
     }
-    scheduler().interrupt(nullptr, Scheduler::weight_of_retry);  // the caller may poll in a loop
-    return 0;
 }
 
 class Epoll final : public Descriptor {
