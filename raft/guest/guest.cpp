@@ -86,25 +86,35 @@ void Guest::begin_step(LocalTime now, Effects& effects) {
 }
 
 void Guest::accept(const Packet& packet) {
-    Streams& streams = recorder_->streams();
-    if (const std::optional<Streams::News> news = streams.fail(packet.failed))
-        return accept(Event{news->kind, {}, news->stream, packet.from});
+    if (packet.failed.id != 0) {
+        if (const std::optional<Streams::News> news = recorder_->streams().fail(packet.failed))
+            accept(Event{news->kind, {}, news->stream, packet.from});
+        return;
+    }
     const std::optional<Envelope> envelope = Envelope::read(packet.bytes);
     if (!envelope) return;
     if (envelope->number == 0 && context_->adapter.supports(WW_SUPPORTS_STREAMS))
         return peer_ended(packet.from, envelope->incarnation);
-    Streams::News news{WW_MESSAGE};
-    if (envelope->stream.action != 0) {
-        if (store_->is_recovering()) return streams.refuse(packet.from, *envelope);
-        news = streams.receive(packet.from, *envelope).value_or(Streams::News{});
-        if (news.kind == 0) return;
-        if (news.kind == WW_STREAM_RESET)
-            return accept(Event{news.kind, {}, news.stream, packet.from});
-    } else if (links_ && !links_->accept(packet.from, *envelope)) {
-        return;
-    }
-    accept(Event{news.kind, packet.bytes.subspan(Envelope::size), news.stream, packet.from,
-                 envelope->kind, envelope->claim, envelope->vote});
+    const Event message{WW_MESSAGE,
+                        packet.bytes.subspan(Envelope::size),
+                        0,
+                        packet.from,
+                        envelope->kind,
+                        envelope->claim,
+                        envelope->vote};
+    if (envelope->stream.action != 0) return accept_from_stream(message, *envelope);
+    if (!links_ || links_->accept(packet.from, *envelope)) accept(message);
+}
+
+void Guest::accept_from_stream(Event message, const Envelope& envelope) {
+    Streams& streams = recorder_->streams();
+    if (store_->is_recovering()) return streams.refuse(message.peer, envelope);
+    const std::optional<Streams::News> news = streams.receive(message.peer, envelope);
+    if (!news) return;
+    if (news->kind == WW_STREAM_RESET) message = {.peer = message.peer};  // it may replace a write
+    message.kind = news->kind;
+    message.id = news->stream;
+    accept(message);
 }
 
 void Guest::peer_ended(NodeId peer, std::uint64_t incarnation) {

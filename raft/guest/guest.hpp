@@ -82,6 +82,7 @@ class Guest final : public Consensus {
 
     void begin_step(LocalTime now, Effects& effects);
     void accept(const Packet& packet);
+    void accept_from_stream(Event message, const Envelope& envelope);
     void peer_ended(NodeId peer, std::uint64_t incarnation);
     void accept(const Propose& proposal);
     void accept(const Compact& state);

@@ -99,7 +99,7 @@ long control(const std::shared_ptr<Descriptor>& descriptor, int command, int arg
 
 }  // namespace
 
-bool Descriptor::await_input() {
+bool Descriptor::await_input() const {
     const Instant deadline = longest_wait == 0 ? never : scheduler().now() + longest_wait;
     while ((readiness() & (POLLIN | POLLHUP)) == 0) {
         if (!is_blocking || deadline <= scheduler().now()) return after_retry(false);

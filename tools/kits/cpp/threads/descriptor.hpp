@@ -28,7 +28,7 @@ class Descriptor {
     virtual std::optional<long> answer(const SystemCall& /*call*/) { return std::nullopt; }
 
     // Waits as a blocking call does. Returns false if the call must fail with EAGAIN.
-    bool await_input();
+    bool await_input() const;
     // Wakes those who wait for any descriptor.
     void note_change();
 
