@@ -1,10 +1,15 @@
-// Replaces functions of the C library that make no system call, or only do under contention. The
-// program's definitions win over those of shared libraries, also for their own calls.
+// Replaces functions of the C library that make no system call, or only do under contention,
+// and the most frequent others. The program's definitions win over those of shared libraries, also
+// for their own calls.
 #include <dlfcn.h>
+#include <sys/epoll.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 
 #include <cerrno>
 #include <threads/clocks.hpp>
+#include <threads/descriptor.hpp>
 #include <threads/endings.hpp>
 #include <threads/replaced_functions.hpp>
 
@@ -25,6 +30,13 @@ int call_original(int (*&original)(Lock*), const char* name, Lock* lock) {
 int try_mutex(pthread_mutex_t* mutex) {
     static int (*original)(pthread_mutex_t*);
     return call_original(original, "pthread_mutex_trylock", mutex);
+}
+
+// Answers a call that only a simulated descriptor has, as the C library would return it.
+int without_trap(const SystemCall& call) {
+    const long result = answer_for_descriptor(call).value_or(-EBADF);
+    if (result < 0) errno = static_cast<int>(-result);
+    return result < 0 ? -1 : static_cast<int>(result);
 }
 
 }  // namespace
@@ -110,6 +122,24 @@ time_t time(time_t* result) noexcept {
 int timespec_get(timespec* reading, int base) noexcept {
     clock_gettime(CLOCK_REALTIME, reading);
     return base;
+}
+
+// The trap would catch these four, too. But they are the most frequent calls of an event loop, and
+// a trap takes longer than their work.
+int epoll_wait(int epoll, epoll_event* found, int most, int milliseconds) {
+    return without_trap({SYS_epoll_wait, {epoll, as_argument(found), most, milliseconds}});
+}
+
+int epoll_ctl(int epoll, int operation, int watched, epoll_event* wanted) noexcept {
+    return without_trap({SYS_epoll_ctl, {epoll, operation, watched, as_argument(wanted)}});
+}
+
+ssize_t recv(int from, void* bytes, size_t size, int flags) {
+    return without_trap({SYS_recvfrom, {from, as_argument(bytes), static_cast<long>(size), flags}});
+}
+
+ssize_t send(int to, const void* bytes, size_t size, int flags) {
+    return without_trap({SYS_sendto, {to, as_argument(bytes), static_cast<long>(size), flags}});
 }
 
 int sched_getcpu() noexcept {
