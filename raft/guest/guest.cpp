@@ -159,7 +159,9 @@ void Guest::deadline_passed() {
         playback_->stop_waiting();
         return go_on();
     }
-    if (tick_us_ == 0 || context_->clock.now_us < tick_us_ || playback_->is_busy()) return;
+    if (playback_->is_busy()) return;
+    recorder_->streams().repeat_dials();
+    if (tick_us_ == 0 || context_->clock.now_us < tick_us_) return;
     if (context_->adapter.needs(WW_NEEDS_RETIREMENT)) retire_if_removed();
     deliver({WW_TICK});
 }
@@ -315,7 +317,9 @@ void Guest::conclude() {
     effects.lease_end.reset();
     if (const std::int64_t end_us = playback_->lease_end_us(); end_us != 0)
         effects.lease_end = LocalTime{end_us - clock.offset_us};
-    const std::int64_t due_us = playback_->is_blocked() ? playback_->applies_at_us() : tick_us_;
+    std::int64_t due_us = recorder_->streams().next_repeat_us();
+    if (due_us == 0 || (tick_us_ != 0 && tick_us_ < due_us)) due_us = tick_us_;
+    if (playback_->is_blocked()) due_us = playback_->applies_at_us();
     if (due_us == 0) return;
     effects.deadline =
         clock.machine + microseconds(std::max<std::int64_t>(0, due_us - clock.now_us));

@@ -12,6 +12,8 @@ constexpr Duration timeout_of_connect = seconds(127), timeout_of_write = seconds
 
 constexpr std::uint64_t first_incoming = std::uint64_t{1} << 32;
 
+constexpr std::uint32_t repeated_dial = 1;  // an action that no adapter has
+
 // Returns the receiver's number for the stream of a packet.
 std::uint64_t stream_of(NodeId from, const Envelope& envelope) {
     const std::uint64_t dialer = envelope.incarnation * (max_nodes + 1) + from.value;
@@ -50,6 +52,7 @@ std::optional<StreamLabel> Streams::write(const ww_message& message, Envelope& e
     CHECK(end.peer.value == message.to, "the stream leads to {}", name_of(end.peer));
     CHECK(!is_dialing || action == WW_STREAM_CONNECT || action == WW_STREAM_RESET,
           "the stream isn't accepted yet");
+    if (is_dialing) plan_repeat();
     envelope.number = ++end.written;
     envelope.stream = part_for(message.stream, action);
     end.has_closed |= action == WW_STREAM_CLOSE;
@@ -67,10 +70,12 @@ std::optional<Streams::News> Streams::receive(NodeId from, const Envelope& envel
     if (action == WW_STREAM_CONNECT) ends_[stream] = {from};
     const auto found = ends_.find(stream);
     if (found == ends_.end()) {
-        // The dialer has given up, and its reset may have been dropped together with its dial.
-        if (action == WW_STREAM_ACCEPT) refuse(from, envelope);
+        // The dialer has given up, and its reset was dropped together with its dial. Or an earlier
+        // start of this server got the dial.
+        if (action == WW_STREAM_ACCEPT || action == repeated_dial) refuse(from, envelope);
         return std::nullopt;
     }
+    if (action == repeated_dial) return std::nullopt;  // the answer is on its way
     End& end = found->second;
     end.incarnation = envelope.incarnation;
     end.has_peer_closed |= action == WW_STREAM_CLOSE;
@@ -81,13 +86,13 @@ std::optional<Streams::News> Streams::receive(NodeId from, const Envelope& envel
 }
 
 void Streams::refuse(NodeId from, const Envelope& envelope) {
-    send_reset(stream_of(from, envelope), {from, envelope.incarnation});
+    send(WW_STREAM_RESET, stream_of(from, envelope), {from, envelope.incarnation});
 }
 
 std::optional<Streams::News> Streams::fail(const FailedStream& failed) {
     const auto end = ends_.extract(failed.id);
     if (!end) return std::nullopt;
-    if (end.mapped().incarnation != 0) send_reset(failed.id, end.mapped());
+    if (end.mapped().incarnation != 0) send(WW_STREAM_RESET, failed.id, end.mapped());
     return News{failed.has_timed_out ? WW_STREAM_TIMEOUT : WW_STREAM_RESET, failed.id};
 }
 
@@ -102,19 +107,36 @@ std::vector<std::uint64_t> Streams::end_all_to(NodeId peer, std::uint64_t incarn
     return in_use;
 }
 
-void Streams::send_reset(std::uint64_t stream, const End& end) {
+void Streams::plan_repeat() {
+    if (next_repeat_us_ == 0)
+        next_repeat_us_ = context_.clock.now_us + context_.settings.election_max.us;
+}
+
+void Streams::repeat_dials() {
+    if (next_repeat_us_ == 0 || context_.clock.now_us < next_repeat_us_) return;
+    next_repeat_us_ = 0;
+    for (const auto& [stream, end] : ends_) {
+        if (end.incarnation != 0) continue;
+        send(repeated_dial, stream, end);
+        plan_repeat();
+    }
+}
+
+void Streams::send(std::uint32_t action, std::uint64_t stream, const End& end) {
+    const bool is_reset = action == WW_STREAM_RESET;
     Bytes& bytes = context_.effects->bytes;
     const auto begin = static_cast<std::uint32_t>(bytes.size());
     Envelope envelope{context_.settings.incarnation, 1, {}, MessageKind::other};
-    envelope.stream = part_for(stream, WW_STREAM_RESET);
+    envelope.stream = part_for(stream, action);
     envelope.write(bytes);
-    Outgoing& reset = context_.effects->messages.emplace_back();
-    const std::string_view text = context_.settings.is_recorded ? "reset" : "";
-    reset.to = end.peer;
-    reset.kind = MessageKind::other;
-    reset.bytes = {begin, append(as_bytes(text), bytes).end};
-    reset.text_size = static_cast<std::uint32_t>(text.size());
-    reset.stream = label_of(stream, end, timeout_of_write);
+    std::string_view text = is_reset ? "reset" : "connect again";
+    if (!context_.settings.is_recorded) text = "";
+    Outgoing& message = context_.effects->messages.emplace_back();
+    message.to = end.peer;
+    message.kind = MessageKind::other;
+    message.bytes = {begin, append(as_bytes(text), bytes).end};
+    message.text_size = static_cast<std::uint32_t>(text.size());
+    message.stream = label_of(stream, end, is_reset ? timeout_of_write : timeout_of_connect);
 }
 
 }  // namespace whitewater::raft::guest

@@ -31,6 +31,11 @@ class Streams {
     void refuse(NodeId from, const Envelope& envelope);
     std::optional<News> fail(const FailedStream& failed);
 
+    // n1 dials n2, which loses its power before its answer gets through. So like TCP, n1 repeats
+    // each dial that has no answer. The first function returns when to call the second, or 0.
+    std::int64_t next_repeat_us() const { return next_repeat_us_; }
+    void repeat_dials();
+
     // Ends the streams to a process, and returns those that were still in use.
     std::vector<std::uint64_t> end_all_to(NodeId peer, std::uint64_t incarnation);
 
@@ -43,10 +48,13 @@ class Streams {
     };
 
     StreamLabel label_of(std::uint64_t stream, const End& end, Duration timeout) const;
-    void send_reset(std::uint64_t stream, const End& end);
+    void plan_repeat();
+    // Sends a reset or the repeat of a dial, of which the adapter knows nothing.
+    void send(std::uint32_t action, std::uint64_t stream, const End& end);
 
     Context& context_;
     std::map<std::uint64_t, End> ends_;
+    std::int64_t next_repeat_us_ = 0;
 };
 
 }  // namespace whitewater::raft::guest

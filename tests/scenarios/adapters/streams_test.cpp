@@ -119,6 +119,12 @@ TEST(Stream, IsRefusedByAMachineWithoutItsProcessButWaitsForOneWithoutPower) {
     EXPECT_EQ(talk(late + "crash n2 for 1s\n"), all_arrives);
 }
 
+TEST(Stream, RepeatsADialWhoseAnswerIsLate) {
+    const std::string cut = steady + "cut n2 -> n1 for 2s\nwait 1s\n";
+    EXPECT_EQ(talk(cut), all_arrives);
+    EXPECT_EQ(talk(cut + "crash n2 for 100ms\n"), " reset| connect ");
+}
+
 TEST(Stream, LosesTheStalledWritesOfAServerThatEnds) {
     EXPECT_EQ(talk(steady + "wait 115ms\nisolate n2 for 1s\nwait 50ms\ncrash n1 for 10ms\n"),
               "accept | connect 12");
