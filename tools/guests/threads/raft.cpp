@@ -41,9 +41,8 @@ Raft::~Raft() {
 }
 
 bool Raft::propose(const std::string& command) {
-    Lock lock(mutex_);
+    const Lock lock(mutex_);
     if (state_.role != Role::leader) return false;
-    allow("propose_race", lock);
     append(command);
     return true;
 }
@@ -139,7 +138,9 @@ void Raft::on_vote_reply(Number from, const Message& reply) {
 
 void Raft::append(const std::string& command) {
     log_.push_back({state_.term, command});
+    if (is_planted("save_race")) mutex_.unlock();  // as if the lock needn't wait for the disk
     environment_.save(state_.term, state_.vote, log_.size(), {log_.back()});
+    if (is_planted("save_race")) mutex_.lock();
     for (const Number peer : settings_.peers) replicate_to(peer);
     if (settings_.peers.empty()) commit(log_.size());
 }
