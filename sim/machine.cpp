@@ -103,14 +103,18 @@ void World::State::send_farewell(Host& host) {
         write_to_stream(host, pack(0), fate);
         return sent;
     }
-    if (fate.outcome == Fate::Outcome::held) {
-        network.hold({pack(0), fate.holder, label.kind, from, to});
-        return sent;
-    }
-    if (fate.is_delayed) delays_end = std::max(delays_end, fate.arrivals[0]);
-    for (std::uint32_t copy = 0; copy < fate.copies; ++copy)
+    hold_or_deliver(pack(0), fate);
+    for (std::uint32_t copy = 1; copy < fate.copies; ++copy)
         queue_delivery(pack(copy), fate.arrivals[copy]);
     return sent;
+}
+
+void World::State::hold_or_deliver(std::uint32_t slot, const Fate& fate) {
+    const Packet& packet = packets[slot];
+    if (fate.outcome == Fate::Outcome::held)
+        return network.hold({slot, fate.holder, packet.label.kind, packet.from, packet.to});
+    if (fate.is_delayed) delays_end = std::max(delays_end, fate.arrivals[0]);
+    queue_delivery(slot, fate.arrivals[0]);
 }
 
 [[gnu::flatten]] WriteResult World::State::write(Host& host, std::uint8_t file,

@@ -147,6 +147,7 @@ struct World::State : Timeline {
     void resume(Host& host);
     void drop_waiting(Host& host);
     void queue_catch_up(const Host& host);
+    void hold_or_deliver(std::uint32_t packet, const Fate& fate);
     void queue_delivery(std::uint32_t packet, Time arrival);
     void queue_timer(Host& host);
     void set_up_clock(Host& host);

@@ -31,10 +31,7 @@ void World::State::transmit_write(std::uint32_t slot, const Fate& fate) {
         return stall_write(slot, fate.cause);
     }
     if (fate.damage) return stall_write(slot, DropCause::rule);  // its checksum fails
-    if (fate.outcome == Fate::Outcome::held)
-        return network.hold({slot, fate.holder, packet.label.kind, packet.from, packet.to});
-    if (fate.is_delayed) delays_end = std::max(delays_end, fate.arrivals[0]);
-    queue_delivery(slot, fate.arrivals[0]);
+    hold_or_deliver(slot, fate);
 }
 
 void World::State::stall_write(std::uint32_t slot, DropCause why) {
@@ -97,7 +94,7 @@ void World::State::retry_writes(const Event& event) {
         return stall_write(event.slot, DropCause::down);
     for (const std::uint32_t slot : flow->packets)
         if (packets[slot].stage == Packet::Stage::lost)
-            transmit_write(slot, network.send_again(from, to, packets[slot].label, now));
+            transmit_write(slot, network.decide_fate(from, to, packets[slot].label, now));
 }
 
 // Packets that still travel are dropped when they arrive.

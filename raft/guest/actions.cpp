@@ -148,8 +148,10 @@ void ActionRecorder::send(const ww_message& message) {
         context_.call.actions.emplace_back(std::in_place_type<Call::Sending>));
     sending.after_save = std::max(message.after_save, original->after_save);
     Outgoing& outgoing = sending.message;
+    const bool has_text = context_.settings.is_recorded && message.text != nullptr;
+    envelope.wrap(outgoing, view_of(message.data), has_text ? message.text : "",
+                  context_.call.bytes);
     outgoing.to = to;
-    outgoing.kind = envelope.kind;
     outgoing.term = {message.term};
     outgoing.index = {message.index};
     outgoing.promise = promise;
@@ -160,14 +162,7 @@ void ActionRecorder::send(const ww_message& message) {
         if (message.kind == WW_REQUEST_VOTE_REPLY) context_.observer.missing(Evidence::votes_sent);
         if (message.kind == WW_APPEND_ENTRIES_REPLY) context_.observer.missing(Evidence::acks_sent);
     }
-    const auto begin = static_cast<std::uint32_t>(context_.call.bytes.size());
-    envelope.write(context_.call.bytes);
-    outgoing.bytes = {begin, append(view_of(message.data), context_.call.bytes).end};
     outgoing.content = content_of(message);
-    if (!context_.settings.is_recorded || message.text == nullptr) return;
-    const ByteRange text = append(as_bytes(message.text), context_.call.bytes);
-    outgoing.text_size = text.end - text.begin;
-    outgoing.bytes.end = text.end;
 }
 
 void ActionRecorder::require_awaited_saves() {

@@ -4,8 +4,10 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string_view>
 
 #include "raft/consensus.hpp"
+#include "raft/guest/call.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft::guest {
@@ -40,6 +42,16 @@ struct Envelope {
         out[begin + 26] = stream.action;
         out[begin + 27] = stream.is_from_dialer ? 1 : 0;
         store_le(stream.number, out.data() + begin + 28);
+    }
+
+    // Appends the packet of a message to `out`, and then its text for traces.
+    void wrap(Outgoing& message, ByteView data, std::string_view text, Bytes& out) const {
+        const auto begin = static_cast<std::uint32_t>(out.size());
+        write(out);
+        append(data, out);
+        message.kind = kind;
+        message.bytes = {begin, append(as_bytes(text), out).end};
+        message.text_size = static_cast<std::uint32_t>(text.size());
     }
 
     // Returns nullopt if the packet is too short.

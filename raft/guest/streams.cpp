@@ -124,18 +124,12 @@ void Streams::repeat_dials() {
 
 void Streams::send(std::uint32_t action, std::uint64_t stream, const End& end) {
     const bool is_reset = action == WW_STREAM_RESET;
-    Bytes& bytes = context_.effects->bytes;
-    const auto begin = static_cast<std::uint32_t>(bytes.size());
     Envelope envelope{context_.settings.incarnation, 1, {}, MessageKind::other};
     envelope.stream = part_for(stream, action);
-    envelope.write(bytes);
-    std::string_view text = is_reset ? "reset" : "connect again";
-    if (!context_.settings.is_recorded) text = "";
+    const std::string_view text = is_reset ? "reset" : "connect again";
     Outgoing& message = context_.effects->messages.emplace_back();
+    envelope.wrap(message, {}, context_.settings.is_recorded ? text : "", context_.effects->bytes);
     message.to = end.peer;
-    message.kind = MessageKind::other;
-    message.bytes = {begin, append(as_bytes(text), bytes).end};
-    message.text_size = static_cast<std::uint32_t>(text.size());
     message.stream = label_of(stream, end, is_reset ? timeout_of_write : timeout_of_connect);
 }
 

@@ -8,6 +8,11 @@
 
 namespace whitewater::programs {
 
+// Tells an adapter that is a shared object from one that is a program.
+inline bool is_shared_object(const std::string& file) {
+    return file.ends_with(".so");
+}
+
 // Returns the adapter that the file exports. The object stays loaded until the program ends.
 Result<const ww_raft*> load_shared_object(const std::string& file);
 

@@ -185,7 +185,7 @@ void use_raft(const ww_raft& raft) {
 }
 
 void use_adapter(const std::string& file) {
-    const bool is_program = !file.ends_with(".so");
+    const bool is_program = !programs::is_shared_object(file);
     if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
     const Result<const ww_raft*> raft = is_program
                                             ? programs::open_pipe(scenarios::shell_word(file))

@@ -58,9 +58,7 @@ std::uint64_t Network::sent(std::uint8_t kind, NodeId from, NodeId to, ReplyAnsw
 }
 
 Key Network::key_of(Link& link, const MessageLabel& label) {
-    if (label.kind >= link.kinds.size()) link.kinds.resize(std::size_t{label.kind} + 1);
     Traffic& traffic = link.kinds[label.kind];
-    ++traffic.sent[static_cast<std::size_t>(label.answer)];
     const RepeatCounter::Key used{label.term, label.index};
     const std::uint64_t nth =
         label.is_numbered ? traffic.uses.count_unique(used) : traffic.uses.count(used);
@@ -77,6 +75,13 @@ Duration Network::latency(Key key) const {
 }
 
 const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Time now) {
+    auto& kinds = link(from, to).kinds;
+    if (label.kind >= kinds.size()) kinds.resize(std::size_t{label.kind} + 1);
+    ++kinds[label.kind].sent[static_cast<std::size_t>(label.answer)];
+    return decide_fate(from, to, label, now);
+}
+
+const Fate& Network::decide_fate(NodeId from, NodeId to, const MessageLabel& label, Time now) {
     Link& on = link(from, to);
     MessageInTransit message{.from = from,
                              .to = to,
@@ -97,11 +102,6 @@ const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Tim
     }
     arrange_arrivals(message);
     return fate_;
-}
-
-const Fate& Network::send_again(NodeId from, NodeId to, const MessageLabel& label, Time now) {
-    --link(from, to).kinds[label.kind].sent[static_cast<std::size_t>(label.answer)];
-    return send(from, to, label, now);
 }
 
 const Fate& Network::drop(DropCause cause) {

@@ -47,8 +47,9 @@ class Network {
 
     // Decides the fate of a message. The result is valid until the next call.
     const Fate& send(NodeId from, NodeId to, const MessageLabel& label, Time now);
-    // Does the same for the retry of a write to a stream, which doesn't count as sent.
-    const Fate& send_again(NodeId from, NodeId to, const MessageLabel& label, Time now);
+    // Does the same without counting the message, for the retry of a write to a stream.
+    // REQUIRES: send() got that write.
+    const Fate& decide_fate(NodeId from, NodeId to, const MessageLabel& label, Time now);
 
     // Returns false if a partition or cut blocks the link.
     bool is_connected(NodeId from, NodeId to) const { return !blocked_[from.value].contains(to); }

@@ -11,7 +11,6 @@
 
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/programs/pipe.hpp"
-#include "scenarios/programs/shared_object.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -117,7 +116,7 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built.value().file;
-    const Result<const ww_raft*> raft = file.extension() == ".so"
+    const Result<const ww_raft*> raft = programs::is_shared_object(file)
                                             ? programs::load_shared_object(file)
                                             : programs::open_pipe(shell_word(file), name);
     if (!raft) return about("--raft", caveat + raft.errors().front().message);

@@ -8,6 +8,7 @@
 
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/programs/shared_object.hpp"
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/result.hpp"
@@ -53,7 +54,7 @@ class Guest {
     const std::string& option() const { return option_; }
     const scenarios::RaftSource& source() const { return source_; }
     bool is_program() const {
-        return built_ ? built_->file.extension() != ".so" : source_.file.empty();
+        return built_ ? !programs::is_shared_object(built_->file) : source_.file.empty();
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
     // Lets the adapter of this process save its counters in the folder. REQUIRES: built().
