@@ -95,8 +95,9 @@ type reader struct {
 
 func (r *reader) findFields(raft reflect.Type) {
 	r.fields = map[string]field{}
+	all := fieldsIn(raft)
 	for variable, name := range r.Fields {
-		r.fields[variable] = fieldNamed(fieldsIn(raft), name)
+		r.fields[variable] = fieldNamed(all, name)
 	}
 	r.entryTerm, r.entryCommand, _ = r.fields[logEntries].partsOfEntry()
 }

@@ -35,7 +35,7 @@ type server struct {
 	applied position
 	offers  chan labSnapshot // the states that Whitewater asks to have compacted
 
-	lastIgnored      uint64 // see execute
+	lastOvertaken    uint64 // see install
 	indexShift       int    // as in layout
 	lacksPersistence bool
 }
@@ -104,9 +104,8 @@ func (s *server) apply(f *fields) {
 
 // execute applies the command of an ApplyMsg, after checking its index. "" stands for a no-op.
 func (s *server) execute(commandIndex uint64, command string) {
-	// In 2021, commands could still be on their way when the service had installed a snapshot with
-	// CondInstallSnapshot, and it ignored them. It also ignored the dummy entry, at index 0.
-	if commandIndex <= s.lastIgnored && (commandIndex > 0 || command == "") {
+	// The course's service ignores a dummy entry at index 0, and what `install` has overtaken.
+	if commandIndex == 0 && command == "" || commandIndex > 0 && commandIndex <= s.lastOvertaken {
 		return
 	} else if last := s.applied.CommandIndex; commandIndex <= last {
 		s.breaks("it applied index %d again, after %d", commandIndex, last)
@@ -125,13 +124,16 @@ func (s *server) execute(commandIndex uint64, command string) {
 
 func (s *server) install(term, index int, snapshot []byte) {
 	// Until 2022, the course had the service call CondInstallSnapshot first.
+	before := s.disk.saved.snapshotIndex
 	older, ok := s.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
 	if ok && !older.CondInstallSnapshot(term, index, snapshot) || index == 0 && len(snapshot) == 0 {
 		return
 	}
 	restored := decodeSnapshot(snapshot)
-	if ok {
-		s.lastIgnored = restored.CommandIndex
+	// A solution that installs the snapshot only in that call can't take back commands that are
+	// already on their way. One that merely returns true has chosen their order itself.
+	if s.disk.saved.snapshotIndex != before {
+		s.lastOvertaken = restored.CommandIndex
 	}
 	if restored.CommandIndex != uint64(index) {
 		s.breaks("it applied a snapshot up to index %d as one up to %d",

@@ -39,6 +39,7 @@ type Raft struct {
 	me        int
 	persister *Persister
 	committed *sync.Cond
+	applyCh   chan ApplyMsg
 
 	term, votedFor int
 	log            []Entry // begins with the last entry of the snapshot
@@ -62,7 +63,7 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	}
 	rf := &Raft{peers: peers, me: me, persister: persister, snapshot: persister.ReadSnapshot(),
 		term: saved.Term, votedFor: saved.VotedFor, log: saved.Log, commitIndex: saved.Log[0].Index}
-	rf.committed = sync.NewCond(&rf.mu)
+	rf.committed, rf.applyCh = sync.NewCond(&rf.mu), applyCh
 	rf.delayElection()
 	go rf.tick()
 	go rf.apply(applyCh, rf.commitIndex)
@@ -164,6 +165,9 @@ func (rf *Raft) apply(applyCh chan ApplyMsg, applied int) {
 		}
 		rf.mu.Unlock()
 		applyCh <- message
+		if variant == "entry_after_snapshot" && message.SnapshotValid {
+			applyCh <- ApplyMsg{CommandValid: true, CommandIndex: message.SnapshotIndex}
+		}
 		rf.mu.Lock()
 	}
 }

@@ -34,7 +34,9 @@ func (rf *Raft) replicate(peer int) {
 		args := InstallSnapshotArgs{rf.term, first.Index, first.Term, first.CommandIndex,
 			rf.snapshot}
 		rf.call(peer, "InstallSnapshot", args, reply, &reply.Term, func() {
-			rf.matches(peer, first.Index)
+			if reply.Success {
+				rf.matches(peer, first.Index)
+			}
 		})
 		return
 	}
@@ -106,7 +108,32 @@ func (rf *Raft) InstallSnapshot(args InstallSnapshotArgs, reply *Reply) {
 	defer rf.mu.Unlock()
 	if reply.Success = rf.follows(args.Term, reply); !reply.Success {
 		return
+	} else if variant != "installs_late" || rf.holds(args.LastIncludedIndex, args.LastIncludedTerm) {
+		rf.install(args)
+		return
 	}
+	reply.Success = false
+	go func() {
+		rf.applyCh <- ApplyMsg{SnapshotValid: true, Snapshot: args.Data,
+			SnapshotIndex: args.LastIncludedIndex, SnapshotTerm: args.LastIncludedTerm}
+	}()
+}
+
+// CondInstallSnapshot is from the course of 2021. Later solutions often keep it, and return true.
+func (rf *Raft) CondInstallSnapshot(term, index int, snapshot []byte) bool {
+	if variant != "installs_late" {
+		return true
+	}
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	if index <= rf.commitIndex || rf.holds(index, term) {
+		return false
+	}
+	rf.install(InstallSnapshotArgs{rf.term, index, term, index, snapshot})
+	return true
+}
+
+func (rf *Raft) install(args InstallSnapshotArgs) {
 	if !rf.holds(args.LastIncludedIndex, args.LastIncludedTerm) {
 		rf.log = []Entry{{args.LastIncludedIndex, args.LastIncludedTerm, args.CommandIndex, nil}}
 		rf.snapshot = args.Data
