@@ -11,6 +11,7 @@
 #include <mutex>
 #include <random>
 #include <thread>
+#include <tuple>
 #include <whitewater.hpp>
 
 #include "tests/tools/cpp/primitives.hpp"
@@ -31,11 +32,17 @@ int dial(const char* name) {
                                                                                             : errno;
 }
 
+[[gnu::noinline]] long recurse(long depth) {  // NOLINT
+    return depth < 0 ? 0 : recurse(depth + 1) + 1;
+}
+
 [[gnu::noinline]] void misbehave(const std::string& how) {
     std::mutex a, b;
     assert(how != "assertion");
     if (how == "exception") throw std::range_error("it is on purpose");
     if (how == "number") throw 7;
+    if (how == "range") std::ignore = std::string().at(0);  // libstdc++ throws this itself
+    if (how == "overflow") recurse(0);
     if (how == "signal") *static_cast<volatile char*>(nullptr) = 0;  // NOLINT
     if (how == "abort") std::fputs("its last words\n", stderr), std::abort();
     if (how == "datagram") socket(AF_INET, SOCK_DGRAM, 0);

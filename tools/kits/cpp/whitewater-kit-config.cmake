@@ -16,14 +16,17 @@ function(whitewater_add_adapter name)
   get_property(folders GLOBAL PROPERTY whitewater_kit_folders)
   list(GET folders 0 kit)
   if(NOT ARG_THREADS)
-    add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS} ${kit}/without_threads.cpp)
-    target_link_options(${name} PRIVATE LINKER:--wrap=socket,--wrap=pthread_create
+    add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS} ${kit}/without_threads.cpp
+      ${kit}/whitewater/stacks.cpp)
+    target_link_libraries(${name} PRIVATE ${CMAKE_DL_LIBS})
+    target_link_options(${name} PRIVATE LINKER:--version-script=${kit}/exports.map
+      LINKER:--wrap=socket,--wrap=pthread_create
       LINKER:--wrap=_ZNSt6thread15_M_start_threadESt10unique_ptrINS_6_StateESt14default_deleteIS1_EEPFvvE)
     set_target_properties(${name} PROPERTIES PREFIX "")
   else()
     if(NOT TARGET whitewater_threads)
       file(GLOB sources ${kit}/threads/*.cpp)
-      add_library(whitewater_threads OBJECT ${sources})
+      add_library(whitewater_threads OBJECT ${sources} ${kit}/whitewater/stacks.cpp)
       target_include_directories(whitewater_threads PRIVATE ${folders})
       target_compile_features(whitewater_threads PRIVATE cxx_std_17)
       target_compile_options(whitewater_threads PRIVATE -O2)

@@ -12,14 +12,9 @@
 // may block. In the second, the constructor and each handler have a thread, and may block.
 #pragma once
 
-#include <cxxabi.h>
-
-#include <cstdlib>
 #include <cstring>
-#include <exception>
-#include <memory>
 #include <optional>
-#include <typeinfo>
+#include <whitewater/crashes.hpp>
 #include <whitewater/host.hpp>
 
 // A project may hide its symbols by default.
@@ -61,12 +56,6 @@ class Server {
 namespace internal {
 
 inline const Raft* description = nullptr;  // the core reads it
-
-inline std::string demangled(const char* name) {
-    const std::unique_ptr<char, void (*)(void*)> text(
-        abi::__cxa_demangle(name, nullptr, nullptr, nullptr), std::free);
-    return text ? text.get() : name;
-}
 
 inline Start start_of(const ww_start& from, const std::vector<ww_option>& options) {
     using std::chrono::milliseconds;
@@ -160,21 +149,14 @@ class Instance {
 #ifdef WHITEWATER_THREADS
         call();  // the core reports an exception that nobody catches, with its stack
 #else
-        harness_in_call = host_.harness_;
+        Stack stack;
         try {
-            call();
-        } catch (const std::exception& error) {
-            report_exception(error.what());
+            watch_call == nullptr ? call() : watch_call(host_.harness_, std::cref(call), stack);
         } catch (...) {
-            report_exception("it is no std::exception");
+            const Thrown thrown;
+            report_crash(host_.harness_, thrown.kind.c_str(), thrown.message.c_str(), stack);
         }
 #endif
-    }
-
-    void report_exception(const char* message) const {
-        const std::string kind = demangled(abi::__cxa_current_exception_type()->name());
-        const ww_crash crash{sizeof(ww_crash), kind.c_str(), message, nullptr, 0};
-        host_.harness_->crashed(host_.harness_, &crash);
     }
 
     Host host_;

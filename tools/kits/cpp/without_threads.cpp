@@ -1,31 +1,86 @@
-// Keeps an adapter without THREADS from starting a real thread, or opening a real socket. The
-// linker sends these calls of the adapter and its static libraries here.
+// The part of an adapter without THREADS that lies outside of its headers. It takes the stacks of
+// exceptions, and keeps the adapter from starting a real thread, or opening a real socket.
+#include <dlfcn.h>
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
 #include <cerrno>
 #include <system_error>
-#include <whitewater/host.hpp>
+#include <whitewater/stacks.hpp>
+
+namespace ww::internal {
 
 namespace {
 
+ww_harness* harness_in_call = nullptr;
+Stack* stack_of_call = nullptr;
+
 void refuse(const std::string& act) {
-    ww_harness* const harness = ww::internal::harness_in_call;
     const std::string sentence = act + "; add THREADS to whitewater_add_adapter in CMakeLists.txt";
-    if (harness != nullptr) harness->unobservable(harness, sentence.c_str());
+    if (harness_in_call != nullptr)
+        harness_in_call->unobservable(harness_in_call, sentence.c_str());
 }
 
 }  // namespace
 
-#pragma GCC visibility push(hidden)
+OwnFile map_own_file() {
+    Dl_info own{};
+    dladdr(&harness_in_call, &own);
+    const int file = open(own.dli_fname, O_RDONLY);
+    const auto size = static_cast<std::size_t>(lseek(file, 0, SEEK_END));
+    const void* const bytes = mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file, 0);
+    close(file);
+    return {bytes == MAP_FAILED ? nullptr : static_cast<const char*>(bytes),
+            reinterpret_cast<std::uintptr_t>(own.dli_fbase)};
+}
+
+#if defined(__GLIBCXX__) && defined(__cpp_rtti)
+// A handler runs too late to see the stack. But before libstdc++ unwinds anything, it asks the
+// type_info of each catch clause whether it wants the exception. So we write the type_info of
+// NeverThrown ourselves. The compiler leaves that to whoever defines the destructor.
+struct NeverThrown {
+    virtual ~NeverThrown();
+};
+
+struct StackTaker : std::type_info {
+    StackTaker() : type_info("NeverThrown") {}
+    bool __do_catch(const type_info* /*type*/, void** /*object*/,
+                    unsigned /*pointers*/) const override {
+        // It asks again while it unwinds.
+        if (stack_of_call->empty()) *stack_of_call = functions_on_stack();
+        return false;
+    }
+};
+
+[[gnu::used]] StackTaker type_of_never_thrown asm("_ZTIN2ww8internal11NeverThrownE");
+#else
+struct NeverThrown {};
+#endif
+
+void watch_call(ww_harness* harness, const std::function<void()>& call, Stack& stack) {
+    harness_in_call = harness;
+    stack_of_call = &stack;
+    try {
+        call();
+    } catch (const NeverThrown&) {
+    }
+}
+
+}  // namespace ww::internal
+
+// The linker sends these calls of the adapter and its static libraries here.
 
 int open_socket() asm("__wrap_socket");
 int open_socket() {
-    refuse("it opens a socket");
+    ww::internal::refuse("it opens a socket");
     errno = EACCES;
     return -1;
 }
 
 int create_thread() asm("__wrap_pthread_create");
 int create_thread() {
-    refuse("it starts a thread");
+    ww::internal::refuse("it starts a thread");
     return EPERM;
 }
 
@@ -35,5 +90,3 @@ void start_thread() asm(
 void start_thread() {
     throw std::system_error(create_thread(), std::generic_category(), "a thread needs THREADS");
 }
-
-#pragma GCC visibility pop

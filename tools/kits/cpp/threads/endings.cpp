@@ -2,28 +2,23 @@
 #include <sys/syscall.h>
 #include <sys/time.h>
 
-#include <algorithm>
+#include <cstring>
 #include <threads/endings.hpp>
 #include <threads/pipe.hpp>
 #include <threads/scheduler.hpp>
-#include <threads/stacks.hpp>
-#include <whitewater.hpp>
+#include <whitewater/stacks.hpp>
 
 namespace ww::threads {
 
 namespace {
+
+using internal::joined;
 
 volatile std::sig_atomic_t seconds_in_event = 0;
 
 [[noreturn]] void end_after_report() {
     if (scheduler().running() != nullptr) scheduler().end_server();
     exit_program();  // it was status() that failed, so the driver can't go on
-}
-
-std::string joined(const std::vector<std::string>& stack) {
-    std::string text;
-    for (const std::string& each : stack) text += (text.empty() ? "" : " < ") + each;
-    return text;
 }
 
 Thread* owner_of(const pthread_mutex_t* mutex) {
@@ -33,16 +28,10 @@ Thread* owner_of(const pthread_mutex_t* mutex) {
 }
 
 void on_uncaught_exception() {
-    const std::type_info* const type = abi::__cxa_current_exception_type();
-    if (type == nullptr) crash("terminate", "std::terminate() was called");
-    std::string message = "it is no std::exception";
-    try {
-        throw;  // this unwinds only as far as here, so the stack of the first throw stays
-    } catch (const std::exception& error) {
-        message = error.what();
-    } catch (...) {
-    }
-    crash(internal::demangled(type->name()).c_str(), message.c_str());
+    if (abi::__cxa_current_exception_type() == nullptr)
+        crash("terminate", "std::terminate() was called");
+    const internal::Thrown thrown;
+    crash(thrown.kind.c_str(), thrown.message.c_str());
 }
 
 void on_fatal_signal(int signal, siginfo_t* /*info*/, void* /*context*/) {
@@ -58,19 +47,10 @@ void on_second_of_computing(int /*signal*/, siginfo_t* /*info*/, void* /*context
 }  // namespace
 
 void crash(const char* kind, const char* message) {
-    constexpr std::size_t most_frames = 32;
     static int attempts = 0;  // with a corrupt heap, naming the functions may crash again
     scheduler().stop_interrupting();
-    const auto names =
-        ++attempts == 1 ? functions_on_stack(most_frames) : std::vector<std::string>();
-    std::vector<const char*> frames(names.size());
-    std::transform(names.begin(), names.end(), frames.begin(),
-                   [](const std::string& name) { return name.c_str(); });
-    if (!names.empty())
-        scheduler().harness()->log(scheduler().harness(), ("it fails in " + joined(names)).c_str());
-    const ww_crash report{sizeof(ww_crash), kind, message, frames.data(),
-                          static_cast<std::uint32_t>(frames.size())};
-    scheduler().harness()->crashed(scheduler().harness(), &report);
+    internal::report_crash(scheduler().harness(), kind, message,
+                           ++attempts == 1 ? internal::functions_on_stack() : internal::Stack());
     end_after_report();
 }
 
@@ -97,6 +77,9 @@ void check_for_deadlock(const pthread_mutex_t* mutex) {
 }
 
 void watch_for_crashes() {
+    static std::array<char, 1 << 18> room;
+    const stack_t spare{room.data(), 0, room.size()};
+    call_kernel({SYS_sigaltstack, {as_argument(&spare)}});
     std::set_terminate(on_uncaught_exception);
     for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL})
         handle_signal(signal, on_fatal_signal);

@@ -1,9 +1,13 @@
 // The parts of the core that depend on Linux and on x86-64.
 #include <asm/prctl.h>
+#include <fcntl.h>
 #include <sys/auxv.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <threads/kernel.hpp>
+#include <whitewater/stacks.hpp>
 
 #if !defined(__x86_64__) || !defined(__linux__)
 #error "Whitewater simulates threads only on Linux on x86-64"
@@ -47,6 +51,15 @@ void ww_end_of_exempt_code();
 void ww_switch_stacks(void** from, void* to);
 }
 
+ww::internal::OwnFile ww::internal::map_own_file() {
+    using threads::call_kernel;
+    const long file = call_kernel({SYS_open, {threads::as_argument("/proc/self/exe"), O_RDONLY}});
+    const long size = call_kernel({SYS_lseek, {file, 0, SEEK_END}});
+    const long address = call_kernel({SYS_mmap, {0, size, PROT_READ, MAP_PRIVATE, file, 0}});
+    call_kernel({SYS_close, {file}});
+    return {address < 0 ? nullptr : reinterpret_cast<const char*>(address)};
+}
+
 namespace ww::threads {
 
 long call_kernel(const SystemCall& call) {
@@ -55,6 +68,7 @@ long call_kernel(const SystemCall& call) {
 
 void handle_signal(int signal, SignalHandler handler) {
     constexpr unsigned long has_restorer = 0x04000000;  // SA_RESTORER, which glibc hides
+    const unsigned long stack = signal == SIGSEGV ? SA_ONSTACK : 0;  // the thread's may be full
     // A handler may stay on its stack for long, while other threads raise the same signal. So the
     // signal must not be blocked meanwhile.
     const struct {
@@ -62,8 +76,8 @@ void handle_signal(int signal, SignalHandler handler) {
         unsigned long flags;
         void (*restorer)();
         unsigned long mask;
-    } action{handler, SA_SIGINFO | SA_NODEFER | SA_RESTART | has_restorer, ww_return_from_signal,
-             0};
+    } action{handler, SA_SIGINFO | SA_NODEFER | SA_RESTART | has_restorer | stack,
+             ww_return_from_signal, 0};
     call_kernel({SYS_rt_sigaction, {signal, as_argument(&action), 0, sizeof action.mask}});
     const unsigned long only_this = 1UL << (signal - 1);
     call_kernel({SYS_rt_sigprocmask, {SIG_UNBLOCK, as_argument(&only_this), 0, sizeof only_this}});

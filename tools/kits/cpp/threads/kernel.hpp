@@ -29,7 +29,8 @@ long as_argument(T* pointer) {
 
 using SignalHandler = void (*)(int, siginfo_t*, void*);
 
-// Handles a signal on the stack of whichever thread runs. The handler may switch to another thread.
+// Handles a signal on the stack of whichever thread runs, or SIGSEGV on that of sigaltstack(). The
+// handler may switch to another thread.
 void handle_signal(int signal, SignalHandler handler);
 
 // Lets each system call outside of call_kernel() raise SIGSYS. Returns false if the kernel can't.

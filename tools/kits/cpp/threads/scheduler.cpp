@@ -3,8 +3,8 @@
 #include <cstdlib>
 #include <threads/pipe.hpp>
 #include <threads/scheduler.hpp>
-#include <threads/stacks.hpp>
 #include <utility>
+#include <whitewater/stacks.hpp>
 
 namespace ww::threads {
 
@@ -86,7 +86,7 @@ void Scheduler::switch_to_driver() {
     Thread& caller = *running_;
     switch_context(caller.context, driver_);
     while (stack_request_ != nullptr) {
-        stack_request_->stack = functions_on_stack(most_frames);
+        stack_request_->stack = internal::functions_on_stack(most_frames);
         switch_context(caller.context, stack_request_->asker);
     }
 }
@@ -158,7 +158,7 @@ void Scheduler::stall(const void* place) {
     // replay.
     const std::vector<std::string> names = [] {
         const Uninterrupted whole;
-        return functions_on_stack(1);
+        return internal::functions_on_stack(1);
     }();
     harness_->stall(harness_, pace_.to_outside(duration),
                     names.empty() ? "" : names.front().c_str());

@@ -13,9 +13,6 @@ namespace internal {
 template <class Server>
 class Instance;
 
-// For without_threads.cpp. A change and its base each have their own.
-[[gnu::visibility("hidden")]] inline ww_harness* harness_in_call = nullptr;
-
 inline ww_bytes bytes_of(std::string_view text) {
     return {text.data(), text.size()};
 }

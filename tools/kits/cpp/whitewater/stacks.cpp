@@ -1,30 +1,18 @@
-// Reads the program's own table of symbols, which also has the functions that it doesn't export.
+// Reads the adapter's own table of symbols, which also has the functions that it doesn't export.
 #include <elf.h>
-#include <fcntl.h>
-#include <sys/mman.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 #include <unwind.h>
 
-#include <threads/kernel.hpp>
-#include <threads/stacks.hpp>
-#include <whitewater.hpp>
+#include <map>
+#include <whitewater/stacks.hpp>
 
-namespace ww::threads {
+namespace ww::internal {
 
 namespace {
 
-const char* map_program() {
-    const long file = call_kernel({SYS_open, {as_argument("/proc/self/exe"), O_RDONLY}});
-    const long size = call_kernel({SYS_lseek, {file, 0, SEEK_END}});
-    const long address = call_kernel({SYS_mmap, {0, size, PROT_READ, MAP_PRIVATE, file, 0}});
-    call_kernel({SYS_close, {file}});
-    return address < 0 ? nullptr : reinterpret_cast<const char*>(address);
-}
-
 // Returns the mangled name of the function at an address, or null.
 const char* symbol_at(Elf64_Addr address) {
-    static const char* const program = map_program();
+    static const OwnFile file = map_own_file();
+    const char* const program = file.bytes;
     if (program == nullptr) return nullptr;
     const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(program);
     const auto* const sections = reinterpret_cast<const Elf64_Shdr*>(program + header.e_shoff);
@@ -32,7 +20,7 @@ const char* symbol_at(Elf64_Addr address) {
         if (table->sh_type != SHT_SYMTAB) continue;
         const auto* const first = reinterpret_cast<const Elf64_Sym*>(program + table->sh_offset);
         for (const Elf64_Sym* each = first; each != first + table->sh_size / sizeof *each; ++each)
-            if (address - each->st_value < each->st_size)
+            if (address - file.loaded_at - each->st_value < each->st_size)
                 return program + sections[table->sh_link].sh_offset + each->st_name;
     }
     return nullptr;
@@ -59,7 +47,7 @@ const std::string& name_at(Elf64_Addr address) {
     static auto* const names = new std::map<Elf64_Addr, std::string>;
     const auto [known, is_new] = names->try_emplace(address);
     if (const char* const symbol = is_new ? symbol_at(address) : nullptr)
-        known->second = plain_name(internal::demangled(symbol));
+        known->second = plain_name(demangled(symbol));
     return known->second;
 }
 
@@ -72,10 +60,10 @@ bool tells_place(const std::string& name) {
 
 }  // namespace
 
-std::vector<std::string> functions_on_stack(std::size_t most) {
+Stack functions_on_stack(std::size_t most) {
     struct Walk {
         std::size_t most;
-        std::vector<std::string> names;
+        Stack names;
     } walk{most, {}};
     const auto visit = [](_Unwind_Context* frame, void* argument) {
         Walk& found = *static_cast<Walk*>(argument);
@@ -89,4 +77,4 @@ std::vector<std::string> functions_on_stack(std::size_t most) {
     return walk.names;
 }
 
-}  // namespace ww::threads
+}  // namespace ww::internal
