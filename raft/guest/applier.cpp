@@ -70,6 +70,7 @@ std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Ap
     context_.call.applied.push_back({{entry.term, at}, entry.kind, applying.command});
     ++applying.entries.end;
     applied_ = last_command_ = at;
+    applied_term_ = entry.term;
     return std::nullopt;
 }
 
@@ -87,14 +88,17 @@ Call::Part Applier::apply_non_commands_up_to(const Log& log, Index end) {
     const std::size_t begin = context_.call.applied.size();
     for (const Index last = skip_non_commands(log, end); applied_ < last;) {
         applied_ = next(applied_);
+        applied_term_ = log.term_at(applied_);
+        if (log.at(applied_).kind == EntryKind::configuration)
+            configurations_.append({log.id_at(applied_), {}});
         context_.call.applied.push_back({log.id_at(applied_), pass(log), {}});
     }
     return {begin, context_.call.applied.size()};
 }
 
-void Applier::apply_non_commands(Index end) {
+void Applier::apply_non_commands_in(const Log& log, Index end) {
     if (end <= applied_ || !unmatched_commands_.empty()) return;
-    const Call::Part entries = apply_non_commands_up_to(context_.disk.log(), end);
+    const Call::Part entries = apply_non_commands_up_to(log, end);
     if (entries.begin != entries.end)
         context_.call.actions.emplace_back(Call::Applying{0, {}, entries});
 }
@@ -104,19 +108,30 @@ void Applier::apply_non_commands(Index end) {
 void Applier::restore(Index index, ByteView state) {
     match_applied_entries();
     unmatched_commands_.clear();
-    Snapshot contents = SealedState::open(state, index).contents;
-    context_.disk.restored(contents);
-    context_.call.actions.emplace_back(Call::Restoring{std::move(contents)});
+    SealedState opened = SealedState::open(state, index);
+    context_.disk.restored(opened.contents);
     applied_ = last_command_ = offered_snapshot_ = index;
+    applied_term_ = opened.contents.last().term;
+    configurations_ = ConfigurationLog({opened.configured, {}});
+    context_.call.actions.emplace_back(Call::Restoring{std::move(opened.contents)});
+}
+
+// One thread of n3 saves the leader's snapshot up to 7, while another takes its own up to 4.
+const Log& Applier::applied_log() const {
+    if (applied_ < context_.disk.log().base().index)
+        for (const Log& replaced : context_.disk.replaced_logs())
+            if (replaced.matches({applied_term_, applied_})) return replaced;
+    return context_.disk.log();
 }
 
 ByteView Applier::state_at(Index index) {
     require_applied_entries();
-    apply_non_commands(index);
+    const Log& log = applied_log();
+    apply_non_commands_in(log, index);
     if (context_.failure) return {};
     CHECK(index <= applied_, "it has applied the log only up to index {}, not {}", applied_.value,
           index.value);
-    CHECK(index >= std::max({last_command_, context_.disk.log().base().index, Index{1}}),
+    CHECK(index >= std::max({last_command_, log.base().index, Index{1}}),
           "it has already applied more than index {}", index.value);
     CHECK(context_.machine != nullptr, "there is no state machine");
     std::optional<Restore> restore;
@@ -135,8 +150,8 @@ ByteView Applier::state_at(Index index) {
     }
     const StateMachine::State state = context_.machine->state_after(restore, entries);
     offered_snapshot_ = std::max(offered_snapshot_, index);
-    last_state_copy_ = SealedState::seal({index, state.bytes, state.hash}, context_.disk.log(),
-                                         context_.disk.configured_at(index));
+    last_state_copy_ =
+        SealedState::seal({index, state.bytes, state.hash}, log, configurations_.at(index).id);
     return last_state_copy_.bytes();
 }
 

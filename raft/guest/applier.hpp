@@ -37,7 +37,7 @@ class Applier {
     // Finds the log entries of the applied commands, and fails the run if one has none.
     void require_applied_entries();
     // Adds an action that applies the next entries without a command, up to `end`.
-    void apply_non_commands(Index end);
+    void apply_non_commands(Index end) { apply_non_commands_in(context_.disk.log(), end); }
     // Returns the last index up to `end` that apply_non_commands() would reach.
     virtual Index skip_non_commands(const Log& log, Index end) const;
 
@@ -73,6 +73,9 @@ class Applier {
     std::optional<Mismatch> find_entry(Call::Applying& applying);
     std::optional<Mismatch> find_entry_in(const Log& log, Call::Applying& applying);
     Call::Part apply_non_commands_up_to(const Log& log, Index end);
+    void apply_non_commands_in(const Log& log, Index end);
+    // Returns the log that has the last applied entry, although a snapshot may have replaced it.
+    const Log& applied_log() const;
     bool has_applied(Index index) const;
 
     Context& context_;
@@ -80,8 +83,10 @@ class Applier {
     // The applied commands whose entries are unknown, as positions in Call::actions.
     std::vector<std::size_t> unmatched_commands_;
     Index applied_;
+    Term applied_term_;
     Index last_command_;
-    Snapshot last_state_copy_;                // the latest result of state_at()
+    ConfigurationLog configurations_{ConfigurationEntry{}};  // the IDs of the applied ones
+    Snapshot last_state_copy_;                               // the latest result of state_at()
     std::optional<Snapshot> early_snapshot_;  // waits until the server has applied its index
     Index offered_snapshot_;  // the index of the last snapshot offered with WW_SNAPSHOT_TAKEN
     Index wanted_snapshot_;   // the index last passed to take_snapshot()

@@ -218,13 +218,15 @@ class GuestThatAppliesLate : public ::testing::Test {
         }
     }
 
-    // Saves the commands 1 and 3, and two no-ops. Then a leader's snapshot up to 9 replaces them.
+    void attach(const raft::StateMachine& machine) { guest_.attach(machine); }
+
+    // Saves four entries, of which 1 and 3 are commands. Then a snapshot up to 9 replaces them.
     void save_a_log_and_a_snapshot() {
         call([this](ww_harness& h) {
             ww_save fields = in_term(1, 1);
             fields.id = 1;
             const ww_entry command{1, WW_COMMAND, 0, {"a", 1}};
-            save(h, fields, {command, noop(1), command, noop(1)});
+            save(h, fields, {command, {1, WW_CONFIGURATION, 0, {}}, command, noop(1)});
             const raft::Snapshot state =
                 raft::guest::SealedState::seal({{9}, {}, 0}, raft::Log({{1}, {9}}, 0), {});
             fields = in_term(1);
@@ -270,6 +272,23 @@ TEST_F(GuestThatAppliesLate, MayApplyOlderEntriesBeforeItRestoresASavedSnapshot)
     save_a_log_and_a_snapshot();
     EXPECT_EQ(call([](ww_harness& h) { h.apply(&h, 1, {"a", 1}); }), "1");
     EXPECT_EQ(call([](ww_harness& h) { h.apply(&h, 0, {"a", 1}); }), "23");
+}
+
+TEST_F(GuestThatAppliesLate, MayTakeAnOlderSnapshotBeforeItRestoresASavedOne) {
+    struct : raft::StateMachine {
+        State state_after(const std::optional<raft::Restore>&,
+                          const std::vector<raft::Committed>&) const override {
+            return {};
+        }
+    } const machine;
+    attach(machine);
+    save_a_log_and_a_snapshot();
+    call([](ww_harness& h) {
+        h.apply(&h, 1, {"a", 1});
+        const auto taken = raft::guest::SealedState::open(view_of(h.state(&h, 2)), {2});
+        EXPECT_EQ(taken.contents.last(), (raft::EntryId{{1}, {2}}));
+        EXPECT_EQ(taken.configured, (raft::EntryId{{1}, {2}}));
+    });
 }
 
 TEST_F(GuestThatAppliesLate, MayGoOnFromAnOlderSnapshotThatItDoesNotKeep) {

@@ -79,8 +79,7 @@ class Host {
         harness_->serve_read(harness_, request, index);
     }
 
-    // Returns the state for a snapshot. REQUIRES: apply() got exactly the commands up to `index`,
-    // and the saved log isn't compacted beyond it.
+    // Returns the state for a snapshot. REQUIRES: apply() got exactly the commands up to `index`.
     std::string state(Index index) { return internal::text_of(harness_->state(harness_, index)); }
 
     // Replaces the applied state by that of a snapshot from another server.
