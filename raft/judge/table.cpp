@@ -370,7 +370,7 @@ constexpr JudgeRow all[] = {
 
     // n2 of two voters should be elected, but n1 leads, and ignores its requests for pre-votes.
     {"recovery.cannot_lead", needs_vote_of_leader, exempt,
-     "it needed the vote of the leader, which need not step down without check-quorum",
+     "it needed the vote of the leader, which need not step down",
      "Verdicts.AVoterNeedNotWinAgainstALeaderThatNeverStepsDown", "recovery.each_voter"},
 
     // The cluster has recovered, and a further check of its liveness begins. Only then does the

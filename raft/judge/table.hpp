@@ -56,7 +56,7 @@ enum class Fact : std::uint8_t {
     many_elections,          // the final check of recovery saw ten or more elections, won or not
     members_changed,
     leader_changed,
-    needs_vote_of_leader,  // the candidate needs the leader's vote, and there is no check-quorum
+    needs_vote_of_leader,  // the candidate needs the vote of a leader that doesn't step down
     // Files
     after_disk_error,  // the server's disk has returned an error since the server started
     after_posix_loss,  // a power loss did something that neither ext4 nor XFS does

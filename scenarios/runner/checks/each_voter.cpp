@@ -39,6 +39,7 @@ class EachVoter final : public ServiceCheck {
             probe_.ask(voter_);
         } else if (cluster_.is_converged()) {
             campaign_.emplace(cluster_, setup_, voter_, limit_->deadline() - now);
+            term_before_campaign_ = cluster_.view(voter_).term;
         }
         if (now < (campaign_ ? campaign_->deadline() : limit_->deadline())) return false;
         failure = found_now(finding(), cluster_.world());
@@ -67,7 +68,10 @@ class EachVoter final : public ServiceCheck {
 
     bool needs_vote_of_leader() const {
         const NodeId leader = cluster_.leader(cluster_.servers()).value_or(voter_);
-        return campaign_ && was_candidate_ && leader != voter_ && !setup_.raft.check_quorum &&
+        // NuRaft has check-quorum, but its leader stays if the others can't elect one without it.
+        const bool stays =
+            !setup_.raft.check_quorum || cluster_.view(leader).term == term_before_campaign_;
+        return campaign_ && was_candidate_ && leader != voter_ && stays &&
                !cluster_.membership().is_met_by(cluster_.up() - NodeSet::of(leader));
     }
 
@@ -96,6 +100,7 @@ class EachVoter final : public ServiceCheck {
     ServiceProbe probe_;
     NodeSet waiting_;
     NodeId voter_;
+    raft::Term term_before_campaign_;
     bool was_candidate_ = false;
     bool has_led_ = false;
     std::optional<Campaign> campaign_;

@@ -42,7 +42,9 @@ std::string describe_leaders(const kv::Cluster& cluster) {
 std::string convergence(const kv::Cluster& cluster) {
     if (cluster.leader_count() != 1) return describe_leaders(cluster);
     if (cluster.is_converged()) return "all running nodes agree";
-    if (!cluster.lasting_leader()) return "a membership change is not complete";
+    if (!cluster.lasting_leader())
+        return cluster.membership().is_changing() ? "a membership change is not complete"
+                                                  : "the leader is no voter";
     const kv::ServerView& model = cluster.view(*cluster.leader(cluster.servers()));
     using View = kv::ServerView;
     const auto differs = [&](auto field) {

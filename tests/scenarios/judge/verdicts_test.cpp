@@ -63,6 +63,19 @@ TEST(Verdicts, AVoterNeedNotWinAgainstALeaderThatNeverStepsDown) {
     EXPECT_EQ(exempt(result), "recovery.each_voter ");
 }
 
+TEST(Verdicts, WithCheckQuorumOnlyALeaderThatStayedExcusesAVoter) {
+    const std::string text = "nodes 2\nliveness each-voter\nelect n1\nwait 1s\n";
+    RunOptions options;
+    options.consensus = [](raft::Settings settings) {
+        settings.check_quorum = raft::Switch::off;
+        return kv::our_raft(settings);
+    };
+    EXPECT_EQ(exempt(play(text, options)), "recovery.each_voter ");
+    const RunResult planted =
+        play("mutation pre_candidate_never_stands\n" + text + "isolate n2 for 200ms\nwait 1s\n");
+    EXPECT_EQ(planted.findings.at(0).id, "recovery.cannot_lead");
+}
+
 TEST(Verdicts, AnOutageWithoutPreVoteIsAdvice) {
     RunResult result;
     Judge{.fail_on = raft::Gravity::hazard}.admit(
