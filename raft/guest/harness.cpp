@@ -70,7 +70,7 @@ template <class Act>
 void Harness::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
     Context& context = *ours.owner.context_;
-    if (!ours.is_in_call)
+    if (!ours.is_in_call && std::string_view(function) != "crashed")  // status() may crash, too
         return context.fail("adapter", "outside_of_call",
                             fmt::format("{}() was called outside of start() and step()", function));
     if (!admit(demand, context) || context.failure) return;

@@ -116,6 +116,13 @@ std::string joined_words(const std::vector<std::string>& words, std::size_t long
     return text;
 }
 
+// Returns true for a reason that C++'s standard library or our kit for C++ has worded.
+bool is_generic_in_cpp(std::string_view reason) {
+    return starts_with_any(
+        reason, {"std::out_of_range", "std::bad_", "std::length_error", "std::system_error",
+                 "signal: ", "deadlock: ", "endless loop: "});
+}
+
 // Returns the ID for a crash with this reason and place, or the finding's current ID if both are
 // empty.
 std::string crash_id(const Finding& finding, std::string_view reason, const CrashPlace& place) {
@@ -126,9 +133,9 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
     const bool is_whole = variant == whole && place.name.size() <= longest_place;
     // A NullPointerException in VoteHandler.handle isn't the one in AppendHandler.handle. A message
     // that the library wrote itself tells such bugs apart, and survives a move to another class.
-    const bool is_generic =
-        words.size() <= 1 || has_any(reason, {"runtime error", "NullPointer", "OutOfBounds",
-                                              "unwrap()", "out of bounds"});
+    const bool is_generic = words.size() <= 1 || is_generic_in_cpp(reason) ||
+                            has_any(reason, {"runtime error", "NullPointer", "OutOfBounds",
+                                             "unwrap()", "out of bounds"});
     std::string name =
         is_generic && !place.owner.empty() ? place.owner + " " + place.name : place.name;
     std::replace_if(
@@ -203,6 +210,8 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
     const std::string unrecovered = old.reason.substr(0, old.reason.rfind(" [recovered"));
     std::vector<std::string> old_ids = {finding.id, crash_id(finding, old.reason, old.old_place),
                                         crash_id(finding, unrecovered, old.old_place)};
+    if (is_generic_in_cpp(crash.reason))  // its ID once lacked the class
+        old_ids.push_back(crash_id(finding, crash.reason, {crash.place.name, crash.place.code}));
     finding.id = crash_id(finding, crash.reason, crash.place);
     old_ids.erase(std::unique(old_ids.begin(), old_ids.end()), old_ids.end());
     std::erase(old_ids, finding.id);

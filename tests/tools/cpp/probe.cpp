@@ -120,6 +120,7 @@ class Solo : public ww::Server {
         commit(saved_up_to_.at(save));
     }
     ww::Status status() override {
+        if (chosen() == "status") misbehave("exception");
         return status_;
     }
 

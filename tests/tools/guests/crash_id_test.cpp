@@ -15,6 +15,15 @@ Finding exit_after(const std::string& standard_error) {
     return finding_of(raft::ConsensusFailure{"exit", "", standard_error, "program"});
 }
 
+TEST(CrashId, HasTheClassIfTheStandardLibraryOfCppGaveTheReason) {
+    raft::ConsensusFailure failure{"failure", "", "map::at", "reported"};
+    failure.kind = "std::out_of_range";
+    failure.frames = {"mine::Log::get", "mine::Raft::step"};
+    const Finding finding = finding_of(failure);
+    EXPECT_EQ(finding.id, "failure.std_out_of_range_map_at_in_log_get");
+    EXPECT_TRUE(finding.old_id.ends_with(" failure.std_out_of_range_map_at_in_get"));
+}
+
 TEST(CrashId, HasTheReasonAndTheTopFrameInEachLanguage) {
     const std::pair<const char*, const char*> cases[] = {
         {"INFO up\npanic: bad index 7 [recovered]\n\tpanic: again\n\ngoroutine 1 [running]:\n"

@@ -5,7 +5,7 @@
 
 /^ *-: *0:Source:/ {
     file = substr($0, index($0, "Source:") + 7)
-    counts = file !~ /^\/usr\/(include|lib)\// && index(file, ENVIRON["KIT"] "/") != 1
+    counts = file !~ /^\/usr\/(bin|include|lib)\// && index(file, ENVIRON["KIT"] "/") != 1
     if (index(file, ENVIRON["ROOT"] "/") == 1) file = substr(file, length(ENVIRON["ROOT"]) + 2)
     name = ""
 }

@@ -34,7 +34,7 @@ Task with_coverage(const Runs& runs, const std::string& counters) {
 void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& digest) {
     const Result<std::string> text =
         report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
-    if (!text) return print_unwritten(to_text(text.errors().front()));
+    if (!text) return print_unwritten("--coverage: " + text.errors().front().message);
     for (const std::string_view each : lines_of(text.value())) digest.notes.emplace_back(each);
 }
 
