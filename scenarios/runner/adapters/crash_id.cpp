@@ -210,7 +210,7 @@ void identify(Finding& finding, const CrashReport& crash, const CrashReport& old
     const std::string unrecovered = old.reason.substr(0, old.reason.rfind(" [recovered"));
     std::vector<std::string> old_ids = {finding.id, crash_id(finding, old.reason, old.old_place),
                                         crash_id(finding, unrecovered, old.old_place)};
-    if (is_generic_in_cpp(crash.reason))  // its ID once lacked the class
+    if (is_generic_in_cpp(crash.reason))  // --known also takes its ID without the class
         old_ids.push_back(crash_id(finding, crash.reason, {crash.place.name, crash.place.code}));
     finding.id = crash_id(finding, crash.reason, crash.place);
     old_ids.erase(std::unique(old_ids.begin(), old_ids.end()), old_ids.end());
