@@ -67,7 +67,7 @@ install_folder(data tools/guests [[\.java$|/pom\.xml$|/src/main/resources/]] ${g
 install_folder(data tools/github . share/whitewater/github)
 # The kits lie among the adapters, so that a copy of their folder can be built anywhere.
 install_folder(data tools/guests [[^threads/.*\.(.pp|txt)$]] ${guests})
-install_folder(data tools/kits [[^cpp/.*\.(.pp|txt|cmake|awk|map)$]] ${guests})
+install_folder(data tools/kits [[^cpp/.*\.(.pp|txt|cmake|awk)$]] ${guests})
 install(FILES whitewater-kit-config.cmake DESTINATION share/cmake/whitewater-kit COMPONENT data)
 install_folder(data tools/kits [[^go/.*\.(go|mod)$]] ${guests})
 install_folder(data tools/kits [[^rust/.*\.(rs|toml|lock|env|awk|md)$]] ${guests})

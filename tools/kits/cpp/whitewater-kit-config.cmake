@@ -19,7 +19,11 @@ function(whitewater_add_adapter name)
     add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS} ${kit}/without_threads.cpp
       ${kit}/whitewater/stacks.cpp)
     target_link_libraries(${name} PRIVATE ${CMAKE_DL_LIBS})
-    target_link_options(${name} PRIVATE LINKER:--version-script=${kit}/exports.map
+    # A change and its base run in one process, and would share each inline variable that they export.
+    set(exports ${CMAKE_BINARY_DIR}/whitewater.exports)
+    file(CONFIGURE OUTPUT ${exports}
+      CONTENT "{ global: whitewater_raft; whitewater_save_coverage; local: *; };")
+    target_link_options(${name} PRIVATE LINKER:--version-script=${exports}
       LINKER:--wrap=socket,--wrap=pthread_create
       LINKER:--wrap=_ZNSt6thread15_M_start_threadESt10unique_ptrINS_6_StateESt14default_deleteIS1_EEPFvvE)
     set_target_properties(${name} PROPERTIES PREFIX "")

@@ -45,6 +45,7 @@ struct NeverThrown {
 
 struct StackTaker : std::type_info {
     StackTaker() : type_info("NeverThrown") {}
+    // NOLINTNEXTLINE: libstdc++ has chosen this name
     bool __do_catch(const type_info* /*type*/, void** /*object*/,
                     unsigned /*pointers*/) const override {
         // It asks again while it unwinds.
