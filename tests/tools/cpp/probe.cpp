@@ -100,6 +100,7 @@ class Solo : public ww::Server {
         if (how == "primitives") test_primitives();
         if (how == "accidents") host_.log("accidents: " + accidents());
 #endif
+        host_.harness()->report(host_.harness());  // so status() runs within this call
         misbehave(how);
         status_ = {ww::Role::candidate, status_.term + 1};
         host_.save(

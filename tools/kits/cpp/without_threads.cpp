@@ -14,7 +14,7 @@ namespace ww::internal {
 namespace {
 
 ww_harness* harness_in_call = nullptr;
-Stack* stack_of_call = nullptr;
+Stack stack_of_throw;
 
 void refuse(const std::string& act) {
     const std::string sentence = act + "; add THREADS to whitewater_add_adapter in CMakeLists.txt";
@@ -48,8 +48,7 @@ struct StackTaker : std::type_info {
     // NOLINTNEXTLINE: libstdc++ has chosen this name
     bool __do_catch(const type_info* /*type*/, void** /*object*/,
                     unsigned /*pointers*/) const override {
-        // It asks again while it unwinds.
-        if (stack_of_call->empty()) *stack_of_call = functions_on_stack();
+        stack_of_throw = functions_on_stack();
         return false;
     }
 };
@@ -61,10 +60,12 @@ struct NeverThrown {};
 
 void watch_call(ww_harness* harness, const std::function<void()>& call, Stack& stack) {
     harness_in_call = harness;
-    stack_of_call = &stack;
     try {
         call();
     } catch (const NeverThrown&) {
+    } catch (...) {
+        stack = stack_of_throw;
+        throw;
     }
 }
 
