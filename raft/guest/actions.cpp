@@ -176,6 +176,7 @@ void ActionRecorder::report(When when) {
     ww_status status{};
     status.struct_size = sizeof status;
     context_.adapter.functions().status(context_.server, &status);
+    if (context_.watcher) context_.watcher->note_status(status);
     const Index applied{status.applied_index};
     // Within a call, the log may still have entries that a later save replaces.
     if (when == When::after_call) applier_.follow_status(applied);

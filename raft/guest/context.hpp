@@ -2,11 +2,13 @@
 #pragma once
 
 #include <algorithm>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "raft/guest/call_watcher.hpp"
 #include "raft/guest/reporter.hpp"
 
 namespace whitewater::raft::guest {
@@ -49,7 +51,8 @@ struct Context {
     std::vector<ww_member> first_members;
     void* server = nullptr;                 // the result of the adapter's start()
     const StateMachine* machine = nullptr;  // null in tests that run a guest alone
-    Effects* effects = nullptr;  // collects the output of the input that is being handled
+    Effects* effects = nullptr;            // collects the output of the input that is being handled
+    std::unique_ptr<CallWatcher> watcher;  // null unless the calls are recorded
     Clock clock;
     Disk disk;
     Observer observer;

@@ -28,6 +28,12 @@ Guest::~Guest() {
     if (context_->server != nullptr) context_->adapter.functions().crash(context_->server);
 }
 
+void Guest::watch(std::unique_ptr<CallWatcher> watcher) {
+    CHECK(has_all_functions(*watcher), "the watcher lacks a function of whitewater.h");
+    harness_->watcher = watcher.get();
+    context_->watcher = std::move(watcher);
+}
+
 void Guest::attach(const StateMachine& machine) {
     context_->machine = &machine;
     context_->reporter.attach(machine);
@@ -256,6 +262,7 @@ void Guest::call_step(const Event& event) {
     if (is_message) context_->call.message = event.message;
     if (!context_->hides_log()) context_->observer.got_event(event.peer, event.claim);
     if (event.vote != Term{}) context_->observer.got_vote(event.peer, event.vote);
+    if (context_->watcher) context_->watcher->note_event(out);
     try {
         context_->adapter.step(context_->server, out);
     } catch (const ConsensusFailure&) {

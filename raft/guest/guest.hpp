@@ -53,6 +53,9 @@ class Guest final : public Consensus {
     void resume(Effects& effects) override;
     bool shut_down(LocalTime now, Effects& effects) override;
 
+    // Lets `watcher` hear of all calls to the adapter, and of its actions. Call it before start().
+    void watch(std::unique_ptr<CallWatcher> watcher);
+
     void attach(const StateMachine& machine) override;
     std::string stacks() const override;
 

@@ -2,11 +2,14 @@
 // failures.
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
 #include <cstring>
 #include <new>
 #include <utility>
 
 #include "raft/guest/actions.hpp"
+#include "raft/guest/call_watcher.hpp"
 #include "raft/guest/files/own_store.hpp"
 #include "raft/guest/guest.hpp"
 #include "raft/guest/state/own_state.hpp"
@@ -62,7 +65,27 @@ void require_our_state_machine(const Context& context) {
           "with WW_OWN_STATE, call answer(), and report the applied index in the status");
 }
 
+// Is the function that the adapter calls. It tells the watcher, if there is one, and runs `Body`.
+template <auto function, class Body, class Result, class... Arguments>
+Result watch_and_run(ww_harness* harness, Arguments... arguments) {
+    if (CallWatcher* watcher = static_cast<Harness*>(harness)->watcher)
+        (watcher->*function)(watcher, arguments...);
+    return Body{}(harness, arguments...);
+}
+
 }  // namespace
+
+bool has_all_functions(const ww_harness& harness) {
+    std::array<decltype(ww_harness::leave), harness_function_count> functions{};
+    std::memcpy(functions.data(), &harness.save, sizeof functions);
+    return std::find(functions.begin(), functions.end(), nullptr) == functions.end();
+}
+
+// Sets a function of ww_harness. `Body` is a lambda without captures, with the same parameters.
+template <auto function, class Body>
+void Harness::receive(Body /*body*/) {
+    this->*function = watch_and_run<function, Body>;
+}
 
 // Calls `act` with the guest. No exception may pass through the adapter, so a failure is kept until
 // the call returns. After a failure or leave(), the rest of the call has no effect.
@@ -93,156 +116,160 @@ void Harness::perform(ww_harness* harness, const char* function, Demand demand, 
 
 Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     struct_size = sizeof(ww_harness);
-    save = [](ww_harness* h, const ww_save* given) {
+    receive<&ww_harness::save>([](ww_harness* h, const ww_save* given) {
         const ww_save whole = complete(*given);
         perform(h, "save", demand_of(whole), [&](Guest& g) { g.store_->save(whole); });
-    };
-    send = [](ww_harness* h, const ww_message* given) {
+    });
+    receive<&ww_harness::send>([](ww_harness* h, const ww_message* given) {
         ww_message whole = complete(*given);
         if (whole.kind == WW_FETCH) whole.accepted = WW_ACCEPTED;
         Demand demand;
         demand.add(0, whole.data.size);
         if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
         perform(h, "send", demand, [&](Guest& g) { g.recorder_->send(whole); });
-    };
-    apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
+    });
+    receive<&ww_harness::apply>([](ww_harness* h, std::uint64_t index, ww_bytes command) {
         perform(h, "apply", {.bytes = command.size}, [&](Guest& g) {
             require_our_state_machine(*g.context_);
             g.applier_->apply(index, view_of(command));
         });
-    };
-    refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
+    });
+    receive<&ww_harness::refuse>([](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
         perform(h, "refuse", {}, [&](Guest& g) { g.recorder_->refuse(id, {leader}); });
-    };
-    serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
+    });
+    receive<&ww_harness::serve_read>([](ww_harness* h, std::uint64_t id, std::uint64_t index) {
         perform(h, "serve_read", {}, [&](Guest& g) {
             require_our_state_machine(*g.context_);
             g.recorder_->serve_read(id, {index});
         });
-    };
-    fail = [](ww_harness* h, const char* reason) {
+    });
+    receive<&ww_harness::fail>([](ww_harness* h, const char* reason) {
         const char* why = reason == nullptr ? "it gave no reason" : reason;
         perform(h, "fail", {}, [&](Guest& g) { g.context_->fail({0, "", why, nullptr, 0}); });
-    };
-    take_snapshot = [](ww_harness* h, std::uint64_t index) {
+    });
+    receive<&ww_harness::take_snapshot>([](ww_harness* h, std::uint64_t index) {
         perform(h, "take_snapshot", {}, [&](Guest& g) {
             if (!g.context_->adapter.supports(WW_SUPPORTS_SNAPSHOTS))
                 g.context_->fail("adapter", "no_snapshots",
                                  "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
             g.applier_->take_snapshot({index});
         });
-    };
-    restore = [](ww_harness* h, std::uint64_t index, ww_bytes given) {
+    });
+    receive<&ww_harness::restore>([](ww_harness* h, std::uint64_t index, ww_bytes given) {
         perform(h, "restore", {.bytes = given.size}, [&](Guest& g) {
             require_our_state_machine(*g.context_);
             g.applier_->restore({index}, view_of(given));
         });
-    };
+    });
     add_later_functions();
     add_functions_for_files();
     add_functions_for_own_state();
+    CHECK(has_all_functions(*this), "the harness lacks a function of whitewater.h");
 }
 
 // Sets the callbacks that were added after version 1 of whitewater.h.
 void Harness::add_later_functions() {
     using When = ActionRecorder::When;
-    report = [](ww_harness* h) {
+    receive<&ww_harness::report>([](ww_harness* h) {
         perform(h, "report", {}, [](Guest& g) {
             if (g.context_->server != nullptr) g.recorder_->report(When::within_call);
         });
-    };
-    report_status = [](ww_harness* h, const ww_status* given) {
+    });
+    receive<&ww_harness::report_status>([](ww_harness* h, const ww_status* given) {
         perform(h, "report_status", {},
                 [&](Guest& g) { g.recorder_->report_status(complete(*given), When::within_call); });
-    };
-    state = [](ww_harness* h, std::uint64_t index) {
+    });
+    receive<&ww_harness::state>([](ww_harness* h, std::uint64_t index) {
         ByteView found;
         perform(h, "state", {}, [&](Guest& g) {
             require_our_state_machine(*g.context_);
             found = g.applier_->state_at({index});
         });
+        if (CallWatcher* listening = static_cast<Harness*>(h)->watcher)
+            listening->latest_state = bytes_of(found);
         return bytes_of(found);
-    };
-    log = [](ww_harness* h, const char* line) {
+    });
+    receive<&ww_harness::log>([](ww_harness* h, const char* line) {
         const auto& ours = *static_cast<Harness*>(h);
         Context& context = *ours.owner.context_;
         if (line != nullptr && ours.is_in_call && admit({.bytes = std::strlen(line)}, context))
             context.note(line);
-    };
-    leave = [](ww_harness* h) {
+    });
+    receive<&ww_harness::leave>([](ww_harness* h) {
         perform(h, "leave", {}, [](Guest& g) {
             g.context_->note(g.context_->stays_member ? "it has shut down"
                                                       : "it leaves the cluster");
             g.context_->call.leaves = true;
         });
-    };
-    crashed = [](ww_harness* h, const ww_crash* given) {
+    });
+    receive<&ww_harness::crashed>([](ww_harness* h, const ww_crash* given) {
         perform(h, "crashed", {}, [&](Guest& g) { g.context_->fail(complete(*given)); });
-    };
-    formed = [](ww_harness* h) {
+    });
+    receive<&ww_harness::formed>([](ww_harness* h) {
         perform(h, "formed", {}, [](Guest& g) {
             CHECK(g.context_->adapter.supports(WW_FORMS_CLUSTER), "declare WW_FORMS_CLUSTER");
             if (!std::exchange(g.context_->has_formed, true))
                 g.context_->note("it has seen the cluster form");
         });
-    };
-    stall = [](ww_harness* h, std::uint64_t duration_us, const char* given) {
+    });
+    receive<&ww_harness::stall>([](ww_harness* h, std::uint64_t duration_us, const char* given) {
         const std::string_view place = given == nullptr ? "" : given;
         perform(h, "stall", {.bytes = place.size()},
                 [&](Guest& g) { g.recorder_->stall(duration_us, place); });
-    };
+    });
 }
 
 void Harness::add_functions_for_files() {
-    change_file = [](ww_harness* h, const ww_file_change* given) {
+    receive<&ww_harness::change_file>([](ww_harness* h, const ww_file_change* given) {
         const ww_file_change whole = complete(*given);
         perform(h, "change_file", {.bytes = whole.data.size},
                 [&](Guest& g) { own_store(*g.store_).change_file(whole); });
-    };
-    recovered = [](ww_harness* h, const ww_save* given) {
+    });
+    receive<&ww_harness::recovered>([](ww_harness* h, const ww_save* given) {
         const ww_save whole = complete(*given);
         perform(h, "recovered", demand_of(whole),
                 [&](Guest& g) { own_store(*g.store_).recovered(g.store_->checked(whole)); });
-    };
-    intend = [](ww_harness* h, const ww_save* given) {
+    });
+    receive<&ww_harness::intend>([](ww_harness* h, const ww_save* given) {
         const ww_save whole = complete(*given);
         perform(h, "intend", demand_of(whole),
                 [&](Guest& g) { own_store(*g.store_).intend(g.store_->checked(whole)); });
-    };
-    settle = [](ww_harness* h, std::uint64_t id, const char* error) {
+    });
+    receive<&ww_harness::settle>([](ww_harness* h, std::uint64_t id, const char* error) {
         perform(h, "settle", {}, [&](Guest& g) { own_store(*g.store_).settle(id, error); });
-    };
-    loaded = [](ww_harness* h, std::uint64_t index, const ww_entry* entry, const char* error) {
-        perform(h, "loaded", {},
-                [&](Guest& g) { own_store(*g.store_).loaded(index, entry, error); });
-    };
-    halt = [](ww_harness* h, const char* reason) {
+    });
+    receive<&ww_harness::loaded>(
+        [](ww_harness* h, std::uint64_t index, const ww_entry* entry, const char* error) {
+            perform(h, "loaded", {},
+                    [&](Guest& g) { own_store(*g.store_).loaded(index, entry, error); });
+        });
+    receive<&ww_harness::halt>([](ww_harness* h, const char* reason) {
         perform(h, "halt", {}, [&](Guest& g) { own_store(*g.store_).halt(text_or_empty(reason)); });
-    };
-    unobservable = [](ww_harness* h, const char* sentence) {
+    });
+    receive<&ww_harness::unobservable>([](ww_harness* h, const char* sentence) {
         perform(h, "unobservable", {}, [&](Guest& g) {
             g.context_->fail("adapter", "unobservable_call", text_or_empty(sentence));
         });
-    };
-    warn = [](ww_harness* h, const char* sentence) {
+    });
+    receive<&ww_harness::warn>([](ww_harness* h, const char* sentence) {
         perform(h, "warn", {}, [&](Guest& g) {
             g.context_->effects->notices.push_back(
                 {Notice::Kind::warning, text_or_empty(sentence)});
         });
-    };
+    });
 }
 
 void Harness::add_functions_for_own_state() {
-    answer = [](ww_harness* h, const ww_answer* given) {
+    receive<&ww_harness::answer>([](ww_harness* h, const ww_answer* given) {
         const ww_answer whole = complete(*given);
         perform(h, "answer", {.bytes = whole.value.size},
                 [&](Guest& g) { record_answer(*g.context_, whole); });
-    };
-    observe = [](ww_harness* h, const ww_observation* given) {
+    });
+    receive<&ww_harness::observe>([](ww_harness* h, const ww_observation* given) {
         const ww_observation whole = complete(*given);
         perform(h, "observe", {.bytes = whole.data.size},
                 [&](Guest& g) { record_observation(*g.context_, whole); });
-    };
+    });
 }
 
 }  // namespace whitewater::raft::guest

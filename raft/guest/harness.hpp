@@ -5,6 +5,7 @@
 
 namespace whitewater::raft::guest {
 
+class CallWatcher;
 class Guest;
 struct Demand;
 
@@ -12,9 +13,12 @@ struct Harness : ww_harness {
     explicit Harness(Guest& guest);
 
     Guest& owner;
-    bool is_in_call = false;  // true while the adapter may call these functions
+    bool is_in_call = false;         // true while the adapter may call these functions
+    CallWatcher* watcher = nullptr;  // if set, it hears of each call of these functions
 
   private:
+    template <auto function, class Body>
+    void receive(Body body);
     template <class Act>
     static void perform(ww_harness* harness, const char* function, Demand demand, Act act);
     void add_later_functions();

@@ -130,6 +130,7 @@ void Guest::boot() {
         applier_->restore({from.snapshot.index}, view_of(from.snapshot.state));
         from.snapshot = applier_->for_server(from.snapshot);
     }
+    if (context.watcher) context.watcher->note_start(from);
     try {
         context.server = context.adapter.start(*harness_, from);
     } catch (const ConsensusFailure&) {

@@ -1,4 +1,4 @@
-// Wraps our own Raft to report each call to it, and numbers the calls by the events of the trace.
+// Listens to the calls to each server, and numbers them by the events of the trace.
 #include "scenarios/failure/call_tap.hpp"
 
 #include <fmt/format.h>
@@ -6,6 +6,8 @@
 #include <memory>
 #include <utility>
 
+#include "raft/guest/guest.hpp"
+#include "scenarios/failure/guest_tap.hpp"
 #include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/activity.hpp"
 
@@ -60,12 +62,16 @@ CallTap::CallTap(RunOptions& options, Listener listener)
       next_(options.recording == nullptr ? collector_ : *options.recording) {
     traits_ = judge_for(options).traits;
     options.recording = this;
-    if (options.guest != nullptr) {
-        options.consensus = tapped_guest(*options.guest, *this);
-        return;
-    }
-    options.consensus = [this, real = options.consensus](const raft::Settings& settings) {
-        return std::make_unique<TappedConsensus>(real(settings), settings.self, *this);
+    const auto guest_tap = std::make_shared<GuestTap>(
+        [this](const CallPart& part) { tell(part.kind, part.node, part.text, part.words); });
+    options.consensus = [this, guest_tap, create = options.consensus](
+                            const raft::Settings& settings) -> std::unique_ptr<raft::Consensus> {
+        std::unique_ptr<raft::Consensus> server = create(settings);
+        auto* guest = dynamic_cast<raft::guest::Guest*>(server.get());
+        if (guest == nullptr)
+            return std::make_unique<TappedConsensus>(std::move(server), settings.self, *this);
+        guest->watch(guest_tap->watch_server());
+        return server;
     };
 }
 

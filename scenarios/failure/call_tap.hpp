@@ -5,7 +5,6 @@
 #include <functional>
 #include <string>
 
-#include "raft/guest/whitewater.h"
 #include "scenarios/runner/run.hpp"
 #include "sim/trace.hpp"
 
@@ -56,22 +55,5 @@ class CallTap final : public sim::Sink {
     sim::Sink& next_;
     sim::Seq last_ = 0;
 };
-
-// An adapter that reports each call, and passes it on to the real adapter. Its functions are valid
-// while this object lives.
-struct TappedAdapter {
-    ww_raft functions;  // functions.start() uses the newest tap; `start` below uses this one
-    std::function<void*(ww_harness*, const ww_start*)> start;
-    // The snapshot data that state() returned in this call.
-    std::function<ww_bytes()> state_of_call;
-};
-
-// Wraps `real`, so that `listener` gets its calls and actions, without event numbers and times.
-// `real` must outlive the result.
-TappedAdapter tap_adapter(const ww_raft& real, CallTap::Listener listener);
-
-// Returns a factory for servers of the guest that tell `tap` about each call and each action. Both
-// must outlive the factory, and the factory must outlive its servers.
-kv::ConsensusFactory tapped_guest(const GuestRaft& guest, const CallTap& tap);
 
 }  // namespace whitewater::scenarios

@@ -78,7 +78,7 @@ class ReportText {
             is_storage_failure() || is_outside_raft_log(run_) ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
         const std::string end = section("The messages that matter", diagram) +
-                                section("To repeat it", commands()) + origin();
+                                section("To repeat it", commands()) + recording_error() + origin();
         const std::size_t used =
             std::min(word_count(top + end), max_report_words - min_story_words);
         const std::size_t room =
@@ -303,6 +303,12 @@ class ReportText {
         return fmt::format("Save the scenario as `{}`{}, and run:\n\n{}\n{}",
                            context_.scenario_file,
                            context_.has_paths ? " where the search ran" : "", first, in_folder);
+    }
+
+    std::string recording_error() const {
+        if (!run_.recording_error) return {};
+        return section("An internal error",
+                       markdown_escaped(run_.recording_error->sentence) + "\n");
     }
 
     std::string origin() const {

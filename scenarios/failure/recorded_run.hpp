@@ -22,6 +22,8 @@ struct RecordedRun {
     kv::Explanation explanation{};
     // The first call that another version of the Raft answers differently.
     std::string first_difference{};
+    // The internal error if recording crashed. The calls, and perhaps the trace, are then empty.
+    std::optional<Finding> recording_error{};
 };
 
 // Returns the index in `run.calls` of the call in which the event happened. If it happened at no

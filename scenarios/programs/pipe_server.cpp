@@ -5,6 +5,8 @@
 
 #include <string>
 
+#include "raft/guest/call_watcher.hpp"
+
 namespace whitewater::programs {
 
 ww_entry read_entry(FrameReader& frame) {
@@ -200,6 +202,9 @@ void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
             program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
     }
 }
+
+static_assert(raft::guest::harness_function_count == 26,
+              "give the new function of ww_harness a frame here, and in formats.md");
 
 void execute_frames(Program& program, PipeServer& server) {
     ww_harness& harness = *server.harness;

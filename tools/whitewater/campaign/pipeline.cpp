@@ -192,7 +192,9 @@ void Pipeline::add_report(const std::string& folder) {
     const RunResult result = *std::exchange(example.unreported, std::nullopt);
     const SimulationOptions options = ignoring_interrupts(example.options);
     line_.clear();
-    WorkerFolderWriter(options, line_).add_report(FailureFolder(folder), example.scenario, result);
+    WorkerFolderWriter writer(options, line_);
+    writer.add_report(FailureFolder(folder), example.scenario, result);
+    note_recording_error(writer);
     if (options_.page) options_.page->forget(folder);
 }
 
@@ -227,7 +229,14 @@ void Pipeline::shrink(const FailedRun& failed) {
     if (shrunk->cutoff != scenarios::Cutoff::none)
         print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
     if (searches_harm(failed)) writer.search_harm_and_add(folder, scenario, *shrunk);
+    note_recording_error(writer);
     line_.clear();
+}
+
+// One crash of the recording usually hits every report, so the summary lists only the first.
+void Pipeline::note_recording_error(const WorkerFolderWriter& writer) {
+    if (writer.recording_error() && !std::exchange(has_recording_error_, true))
+        summary_.add_problem(*writer.recording_error());
 }
 
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {

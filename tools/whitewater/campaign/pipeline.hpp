@@ -22,6 +22,8 @@
 
 namespace whitewater::tools {
 
+class WorkerFolderWriter;
+
 // The callbacks and switches with which each command configures its Pipeline.
 struct PipelineOptions {
     // Returns the command that repeats a failure.
@@ -110,6 +112,7 @@ class Pipeline {
     void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found);
     void add_report(const std::string& folder);
     void shrink(const scenarios::FailedRun& failed);
+    void note_recording_error(const WorkerFolderWriter& writer);
 
     Summary summary_;
     PipelineOptions options_;
@@ -124,6 +127,7 @@ class Pipeline {
     std::multimap<Urgency, scenarios::FailedRun> unshrunk_;
     std::set<std::string> shrunk_folders_;  // including those whose shrinking has failed
     std::string last_announced_id_;         // the ID that was printed last
+    bool has_recording_error_ = false;
 };
 
 }  // namespace whitewater::tools

@@ -44,6 +44,7 @@ class Shrink {
         }
         write(*shrunk);
         if (output_.empty() && !file.folder.empty()) renew(file, *failing, *shrunk);
+        if (const auto& error = writer_.recording_error()) return report_internal_error(*error);
         return is_interrupted() ? exit_code(Verdict::interrupted) : 0;
     }
 

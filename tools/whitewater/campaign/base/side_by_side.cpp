@@ -5,8 +5,10 @@
 #include <exception>
 #include <filesystem>
 #include <memory>
+#include <utility>
 
 #include "raft/consensus.hpp"
+#include "raft/guest/guest.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 
 namespace whitewater::tools {
@@ -15,32 +17,29 @@ using scenarios::CallPart;
 
 namespace {
 
-// The functions of ww_raft are plain pointers without a context, so they need these globals.
+using raft::guest::CallWatcher;
+
+// The functions of ww_raft are plain pointers without a context, so they need this global.
 SideBySideAdapter* current_side_by_side = nullptr;
-const scenarios::TappedAdapter* current_changed_adapter = nullptr;
 
-template <class... Arguments>
-void ignore_action(ww_harness* /*harness*/, Arguments... /*arguments*/) {}
-
-ww_harness harness_without_effects() {
-    ww_harness h{};
-    h.struct_size = sizeof h;
-    const auto mute = [](auto&... function) { ((function = ignore_action), ...); };
-    mute(h.save, h.send, h.apply, h.refuse, h.serve_read, h.fail, h.take_snapshot, h.restore,
-         h.report, h.log, h.leave, h.stall, h.report_status, h.crashed, h.change_file, h.recovered,
-         h.intend, h.settle, h.loaded, h.halt, h.unobservable, h.warn, h.answer, h.observe);
-    // The old version gets the state that the changed one got in this call. If the changed one
-    // didn't ask for a state, the versions differ anyway.
-    h.state = [](ww_harness*, std::uint64_t) { return current_changed_adapter->state_of_call(); };
-    return h;
-}
-
-// Returns the server's status. Asking for it also records it in the version's CallAnswer.
-ww_status status_of(const scenarios::TappedAdapter& adapter, void* server) {
+// Returns the server's status. The watcher records it in the version's CallAnswer.
+ww_status status_of(const raft::guest::Adapter& adapter, void* server, CallWatcher& watcher) {
     ww_status status{};
     status.struct_size = sizeof status;
-    if (server != nullptr) adapter.functions.status(server, &status);
+    if (server == nullptr) return status;
+    adapter.functions().status(server, &status);
+    watcher.note_status(status);
     return status;
+}
+
+void add_to_answer(const CallPart& part, CallAnswer& answer) {
+    if (part.kind == CallPart::Kind::call) return;
+    if (part.kind == CallPart::Kind::remark)
+        answer.log.push_back(part.text);
+    else if (part.text.starts_with("status: "))
+        answer.status = part.text;
+    else if (!part.text.starts_with("stall "))  // the kit injects stalls, not the Raft
+        answer.actions.push_back(part.text);
 }
 
 // Makes the call. If the adapter's program dies in it, adds a crash to `answer`, and returns the
@@ -62,42 +61,42 @@ std::exception_ptr call_catching_crash(const std::function<void()>& call, CallAn
 struct SideBySideAdapter::Server {
     void* change = nullptr;
     void* base = nullptr;
-    ww_harness harness = harness_without_effects();  // of the old version
-    std::string folder{};                            // the old version's copy of the files, if any
-    std::uint64_t clock_us = 0;                      // of the old version, which may be ahead
+    CallWatcher* change_watcher = nullptr;  // the real harness owns it
+    // The old version has this in place of a harness, so its actions have no effect.
+    std::unique_ptr<CallWatcher> base_watcher{};
+    std::string folder{};                   // the old version's copy of the files, if any
+    std::uint64_t clock_us = 0;             // of the old version, which may be ahead
     std::array<std::string, 2> statuses{};  // the latest of the changed and the old version
 };
 
 SideBySideAdapter::SideBySideAdapter(const scenarios::GuestRaft& change,
                                      const scenarios::GuestRaft& base, std::function<Turn()> turn)
     : turn_(std::move(turn)),
-      change_(side_of(change, call_.change)),
-      base_(side_of(base, call_.base)),
+      change_{change.adapter(),
+              scenarios::GuestTap([this](const CallPart& part) { note_of_change(part); })},
+      base_{base.adapter(),
+            scenarios::GuestTap([this](const CallPart& part) { add_to_answer(part, call_.base); })},
       raft_(functions()) {
     current_side_by_side = this;
-    current_changed_adapter = &change_.tapped;
 }
 
-SideBySideAdapter::Side SideBySideAdapter::side_of(const scenarios::GuestRaft& raft,
-                                                   CallAnswer& answer) {
-    const auto note = [this, &answer](const CallPart& part) {
-        if (part.kind == CallPart::Kind::call) {
-            // Only the changed version knows the message.
-            if (call_.input.empty()) call_.input = part.text;
-            call_.server = part.node;
-        } else if (part.kind == CallPart::Kind::remark) {
-            answer.log.push_back(part.text);
-        } else if (part.text.starts_with("status: ")) {
-            answer.status = part.text;
-        } else if (!part.text.starts_with("stall ")) {  // the kit injects stalls, not the Raft
-            answer.actions.push_back(part.text);
-        }
+kv::ConsensusFactory SideBySideAdapter::factory() {
+    return [this, create = raft_.factory()](const raft::Settings& settings) {
+        std::unique_ptr<raft::Consensus> server = create(settings);
+        dynamic_cast<raft::guest::Guest&>(*server).watch(change_.tap.watch_server());
+        return server;
     };
-    return {raft.adapter(), scenarios::tap_adapter(raft.adapter().functions(), note)};
+}
+
+// The harness announces each call before either version gets it.
+void SideBySideAdapter::note_of_change(const CallPart& part) {
+    if (part.kind == CallPart::Kind::call) call_ = {.server = part.node, .input = part.text};
+    add_to_answer(part, call_.change);
 }
 
 ww_raft SideBySideAdapter::functions() const {
-    ww_raft both = change_.tapped.functions;
+    ww_raft both = change_.adapter.functions();
+    both.struct_size = sizeof both;
     both.start = [](ww_harness* harness, const ww_start* from) {
         return current_side_by_side->start(harness, *from);
     };
@@ -105,13 +104,14 @@ ww_raft SideBySideAdapter::functions() const {
         current_side_by_side->step(*static_cast<Server*>(server), *event);
     };
     both.status = [](void* server, ww_status* status) {
-        current_changed_adapter->functions.status(static_cast<Server*>(server)->change, status);
+        const ww_raft& change = current_side_by_side->change_.adapter.functions();
+        change.status(static_cast<Server*>(server)->change, status);
     };
     both.crash = [](void* given) {
         const std::unique_ptr<Server> server(static_cast<Server*>(given));
-        current_changed_adapter->functions.crash(server->change);
+        current_side_by_side->change_.adapter.functions().crash(server->change);
         if (server->base != nullptr)
-            current_side_by_side->base_.tapped.functions.crash(server->base);
+            current_side_by_side->base_.adapter.functions().crash(server->base);
         std::error_code none;
         if (!server->folder.empty()) std::filesystem::remove_all(server->folder, none);
     };
@@ -121,13 +121,15 @@ ww_raft SideBySideAdapter::functions() const {
 
 void* SideBySideAdapter::start(ww_harness* harness, const ww_start& from) {
     auto server = std::make_unique<Server>();
+    server->change_watcher = static_cast<raft::guest::Harness*>(harness)->watcher;
+    server->base_watcher = base_.tap.watch_server();
     if (from.folder != nullptr && *from.folder != '\0') {
         server->folder = std::string(from.folder) + "-base";
         std::filesystem::copy(from.folder, server->folder,
                               std::filesystem::copy_options::recursive);
     }
     call(
-        *server, [&] { server->change = change_.tapped.start(harness, &from); },
+        *server, [&] { server->change = change_.adapter.functions().start(harness, &from); },
         [&] { start_base(*server, from); });
     return server->change == nullptr ? nullptr : server.release();
 }
@@ -146,11 +148,12 @@ void SideBySideAdapter::start_base(Server& server, ww_start from) {
     from.options = options.data();
     from.option_count = static_cast<std::uint32_t>(options.size());
     if (!server.folder.empty()) from.folder = server.folder.c_str();
-    server.base = base_.tapped.start(&server.harness, &from);
+    server.base_watcher->note_start(from);
+    server.base = base_.adapter.functions().start(server.base_watcher.get(), &from);
 }
 
 void SideBySideAdapter::step(Server& server, const ww_event& event) {
-    const auto step_change = [&] { change_.tapped.functions.step(server.change, &event); };
+    const auto step_change = [&] { change_.adapter.functions().step(server.change, &event); };
     if (server.base == nullptr) return step_change();
     call(server, step_change, [&] { step_base(server, event); });
 }
@@ -164,8 +167,9 @@ void SideBySideAdapter::step_base(Server& server, ww_event event) {
     server.clock_us = std::max(server.clock_us, event.now_us);
     for (int ticks = 0; ticks < most_ticks; ++ticks) {
         event.now_us = server.clock_us;
-        base_.tapped.functions.step(server.base, &event);
-        const std::uint64_t deadline = status_of(base_.tapped, server.base).next_tick_us;
+        base_.adapter.functions().step(server.base, &event);
+        const std::uint64_t deadline =
+            status_of(base_.adapter, server.base, *server.base_watcher).next_tick_us;
         if (!is_forgiven || !call_.base.is_empty() || deadline <= server.clock_us) return;
         server.clock_us = deadline;
     }
@@ -175,14 +179,18 @@ void SideBySideAdapter::call(Server& server, const std::function<void()>& change
                              const std::function<void()>& base) {
     const Turn turn = current_turn_ = turn_();
     if (turn == Turn::only_change) return change();
-    call_ = {};
     std::exception_ptr end_of_change;
     if (turn == Turn::only_base)
         call_.change.actions = {"crash: the process ends"};
     else
         end_of_change = call_catching_crash(change, call_.change);
-    if (turn != Turn::only_base && !end_of_change) status_of(change_.tapped, server.change);
-    if (!call_catching_crash(base, call_.base)) status_of(base_.tapped, server.base);
+    if (turn != Turn::only_base && !end_of_change)
+        status_of(change_.adapter, server.change, *server.change_watcher);
+    // The old version gets the state that the changed one got in this call. If the changed one
+    // didn't ask for a state, the versions differ anyway.
+    server.base_watcher->latest_state = std::exchange(server.change_watcher->latest_state, {});
+    if (!call_catching_crash(base, call_.base))
+        status_of(base_.adapter, server.base, *server.base_watcher);
 
     if (!call_.change.status.empty()) server.statuses[0] = call_.change.status;
     if (!call_.base.status.empty()) server.statuses[1] = call_.base.status;

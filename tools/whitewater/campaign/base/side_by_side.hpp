@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/failure/call_tap.hpp"
+#include "scenarios/failure/guest_tap.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -51,17 +51,17 @@ class SideBySideAdapter {
 
     // Returns the function that creates servers. They act as the changed version does, and throw
     // raft::ConsensusFailure at the first call that the old version answers differently.
-    kv::ConsensusFactory factory() { return raft_.factory(); }
+    kv::ConsensusFactory factory();
     const std::optional<ComparedCall>& difference() const { return difference_; }
 
   private:
     struct Server;
     struct Side {
         const raft::guest::Adapter& adapter;
-        scenarios::TappedAdapter tapped;
+        scenarios::GuestTap tap;
     };
 
-    Side side_of(const scenarios::GuestRaft& raft, CallAnswer& answer);
+    void note_of_change(const scenarios::CallPart& part);
     ww_raft functions() const;
     void* start(ww_harness* harness, const ww_start& from);
     void start_base(Server& server, ww_start from);

@@ -87,6 +87,7 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
     RecordedRun first{scenario, result_in_new_process(scenario, options)};
     if (!record_with_calls(first, run_options(options)).empty())
         first.explanation = explanation_of(first.trace);
+    if (first.recording_error) return report_internal_error(*first.recording_error);
     if (event && (*event == 0 || *event > first.trace.records.size()))
         return report_errors({about("--stop-at", fmt::format("there is no event {}; the run has {}",
                                                              *event, first.trace.records.size()))});

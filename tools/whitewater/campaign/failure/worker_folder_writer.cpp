@@ -147,7 +147,9 @@ std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario)
 Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
     difference_ = options_.base ? first_difference_in(run.scenario, options_) : std::nullopt;
     if (difference_) run.first_difference = difference_->lines;
-    return record_with_calls(run, run_options(options_));
+    Bytes trace = record_with_calls(run, run_options(options_));
+    if (run.recording_error) recording_error_ = run.recording_error;
+    return trace;
 }
 
 void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {

@@ -26,6 +26,9 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
 
     bool write(const std::string& file, std::string_view content) override;
 
+    // Returns the internal error if recording a run for a report has crashed.
+    const std::optional<scenarios::Finding>& recording_error() const { return recording_error_; }
+
   private:
     std::optional<scenarios::RunResult> result_of(const scenarios::Scenario& scenario) override;
     Bytes record(scenarios::RecordedRun& run) override;
@@ -40,6 +43,7 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     ProgressLine& progress_;
     // Where the old and the changed version first differ in the run that was recorded last.
     std::optional<FirstDifference> difference_;
+    std::optional<scenarios::Finding> recording_error_;
 };
 
 // Returns whether a failure with this verdict is worth shrinking. A mistake in the scenario isn't,

@@ -1,17 +1,25 @@
-// Passes the recorded calls to the Raft through a file in memory, which outlives the worker.
+// Records a failed run with its calls. They pass through a file in memory, which outlives the
+// worker.
+#include <fmt/format.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdint>
 
 #include "scenarios/programs/captured_output.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
 using scenarios::CallPart;
+using scenarios::Finding;
+using scenarios::RunResult;
 
 namespace {
 
@@ -31,8 +39,34 @@ std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
     return parts;
 }
 
+// Returns the death or the internal error that ended a repetition of the `original` run, unless the
+// original ended in the same way.
+std::optional<Finding> unexpected_end(const Outcome& repetition, const RunResult& original) {
+    const RunResult repeated = answer_of(repetition).result;
+    if (!repetition.death && repeated.verdict != scenarios::Verdict::internal_error)
+        return std::nullopt;
+    const Finding& end = repeated.findings.front();
+    // The ID of a crash may quote the last line of the log, which only a recorded run writes.
+    const auto is_alike = [&end](const Finding& finding) { return finding.name == end.name; };
+    bool had_it = std::any_of(original.findings.begin(), original.findings.end(), is_alike);
+    for (const scenarios::ExcusedFinding& excused : original.excused)
+        had_it |= is_alike(excused.finding);
+    if (had_it && repeated.figures.steps >= original.figures.steps) return std::nullopt;
+    return end;
+}
+
+Finding recording_error(const Finding& end, std::string_view recorded) {
+    return scenarios::make_finding(
+        scenarios::Verdict::internal_error, "recording.crashed",
+        fmt::format("Whitewater failed while it recorded {0}, so the report lacks {0}. The failure "
+                    "itself happened without recording. The recording ended at {1}: {2}",
+                    recorded, to_text(end.at), end.sentence));
+}
+
 }  // namespace
 
+// A recording that crashes must not pass for a crash of the Raft. To tell the two apart, this
+// repeats such a run without the calls. If it then ends as the original did, the fault was ours.
 Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options) {
     const programs::CapturedOutput calls;
     const std::vector<scenarios::Scenario> alone{run.scenario};
@@ -46,10 +80,29 @@ Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions
         return tapped(assignment);
     };
     const Assignment assignment{0, run.scenario.setup.seed, nullptr};
-    Bytes binary = trace_of(outcome_alone(task, assignment), alone, options);
+    Outcome outcome = outcome_alone(task, assignment);
     run.calls = call_parts_in(calls);
+    if (const std::optional<Finding> end = unexpected_end(outcome, run.result)) {
+        const Task untapped = task_of(alone, {.options = options, .is_recorded = true});
+        outcome = outcome_alone(untapped, assignment);
+        const std::optional<Finding> next_end = unexpected_end(outcome, run.result);
+        // The adapter may crash in code that only a recorded run reaches, such as its logging. That
+        // happens within a call, and is a failure like any other.
+        const bool is_ours = !next_end || next_end->servers.empty();
+        if (is_ours) {
+            run.calls.clear();
+            run.recording_error = recording_error(*end, next_end ? "the trace" : "the calls");
+        }
+        if (is_ours && next_end) return {};
+    }
+    Bytes binary = trace_of(outcome, alone, options);
     if (!binary.empty()) run.trace = trace_in(binary);
     return binary;
+}
+
+int report_internal_error(const Finding& error) {
+    print_err("internal error: {}\n", printable(error.sentence));
+    return exit_code(error.verdict);
 }
 
 }  // namespace whitewater::tools
