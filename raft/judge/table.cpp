@@ -308,6 +308,13 @@ constexpr JudgeRow all[] = {
      "nothing'",
      "Cases.test_false_expectation", "step.failed"},
 
+    // A scenario begins with `crash n2 n3` and `never leader`. But these servers have joined each
+    // other before the first step, and n1 has led ever since.
+    {"", elected_while_forming, not_applicable,
+     "this Raft has elected a leader while it formed its cluster; write 'requires cold-start', or "
+     "crash that leader first",
+     "Programs.test_first_step_may_meet_a_leader", "step.failed"},
+
     // `add n4`, and the Raft does that, but its status never lists the members.
     {"", members_unknown, not_applicable, "the adapter doesn't fill in ww_status.members",
      "Cases.test_unreported_members", "not_checked.members"},

@@ -74,12 +74,13 @@ enum class Fact : std::uint8_t {
     vacuous_in_search,  // the run tested nothing, but is only one of a campaign
     not_strict,         // the run doesn't have --strict
     known,              // --known names the finding
-    follows_from_known,   // the finding is a consequence of one that --known names
-    transfer_outvoted,    // a transfer of the leadership began an election that its target lost
-    is_sole_voter,        // the server is the only voter of the committed configuration
-    refused_a_candidate,  // the server has refused a vote, and followed no later term's leader
+    follows_from_known,     // the finding is a consequence of one that --known names
+    transfer_outvoted,      // a transfer of the leadership began an election that its target lost
+    is_sole_voter,          // the server is the only voter of the committed configuration
+    refused_a_candidate,    // the server has refused a vote, and followed no later term's leader
+    elected_while_forming,  // the step denies an election that ended before the first step
 };
-static_assert(static_cast<int>(Fact::refused_a_candidate) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(Fact::elected_while_forming) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

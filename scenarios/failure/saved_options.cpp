@@ -29,6 +29,7 @@ nlohmann::ordered_json json_of(const SavedOptions& options) {
     json["strict"] = options.strict;
     if (options.fail_on) json["fail_on"] = name_of(*options.fail_on);
     if (options.max_events) json["max_events"] = *options.max_events;
+    if (options.fail_idle) json["fail_idle"] = true;
     return json;
 }
 
@@ -41,6 +42,7 @@ std::string option_words(const SavedOptions& options) {
     for (const std::string& finding : options.known) words += " --known " + shell_word(finding);
     if (options.fail_on) words += fmt::format(" --fail-on {}", name_of(*options.fail_on));
     if (options.max_events) words += fmt::format(" --max-events {}", *options.max_events);
+    if (options.fail_idle) words += " --fail-idle";
     return words + (options.strict ? " --strict" : "");
 }
 

@@ -19,6 +19,7 @@ struct SavedOptions {
     std::set<std::string> known;              // signatures of findings to ignore
     bool strict = false;
     std::optional<raft::Gravity> fail_on;  // nullopt: the default for the Raft
+    bool fail_idle = false;
 
     friend bool operator==(const SavedOptions&, const SavedOptions&) = default;
 };

@@ -38,11 +38,14 @@ enum class Feature {
     catch_up,
     refusals,
     own_raft,
-    threads,  // threads that yield and stall; the only feature that our own Raft lacks
+    threads,  // threads that yield and stall
     follower_reads,
     sessions,
     visible_log,
     two_voters,
+    files,       // its own storage code runs on the simulated disk
+    rot,         // the harness keeps its log, and can flip a bit there
+    cold_start,  // the steps begin before the servers have heard of each other
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -96,6 +99,9 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::visible_log, "visible-log",
      "this is a whole server, whose log and kinds of messages are hidden"},
     {Feature::two_voters, "two-voters", "this Raft needs at least three voters"},
+    {Feature::files, "files", "this Raft runs without files of its own"},
+    {Feature::rot, "rot", "this Raft keeps its own files, in which no bit can be flipped"},
+    {Feature::cold_start, "cold-start", "this Raft forms its cluster before the first step"},
 };
 // clang-format on
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "scenarios/language/step_rows.hpp"
 #include "scenarios/language/vocabulary.hpp"
 
 namespace whitewater::scenarios {
@@ -12,80 +13,19 @@ namespace {
 
 using enum Feature;
 
-// In the order of Administration::Kind and of ChaosRequest::Kind.
-constexpr Feature of_steps[] = {transfers,  membership,      learners, learners,
-                                membership, joint_consensus, snapshots};
-constexpr Feature of_chaos[] = {transfers, membership, joint_consensus, snapshots};
-
-// Returns the nodes of a selector such as "n1 n3..n5"; nullopt if they depend on the run.
-std::optional<NodeSet> literal_nodes(const Selector& who) {
-    if (!who.except.empty()) return std::nullopt;
-    NodeSet nodes;
-    for (const SelectorItem& item : who.items) {
-        if (item.pick != Pick::node && item.pick != Pick::range) return std::nullopt;
-        const NodeId last = item.pick == Pick::range ? item.last : item.node;
-        for (NodeId id = item.node; id <= last; ++id.value) nodes.insert(id);
-    }
-    return nodes;
+bool is_request(const Step& step) {
+    return std::holds_alternative<Administration>(step.action);
 }
 
-// Follows the members from step to step, for as long as they are the same in every run.
-void add_kinds_of_changes(const Scenario& scenario, std::set<Feature>& used) {
-    using Kind = Administration::Kind;
-    NodeSet voters = NodeSet::first(scenario.setup.nodes);
-    NodeSet removed;
+void add_requests_of_chaos(const Scenario& scenario, std::set<Feature>& used) {
     for (const Step& step : scenario.steps) {
-        const auto* request = std::get_if<Administration>(&step.action);
-        if (request == nullptr || request->kind == Kind::transfer ||
-            request->kind >= Kind::snapshot)
-            continue;
-        const std::optional<NodeSet> who = literal_nodes(request->who);
-        const std::optional<NodeSet> demoted =
-            literal_nodes(request->learners.value_or(Selector{}));
-        if (!who || !demoted) return;
-        if (!(*demoted & voters).is_empty()) used.insert(demotion);
-        if (request->kind == Kind::add_learner && !(*who & voters).is_empty())
-            used.insert(demotion);
-        if (request->kind != Kind::remove && !(*who & removed).is_empty()) used.insert(reused_ids);
-        if (request->kind == Kind::members) {
-            removed = removed | (voters - *who - *demoted);
-            voters = *who;
-        } else if (request->kind == Kind::add || request->kind == Kind::promote) {
-            voters = voters | *who;
-        } else {
-            if (request->kind == Kind::remove) removed = removed | *who;
-            voters = voters - *who;
+        const auto* chaos = std::get_if<Chaos>(&step.action);
+        if (chaos == nullptr) continue;
+        for (const ChaosClause& clause : chaos->clauses) {
+            if (!std::holds_alternative<ChaosRequest>(clause.action)) continue;
+            for (const StepRow* row : rows_of(clause.action))
+                if (row->need) used.insert(*row->need);
         }
-        if (voters.size() == 1) used.insert(single_voter);
-        if (voters.size() == 2) used.insert(two_voters);
-        if (request->lasting) return;  // it may fail
-    }
-}
-
-void add_requests(const Scenario& scenario, std::set<Feature>& used) {
-    std::vector<Selector> wiped;
-    for (const Step& step : scenario.steps) {
-        if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on = std::get_if<OnMachines>(&fault->fault);
-                on && is_permanent(on->fault))
-                wiped.push_back(on->who);
-        for (const Selector& who : wiped)
-            if (step.action == Action(Administration{Administration::Kind::add, who}))
-                used.insert(replacement);
-        if (const auto* request = std::get_if<Administration>(&step.action);
-            request && request->operation.empty()) {
-            used.insert(of_steps[static_cast<int>(request->kind)]);
-            if (request->learners) used.insert(learners);
-        }
-        if (const auto* chaos = std::get_if<Chaos>(&step.action))
-            for (const ChaosClause& clause : chaos->clauses)
-                if (const auto* request = std::get_if<ChaosRequest>(&clause.action);
-                    request && request->operation.empty()) {
-                    used.insert(of_chaos[static_cast<int>(request->kind)]);
-                    if (request->kind == ChaosRequest::Kind::any_members &&
-                        std::holds_alternative<Selector>(request->who))
-                        used.insert(learners);
-                }
     }
 }
 
@@ -113,15 +53,10 @@ bool writes(const Scenario& scenario, Setting setting) {
 }
 
 std::set<Feature> requirements_of(const Scenario& scenario) {
-    const Setup& setup = scenario.setup;
-    std::set<Feature> used = setup.requirements.value_or(std::set<Feature>());
-    if (setup.nodes == 1) used.insert(single_voter);
-    if (setup.nodes == 2) used.insert(two_voters);
-    if (setup.learners > 0) used.insert(learners);
-    if (setup.spares > 0) used.insert(membership);
-    if (!setup.logs.empty()) used.insert(own_raft);  // only it can read such entries
-    add_requests(scenario, used);
-    add_kinds_of_changes(scenario, used);
+    std::set<Feature> used = scenario.setup.requirements.value_or(std::set<Feature>());
+    for (const RowUse& use : needs_of_lines(scenario))
+        if (use.step == nullptr || is_request(*use.step)) used.insert(*use.row->need);
+    add_requests_of_chaos(scenario, used);
     return used;
 }
 

@@ -9,8 +9,8 @@
 
 namespace whitewater::scenarios {
 
-// Returns the features without which the scenario can't run: those that it `requires`, and those
-// that its machines and its steps evidently use.
+// Returns the features that the scenario `requires`, and those that its setup and its requests to
+// the cluster evidently use. applicability.hpp also knows the needs of faults and conditions.
 std::set<Feature> requirements_of(const Scenario& scenario);
 
 // Returns these, and snapshots and leases if the setup asks for them. The default interval of

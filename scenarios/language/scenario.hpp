@@ -26,6 +26,7 @@ struct Source {
     std::vector<SetupLine> setup;    // the setup lines in their order
     std::vector<std::string> below;  // comments after the last line, as Layout::above
     bool is_random = false;          // the swarm wrote it
+    bool is_of_failure = false;      // it was saved with a failure, and is read to repeat that
 
     friend bool operator==(const Source&, const Source&) { return true; }
 };

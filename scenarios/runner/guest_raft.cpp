@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/guest/guest.hpp"
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/adapters/own_state.hpp"
@@ -54,6 +55,7 @@ constexpr Declaration declarations[] = {
     {Feature::follower_reads, &ww_raft::supports, WW_SUPPORTS_FOLLOWER_READS},
     {Feature::sessions, &ww_raft::supports, 0, WW_OWN_STATE},
     {Feature::visible_log, &ww_raft::supports, 0, WW_HIDDEN_LOG},
+    {Feature::cold_start, &ww_raft::supports, 0, WW_FORMS_CLUSTER},
 };
 
 // Gives each deadline of the scenario `factor` times as long.
@@ -73,24 +75,13 @@ void stretch_deadlines(std::int64_t factor, Scenario& scenario) {
     label(scenario);
 }
 
-// Rot spares the newest records, and how many there are depends on how a Raft saves.
-void allow_idle_rot(Scenario& scenario) {
-    for (Step& step : scenario.steps) {
-        if (auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on = std::get_if<OnMachines>(&fault->fault))
-                fault->is_precaution |= std::holds_alternative<DiskRots>(on->fault);
-        if (auto* chaos = std::get_if<Chaos>(&step.action))
-            for (ChaosClause& clause : chaos->clauses)
-                if (const auto* on = std::get_if<ChaosOnMachines>(&clause.action))
-                    clause.is_precaution |= std::holds_alternative<DiskRots>(on->fault);
-    }
-}
-
 }  // namespace
 
 bool GuestRaft::has(Feature feature) const {
     const ww_raft& raft = adapter_.functions();
     if (feature == Feature::majorities) return raft.quorum_count == 0;
+    if (feature == Feature::files) return adapter_.has_files({});
+    if (feature == Feature::rot) return !adapter_.has_files({});
     // Version 1 of the header can't say WW_NEEDS_NEW_IDS. Its adapters were written for a harness
     // that added a removed server again only with its disk: `wipe n1`, `remove n1`, and `add n1`
     // wasn't applicable. etcd's raft panics in that scenario, and rightly so.
@@ -114,6 +105,15 @@ std::set<Feature> GuestRaft::unsupported_features() const {
     std::set<Feature> missing;
     for (const FeatureRow& row : feature_rows)
         if (!has(row.feature)) missing.insert(row.feature);
+    return missing;
+}
+
+std::set<Feature> GuestRaft::unsupported_features(const Setup& setup) const {
+    std::set<Feature> missing = unsupported_features();
+    if (has_files(setup)) {
+        missing.erase(Feature::files);
+        missing.insert(Feature::rot);
+    }
     return missing;
 }
 
@@ -143,9 +143,12 @@ kv::ConsensusFactory GuestRaft::factory() {
 }
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
-    for (const Feature feature : requirements_of(scenario))
-        if (!has(feature)) return std::string(row_of(feature).if_lacking);
-    return why_steps_cannot_run(scenario, *this);
+    const std::set<Feature> lacking = unsupported_features(scenario.setup);
+    for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
+        if (lacking.contains(feature)) return std::string(row_of(feature).if_lacking);
+    std::optional<UnmetLine> line = first_obstacle(scenario, lacking);
+    if (!line) line = first_unknown_request(scenario, *this);
+    return line ? to_text(*line) : "";
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {
@@ -178,8 +181,7 @@ std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
         has(Feature::check_quorum) && (raft.check_quorum || !has(Feature::no_check_quorum));
     if (raft.reads == ReadMode::lease && !has(Feature::leases)) raft.reads = ReadMode::index;
     if (raft.reads == ReadMode::index && !has(Feature::read_index)) raft.reads = ReadMode::log;
-    leave_out_steps(scenario);
-    allow_idle_rot(scenario);
+    leave_out_steps(scenario, unsupported_features(scenario.setup));
     std::set<std::string> changes = lengthen_timeouts(scenario);
     const Duration shortest = raft.has_own_election()
                                   ? std::min(raft.election.min, raft.own_election.min)
@@ -196,19 +198,6 @@ std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
         changes.insert(fmt::format(
             "messages that arrive late or twice are dropped: {} needs ordered links", title()));
     return changes;
-}
-
-// Each becomes a `wait`, so that `always ... for` still takes its time and no block is empty.
-void GuestRaft::leave_out_steps(Scenario& scenario) const {
-    bool has_changed = false;
-    for (Step& step : scenario.steps) {
-        const std::optional<Feature> feature = just_with(step.action);
-        if (!feature || has(*feature)) continue;
-        const auto* watch = std::get_if<Watch>(&step.action);
-        step.action = Wait{watch != nullptr ? watch->lasting.value_or(Duration{}) : Duration{}};
-        has_changed = true;
-    }
-    if (has_changed) label(scenario);
 }
 
 std::set<std::string> GuestRaft::lengthen_timeouts(Scenario& scenario) const {

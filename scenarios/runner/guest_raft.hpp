@@ -24,11 +24,15 @@ class GuestRaft {
     // Creates its servers. This object must outlive them.
     kv::ConsensusFactory factory();
 
+    // Returns true if it has the feature with the default of each option.
     bool has(Feature feature) const;
     // Returns true if its own storage code runs with the options of this setup.
     bool has_files(const Setup& setup) const;
     std::set<Feature> unsupported_features() const;
-    // Returns why it can't run the scenario; empty if it can. A setting alone is no obstacle.
+    // Returns the features that it lacks with the options of this setup.
+    std::set<Feature> unsupported_features(const Setup& setup) const;
+    // Returns why it can't run the scenario, with the line and what to write instead; empty if it
+    // can. A setting alone is no obstacle.
     std::string obstacle(const Scenario& scenario) const;
     // Returns the settings that it can't switch.
     std::set<Setting> fixed_settings() const;
@@ -45,7 +49,6 @@ class GuestRaft {
     std::set<std::string> adapt(Scenario& scenario) const;
 
   private:
-    void leave_out_steps(Scenario& scenario) const;
     std::set<std::string> lengthen_timeouts(Scenario& scenario) const;
 
     raft::guest::Adapter adapter_;

@@ -96,6 +96,7 @@ class Run {
             const NodeSet missing = members - cluster_.formed();
             if (missing.is_empty()) {
                 steps_.count_time_from_now();
+                formed_at_ = cluster_.world().now();
                 return true;
             }
             if (cluster_.world().now() >= limit)
@@ -313,6 +314,8 @@ class Run {
     }
 
     void add_of_step(Finding finding, raft::Facts facts = {}) {
+        if (finding.at == formed_at_ && steps_.has_failed_on_election())
+            facts.add(raft::Fact::elected_while_forming);
         finding.facts.add(facts | fitted_.differences(steps_.administrator(), cluster_));
         judge_.admit(std::move(finding), result_);
     }
@@ -337,21 +340,10 @@ class Run {
         add_history();
         for (const Finding& each : steps_.missed_qualities())
             add_of_step(each, raft::Fact::quality);
-        const VacuityCheck vacuity(steps_.faults(), steps_.chaos_runs(), steps_.empty_steps());
         if (result_.findings.empty() && !safety.findings().has({raft::Evidence::members}))
             add_of_step(make_finding(Verdict::expectation, "members.unknown",
                                      "no votes or copies were counted after the first change"));
-        // After a stall that doesn't count, requests are still open through no fault of the
-        // scenario.
-        const bool has_stalled = phase_ && !result_.figures.recovery;
-        if (result_.findings.empty() && !options_.until && !has_stalled) {
-            if (!scenario_.setup.is_lenient)
-                for (const Finding& each : vacuity.vacuous()) add_of_step(each);
-            if (cluster_.world().steps() == 0)
-                add(Verdict::vacuous, "vacuity_check.nothing_happened",
-                    "the run ended before anything happened");
-        }
-        if (!scenario_.setup.is_lenient) result_.warnings = vacuity.warnings();
+        check_vacuity();
         add_unobserved_violations();
         collect_exemptions();
         note_forgetful_starts(cluster_.world(), result_);
@@ -369,6 +361,31 @@ class Run {
         // No mistake with timers excuses a broken promise, so only a stall gets a hint.
         if (!result_.findings.empty() && !is_ours() && result_.verdict >= Verdict::liveness)
             result_.findings.front().hint = timer_hint(features_.timers(), cluster_);
+    }
+
+    void check_vacuity() {
+        // After a stall that doesn't count, requests are still open through no fault of the
+        // scenario.
+        const bool has_stalled = phase_ && !result_.figures.recovery;
+        const bool is_complete = result_.findings.empty() && !options_.until && !has_stalled;
+        if (!scenario_.setup.is_lenient) {
+            const VacuityCheck vacuity(
+                steps_.faults(), steps_.chaos_runs(), steps_.empty_steps(),
+                {.has_adapter = options_.guest != nullptr, .fails = options_.fail_idle});
+            add_warnings(vacuity.warnings());
+            if (is_complete) {
+                add_warnings(vacuity.idle_faults());
+                for (const Finding& finding : vacuity.vacuous()) add_of_step(finding);
+            }
+        }
+        add_warnings(fitted_.warnings());
+        if (is_complete && cluster_.world().steps() == 0)
+            add(Verdict::vacuous, "vacuity_check.nothing_happened",
+                "the run ended before anything happened");
+    }
+
+    void add_warnings(const std::vector<std::string>& warnings) {
+        result_.warnings.insert(result_.warnings.end(), warnings.begin(), warnings.end());
     }
 
     // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
@@ -438,7 +455,8 @@ class Run {
     kv::Cluster cluster_;
     StepRunner steps_;
     std::optional<LivenessPhase> phase_;
-    sim::Seq recovered_ = 0;  // the last event of the recovery; 0: there was none
+    sim::Seq recovered_ = 0;         // the last event of the recovery; 0: there was none
+    std::optional<Time> formed_at_;  // when the steps began, if the cluster had to form first
     StateDifferences differences_;
     RunResult result_;
     RunLimits limits_{options_.max_events};

@@ -58,6 +58,7 @@ struct RunOptions {
     // The declarations of another Raft, to which each scenario is fitted. Null: the Raft is ours.
     const GuestRaft* guest = nullptr;
     std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
+    bool fail_idle = false;  // a fault that met nothing makes the run vacuous, and is no warning
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

@@ -260,6 +260,20 @@ bool StepRunner::is_over() const {
                        [](const auto& chaos) { return chaos->is_over(); });
 }
 
+bool StepRunner::has_failed_on_election() const {
+    const Condition* condition = failure_ && last_step_ ? condition_of(*last_step_) : nullptr;
+    if (condition == nullptr || cluster_.elections() == 0) return false;
+    // After `await leader`, the scenario knows of that election, and a failed step counts.
+    const auto waits = [](const Step& step) {
+        return std::holds_alternative<Await>(step.action) ||
+               std::holds_alternative<Elect>(step.action);
+    };
+    if (std::any_of(scenario_.steps.data(), last_step_ + 1, waits)) return false;
+    const Condition::Test& test = condition->test;
+    return std::holds_alternative<HasLeader>(test) || std::holds_alternative<LeaderCount>(test) ||
+           std::holds_alternative<HasRole>(test) || std::holds_alternative<TermIs>(test);
+}
+
 bool StepRunner::is_met_too_late(const RecoveryClients& later) const {
     if (has_missed_answer_) return later.are_done();
     const auto* awaiting = std::get_if<Awaiting>(&cursor_);

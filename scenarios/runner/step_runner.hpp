@@ -63,6 +63,9 @@ class StepRunner {
     const std::optional<Finding>& first_skipped() const { return first_skipped_; }
     // Returns true if the step of failure() has failed because an operation got no answer in time.
     bool has_missed_answer() const { return has_missed_answer_; }
+    // Returns true if the step of failure() denies a leader or a term, before any step has
+    // waited for one.
+    bool has_failed_on_election() const;
     // Returns true if that step's wait would be over now. For an operation, `later` ones stand in.
     bool is_met_too_late(const RecoveryClients& later) const;
 

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "scenarios/failure/words.hpp"
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/programs/pipe.hpp"
 #include "scenarios/programs/shared_object.hpp"
@@ -201,10 +202,10 @@ void use_option(const std::string& name, const std::string& value) {
 }
 
 std::string obstacle(Scenario& scenario) {
-    if (guest() == nullptr) return {};
-    std::string reason = guest()->obstacle(scenario);
+    std::string reason =
+        guest() == nullptr ? obstacle_for_our_raft(scenario) : guest()->obstacle(scenario);
     if (reason.empty()) {
-        drop_mutation(scenario);
+        if (guest() != nullptr) drop_mutation(scenario);
         return reason;
     }
     RunResult left_out;

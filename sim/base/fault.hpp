@@ -3,8 +3,8 @@
 // A fault says what happens. Scenario steps, chaos clauses, and the simulator each add where it
 // happens: a selector, randomly chosen nodes, or a set of nodes.
 //
-// A new fault of machines needs its type and its row here, and its effect in
-// sim/machine_faults.cpp.
+// A new fault of machines needs its type and its row here, its effect in sim/machine_faults.cpp,
+// and what it needs from a Raft in scenarios/language/step_table.hpp.
 //
 // Amounts are ranges because chaos draws them. The simulator and scenario steps use ranges of one
 // value. A member that holds an amount is called `by`, `rate`, or `share`.
@@ -221,6 +221,17 @@ struct FaultRow {
         std::uint64_t rarity = 0;  // 0: never
         std::string_view clause{};
     };
+    // The result of a run in which the fault was injected, but met nothing. A step that can't
+    // change anything, such as `slow n1 -> n2 by 0s`, makes the run vacuous whatever its row says.
+    enum class IfIdle : std::uint8_t {
+        vacuous,  // `drop install_snapshot` is there to hit a snapshot
+        // `cut n2 <-> n3` may fall between two messages, or `pause n2` between two heartbeats. The
+        // scenario is still right, and other seeds may test more.
+        warning,
+        // Rot spares the newest records, and how many there are depends on how a Raft saves. So
+        // this is a warning for a Raft with an adapter, and vacuous for ours.
+        depends_on_raft,
+    };
     using What = std::variant<std::monostate, MachineFault, LinkFault>;
 
     std::string_view label;  // in traces
@@ -230,11 +241,13 @@ struct FaultRow {
     Course course{};
     std::string_view why_idle{};  // the reason if it has no effect
     Swarm swarm{};
+    IfIdle if_idle = IfIdle::vacuous;
 };
 
 // Traces store the positions of the rows, so a new one goes last.
 inline constexpr auto fault_rows = [] {
     using enum FaultRow::Course;
+    using enum FaultRow::IfIdle;
     using enum MessageRule::Effect;
     using enum DiskFails::Operation;
     using enum DiskFails::Extent;
@@ -247,12 +260,13 @@ inline constexpr auto fault_rows = [] {
     return std::to_array<FaultRow>({
         {"other", {}, "", "", is_instant},
         {"partition", {}, "partition", "", awaits_io, no_message,
-         {"partition", 4, "partition any"}},
+         {"partition", 4, "partition any"}, warning},
         {"heal", {}, "heal", "", repairs, "no fault of the network was there to end"},
         {"release", {}, "release", "", repairs, "no fault was holding these messages"},
-        {"cut", Cut{}, "cut", "", awaits_io, no_message, {"cut", 6, "cut 1..3 links"}},
+        {"cut", Cut{}, "cut", "", awaits_io, no_message,
+         {"cut", 6, "cut 1..3 links"}, warning},
         {"slow", Slow{}, "slow", "", awaits_io, no_message,
-         {"slow", 5, "slow 1..{size} links by {time}"}},
+         {"slow", 5, "slow 1..{size} links by {time}"}, warning},
         {"drop", MessageRule{drop}, "drop", "", awaits_io, no_message,
          {"drop", 5, "drop {messages}"}},
         {"hold", MessageRule{hold}, "hold", "", awaits_io, no_message,
@@ -268,7 +282,7 @@ inline constexpr auto fault_rows = [] {
         {"crash_at", Crash{.at = CrashAt{}}, "crash", "", acts_once},
         {"restart", Restart{}, "restart", "", repairs},
         {"pause", Pause{}, "pause", "", awaits_io, "no message, timer, or sync had to wait",
-         {"pause", 8, "pause {nodes}"}},
+         {"pause", 8, "pause {nodes}"}, warning},
         {"resume", Resume{}, "resume", "", repairs},
         {"wipe", Wipe{}, "wipe", "", loses_disk, "", {"wipe", 40, "wipe 1 nodes"}},
 
@@ -284,25 +298,26 @@ inline constexpr auto fault_rows = [] {
         {"disk_full", DiskFull{}, "disk", "full", awaits_io, "no file had to grow"},
         {"meta_rots", DiskRots{meta}, "disk", "rots meta", is_instant,
          "the disk didn't have two copies of the term and vote",
-         {"rot in meta", 10, "disk rots meta"}},
+         {"rot in meta", 10, "disk rots meta"}, depends_on_raft},
         {"log_rots", DiskRots{log}, "disk", "rots log", loses_disk,
          "the log had no record that a later one calls durable",
-         {"rot in log", 16, "disk rots log"}},
+         {"rot in log", 16, "disk rots log"}, depends_on_raft},
         {"snapshot_rots", DiskRots{snapshot}, "disk", "rots snapshot", loses_disk,
-         "no durable snapshot had replaced a part of the log"},
+         "no durable snapshot had replaced a part of the log", {}, depends_on_raft},
         {"disk_mends", DiskMends{}, "disk", "mends", repairs, "there was nothing to mend"},
 
         {"clock_step", ClockStep{}, "clock", "", lasts, no_clock,
-         {"jump", 6, "clock {nodes} offset -{jump}..{jump}"}},
+         {"jump", 6, "clock {nodes} offset -{jump}..{jump}"}, warning},
         {"clock_drift", ClockDrift{}, "clock", "drift", lasts, no_clock,
-         {"drift", 16, "clock drift -50%..50%"}},
+         {"drift", 16, "clock drift -50%..50%"}, warning},
         {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, no_clock,
-         {"freeze", 12, "clock freezes"}},
-        {"clock_mends", ClockMends{}, "clock", "mends", repairs, "there was nothing to mend"},
+         {"freeze", 12, "clock freezes"}, warning},
+        {"clock_mends", ClockMends{}, "clock", "mends", repairs, "there was nothing to mend", {},
+         warning},
         {"backup", DiskBackup{}, "backup", "", is_manual},
         {"restore", DiskRestore{}, "restore", "", is_manual},
         {"apply_slow", DiskSlow{.part = MachinePart::state_machine}, "apply", "slow by", awaits_io,
-         "no entry had to wait", {"slow apply", 3, "apply {nodes} slow by {time}"}},
+         "no entry had to wait", {"slow apply", 3, "apply {nodes} slow by {time}"}, warning},
         {"apply_mends", DiskMends{MachinePart::state_machine}, "apply", "mends", repairs,
          "there was nothing to mend"},
         {"kill", Crash{CrashStyle::killed}, "kill", "", lasts},

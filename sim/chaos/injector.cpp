@@ -81,6 +81,7 @@ std::vector<ChaosInjector::ClauseReport> ChaosInjector::report() const {
         const auto expected = static_cast<std::uint64_t>(passed.us / mean.us);
         reports.push_back({clause.text, expected, progress_[i].attempted, progress_[i].fired});
     }
+    for (const Drawn& fault : drawn_) ++reports[fault.clause].injected;
     // One firing may draw several faults.
     std::vector<Time> counted(reports.size(), Time::never());
     for (const Drawn& each : drawn_)

@@ -102,6 +102,7 @@ class ChaosInjector : public Actor {
         std::uint64_t expected = 0;   // firings until now, estimated from the mean of `every`
         std::uint64_t attempted = 0;  // firings
         std::uint64_t fired = 0;      // firings that had an effect
+        std::uint64_t injected = 0;   // faults that the firings drew, with or without an effect
     };
     std::vector<ClauseReport> report() const;
 

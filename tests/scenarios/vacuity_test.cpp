@@ -122,6 +122,55 @@ TEST(Vacuity, FaultsThatChangeNothingHaveNoEffect) {
         expect_vacuous(std::string("nodes 3\nwait 1s\n") + fault + "\n", "it changes nothing");
 }
 
+// Two followers exchange no message, and n2 hears nothing for a microsecond.
+const std::string settled = "nodes 3\nelect n1\nawait converged within 5s\nwait 10ms\n";
+const char* const faults_that_meet_nothing[] = {"cut n2 <-> n3 for 500ms",
+                                                "slow n2 -> n3 by 1s for 500ms",
+                                                "partition n1 n2 | n3 for 1us",
+                                                "isolate n2 for 1us",
+                                                "bridge n1 for 500ms",
+                                                "pause n2 for 1us",
+                                                "apply n2 slow by 1s for 500ms",
+                                                "clock n2 drift 0%",
+                                                "clock n2 mends"};
+
+TEST(IdleFault, IsAWarningWithItsLineAndIsNotListed) {
+    for (const std::string fault : faults_that_meet_nothing) {
+        const RunResult result = play(settled + fault + "\nwait 1s\n");
+        EXPECT_EQ(result.verdict, Verdict::passed) << fault << complaint(result);
+        ASSERT_EQ(result.warnings.size(), 1U) << fault;
+        EXPECT_TRUE(result.warnings[0].starts_with("line 5: '" + fault + "' never took effect: "))
+            << result.warnings[0];
+        EXPECT_TRUE(result.figures.faults.empty()) << fault;
+    }
+}
+
+TEST(IdleFault, IsVacuousOnRequest) {
+    RunOptions options;
+    options.fail_idle = true;
+    for (const std::string fault : faults_that_meet_nothing) {
+        EXPECT_EQ(play(settled + fault + "\nwait 1s\n", options).verdict, Verdict::vacuous)
+            << fault;
+        EXPECT_EQ(play(settled + fault + " just in case\nwait 1s\n", options).verdict,
+                  Verdict::passed)
+            << fault;
+    }
+}
+
+TEST(IdleFault, IsVacuousIfItSelectsWhatItWantsToHit) {
+    for (const std::string fault : {"drop any from n2 to n3 for 500ms", "disk n2 full for 1ms",
+                                    "crash n2 before sync #99", "disk n2 slow by 1s for 1ms"})
+        expect_vacuous(settled + fault + "\nwait 1s\n", "never took effect");
+}
+
+TEST(IdleFault, OfChaosIsAWarningOnceItWasInjected) {
+    const RunResult result =
+        play(settled + "chaos for 1s\n    drop any from n2 to n3 every 10ms for 5ms\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    ASSERT_EQ(result.warnings.size(), 1U);
+    EXPECT_TRUE(result.warnings[0].starts_with("line 6: the chaos clause 'drop any"));
+}
+
 TEST(Vacuity, ARunWithoutEventsIsEmpty) {
     expect_vacuous("nodes 3\nliveness off\nexpect leaders = 0\n", "before anything happened");
     expect_passed("nodes 3\nliveness off\nwait 1s\n");

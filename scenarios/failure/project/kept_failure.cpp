@@ -104,6 +104,7 @@ Result<KeptExample> read_example(const std::string& folder) {
         Result<Scenario> form = parse(files.text_of(name), files.file(name));
         if (!form) return form.errors();
         form.value().setup.must.reset();
+        form.value().source.is_of_failure = true;
         example.forms.push_back(std::move(form.value()));
     }
     if (!files.has(cause_file) || is_about_steps(example.finding)) return example;
@@ -152,7 +153,7 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
         if (auto errors = missing_features(form); !errors.empty()) return errors;
         const std::string obstacle = guest == nullptr ? "" : guest->obstacle(form);
         if (obstacle.empty()) return option_mistakes(adapter, form);
-        return {{{form.source.file}, "this can't run, because " + obstacle + "; remove it", ""}};
+        return {{{form.source.file}, "this can't run, so remove it: " + obstacle, ""}};
     };
     for (const ProjectValue& each : project.settings) {
         Scenario probe = parse("wait 1s", "").value();

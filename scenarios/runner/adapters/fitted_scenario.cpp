@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "raft/judge/table.hpp"
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/conditions/message_counts.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
@@ -58,17 +59,22 @@ bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds
 
 FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
     : written_(written), guest_(guest) {
+    const std::set<Feature> lacking =
+        guest == nullptr ? lacking_in_our_raft : guest->unsupported_features(written.setup);
     if (guest == nullptr) {
         if (written.setup.raft.yields != Ratio{} || written.setup.raft.stalls != Ratio{})
             exemptions_.push_back(
                 for_lack_of(Feature::threads, "setting.stalls", "'raft yields' and 'raft stalls'"));
+        if (note_steps(lacking)) leave_out_steps(fitted_.emplace(written), lacking);
+        leave_out_clauses(lacking);
         cover_own_election();
         return;
     }
     guest->fit(fitted_.emplace(written));
     note_settings();
     note_timeouts();
-    note_steps();
+    note_steps(lacking);
+    leave_out_clauses(lacking);
     cover_own_election();
     if (guest->adapter().needs(WW_NEEDS_SAVES_FIRST))
         exemptions_.push_back({"needs.saves-first", "the order of actions",
@@ -81,6 +87,19 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
 
 std::set<Feature> FittedScenario::lacking() const {
     return guest_ == nullptr ? std::set<Feature>() : guest_->unsupported_features();
+}
+
+void FittedScenario::leave_out_clauses(const std::set<Feature>& lacking) {
+    const std::vector<UnmetLine> lines = unmet_clauses(written_, lacking);
+    if (lines.empty()) return;
+    for (const UnmetLine& line : lines) {
+        exemptions_.push_back(
+            {"not_applicable.clause", fmt::format("'{}'", line.text), line.reason});
+        if (!line.is_optional)
+            warnings_.push_back("not applicable, and left out: " + to_text(line));
+    }
+    if (!fitted_) fitted_ = written_;
+    remove_unmet_clauses(*fitted_, lacking);
 }
 
 void FittedScenario::cover_own_election() {
@@ -130,15 +149,17 @@ void FittedScenario::note_timeouts() {
                                    : "this Raft needs more heartbeats in an election timeout"});
 }
 
-void FittedScenario::note_steps() {
+// Returns true if a step is `just with` a lacking feature.
+bool FittedScenario::note_steps(const std::set<Feature>& lacking) {
     std::map<Feature, std::vector<std::string>> left_out;
     for (const Step& step : written_.steps)
-        if (const auto feature = just_with(step.action); feature && !guest_->has(*feature))
+        if (const auto feature = just_with(step.action); feature && lacking.contains(*feature))
             left_out[*feature].push_back(fmt::format("'{}'", step.cause));
     for (const auto& [feature, steps] : left_out)
         exemptions_.push_back(for_lack_of(feature,
                                           fmt::format("just_with.{}", row_of(feature).word),
                                           fmt::format("{}", fmt::join(steps, ", "))));
+    return !left_out.empty();
 }
 
 raft::Facts FittedScenario::differences(const Administrator& administrator,

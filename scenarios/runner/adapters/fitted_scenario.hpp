@@ -19,8 +19,7 @@ class GuestRaft;
 
 class FittedScenario {
   public:
-    // `guest` is null for our own Raft, which runs each scenario as it is written. Both arguments
-    // must outlive this object.
+    // `guest` is null for our own Raft. Both arguments must outlive this object.
     FittedScenario(const Scenario& written, const GuestRaft* guest);
 
     const Scenario& scenario() const { return fitted_ ? *fitted_ : written_; }
@@ -35,18 +34,22 @@ class FittedScenario {
     raft::Facts differences(const Administrator& administrator, const kv::Cluster& cluster) const;
     // Appends a note to `list` for each setting, step, or request that this Raft didn't get.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
+    // Returns a warning for each line of a chaos block that was left out, unless it was optional.
+    const std::vector<std::string>& warnings() const { return warnings_; }
 
   private:
+    void leave_out_clauses(const std::set<Feature>& lacking);
     void cover_own_election();
     void note_settings();
     void note_timeouts();
-    void note_steps();
+    bool note_steps(const std::set<Feature>& lacking);
 
     const Scenario& written_;
     const GuestRaft* guest_;
     std::optional<Scenario> fitted_;
     std::optional<Range<Duration>> usual_election_;  // the others' timeout, if one has its own
     std::vector<Exemption> exemptions_;
+    std::vector<std::string> warnings_;
     // The Raft ignores a setting on which steps may rely, such as `raft pre-vote`.
     bool has_missed_setting_ = false;
 };

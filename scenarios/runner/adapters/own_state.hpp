@@ -1,16 +1,15 @@
 // Fits scenarios to guests that have their own state machine instead of our key-value store.
 #pragma once
 
-#include <string>
+#include <optional>
 
-#include "scenarios/language/scenario.hpp"
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
-// Returns why the steps can't run: they use a request that the Raft lacks, or look into
-// a store or a log that it doesn't show. Empty if they can.
-std::string why_steps_cannot_run(const Scenario& scenario, const GuestRaft& guest);
+// Returns the first operation of a client that the guest's state machine doesn't know, if any.
+std::optional<UnmetLine> first_unknown_request(const Scenario& scenario, const GuestRaft& guest);
 
 // Replaces the kinds of requests that the guest lacks with `put` in each load. Returns true if a
 // load changed.

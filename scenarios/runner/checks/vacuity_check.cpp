@@ -29,6 +29,7 @@ std::vector<ChaosRun::ClauseRecord> records_of(
             total.expected += clause.report.expected;
             total.attempted += clause.report.attempted;
             total.fired += clause.report.fired;
+            total.injected += clause.report.injected;
         }
     return records;
 }
@@ -37,31 +38,40 @@ std::vector<ChaosRun::ClauseRecord> records_of(
 
 VacuityCheck::VacuityCheck(const FaultCounts& faults,
                            const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
-                           const std::vector<EmptyStep>& empty_steps) {
-    warnings_ = faults.needless();
+                           const std::vector<EmptyStep>& empty_steps, IdleRules rules)
+    : rules_(rules), warnings_(faults.needless()) {
+    using enum FaultRow::IfIdle;
     for (const FaultCounts::Idle& idle : faults.never_fired()) {
-        const std::string problem = fmt::format("'{}' never took effect", idle.step);
-        // n2 applies slowly until the leader n1 has answered a write, but n2 learns of the commit
-        // only later. Stored scenarios do this and must still pass, so they only get a warning.
-        if (idle.reason == row_of(DiskSlow{.part = MachinePart::state_machine}).why_idle)
-            warnings_.push_back(problem + ": " + idle.reason);
-        else
-            add({problem, idle.reason, idle.at, "no_effect", idle.step});
+        const bool is_warning =
+            idle.if_idle == warning || (idle.if_idle == depends_on_raft && rules.has_adapter);
+        add_idle({fmt::format("'{}' never took effect", idle.step), idle.reason, idle.at,
+                  "no_effect", idle.step},
+                 is_warning ? Consequence::warning : Consequence::vacuous);
     }
     for (const EmptyStep& empty : empty_steps) add(empty);
-    for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs)) {
-        const sim::ChaosInjector::ClauseReport& report = clause.report;
-        if (report.fired > 0 || clause.is_precaution) continue;
-        const std::string problem =
-            fmt::format("the chaos clause '{}' never took effect", report.text);
-        const std::string reason = clause.is_too_rare
-                                       ? "the chaos ends before its first turn"
-                                       : fmt::format("it was due {} times", report.attempted);
-        if (clause.is_too_rare || report.expected >= expected_enough)
-            add({problem, reason, clause.at, "idle_clause", report.text});
-        else
-            warnings_.push_back(problem);
+    for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs))
+        if (clause.report.fired == 0 && !clause.is_precaution) add_idle_clause(clause);
+}
+
+void VacuityCheck::add_idle_clause(const ChaosRun::ClauseRecord& clause) {
+    const sim::ChaosInjector::ClauseReport& report = clause.report;
+    EmptyStep idle{fmt::format("the chaos clause '{}' never took effect", report.text), "",
+                   clause.at, "idle_clause", report.text};
+    const bool was_due_often = report.expected >= expected_enough;
+    if (report.injected > 0 || (clause.depends_on_raft && rules_.has_adapter) ||
+        !(clause.is_too_rare || was_due_often)) {
+        idle.reason = "it met nothing to act on";
+        return add_idle(idle, Consequence::warning);
     }
+    idle.reason = clause.is_too_rare ? "the chaos ends before its first turn"
+                                     : fmt::format("it was due {} times", report.attempted);
+    add(idle);
+}
+
+void VacuityCheck::add_idle(const EmptyStep& idle, Consequence consequence) {
+    if (consequence == Consequence::vacuous || rules_.fails) return add(idle);
+    const std::string line = idle.at.line == 0 ? "" : fmt::format("line {}: ", idle.at.line);
+    idle_faults_.push_back(fmt::format("{}{}: {}", line, idle.problem, idle.reason));
 }
 
 void VacuityCheck::add(const EmptyStep& empty) {

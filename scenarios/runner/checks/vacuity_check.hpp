@@ -12,9 +12,17 @@
 
 namespace whitewater::scenarios {
 
-// A run is vacuous if a fault step never took effect, or if a chaos clause never did although it
-// was due many times or could never be due. For a clause that was due only a few times, this is a
-// warning. A run is also vacuous if a load got no answer or if a check looked at nothing.
+// How a run treats a fault that met nothing.
+struct IdleRules {
+    bool has_adapter = false;  // the Raft isn't ours
+    bool fails = false;        // --fail-idle: what would be a warning makes the run vacuous
+};
+
+// A run is vacuous if a load got no answer, or if a check looked at nothing. If a fault step never
+// took effect, its row in sim/base/fault.hpp says whether the run is vacuous or gets a warning.
+//
+// A chaos clause that injected faults gets a warning if none of them met anything. One that
+// injected none makes the run vacuous if it was due many times, or could never be due.
 class VacuityCheck {
   public:
     // A clause that was expected at least this often must take effect.
@@ -22,16 +30,23 @@ class VacuityCheck {
 
     VacuityCheck(const FaultCounts& faults,
                  const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs,
-                 const std::vector<EmptyStep>& empty_steps);
+                 const std::vector<EmptyStep>& empty_steps, IdleRules rules = {});
 
     const std::vector<Finding>& vacuous() const { return vacuous_; }
     const std::vector<std::string>& warnings() const { return warnings_; }
+    // Returns the warnings about idle faults. Each is the same text for every seed.
+    const std::vector<std::string>& idle_faults() const { return idle_faults_; }
 
   private:
+    enum class Consequence { vacuous, warning };
     void add(const EmptyStep& empty);
+    void add_idle(const EmptyStep& idle, Consequence consequence);
+    void add_idle_clause(const ChaosRun::ClauseRecord& clause);
 
+    IdleRules rules_;
     std::vector<Finding> vacuous_;
     std::vector<std::string> warnings_;
+    std::vector<std::string> idle_faults_;
 };
 
 }  // namespace whitewater::scenarios

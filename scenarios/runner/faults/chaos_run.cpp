@@ -148,11 +148,15 @@ std::vector<ChaosRun::ClauseRecord> ChaosRun::record() const {
         // Nobody asked for each clause of a profile, but one of them must have a turn.
         const bool is_too_rare =
             (chaos_.profile.empty() || has_no_turn()) && clause.every.min >= chaos_.lasting;
-        if (is_other_kind)  // of message
+        if (is_other_kind) {  // of message
             records.back().report.fired += reports[i].fired;
-        else
-            records.push_back({clause.at, fault_kind(clause.action), clause.is_precaution,
-                               is_too_rare, reports[i]});
+            continue;
+        }
+        const auto* on = std::get_if<ChaosOnMachines>(&clause.action);
+        const bool depends_on_raft =
+            on != nullptr && row_of(on->fault).if_idle == FaultRow::IfIdle::depends_on_raft;
+        records.push_back({clause.at, fault_kind(clause.action), clause.is_precaution, is_too_rare,
+                           reports[i], depends_on_raft});
     }
     return records;
 }

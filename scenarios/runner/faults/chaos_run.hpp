@@ -37,6 +37,7 @@ class ChaosRun {
         bool is_precaution = false;
         bool is_too_rare = false;  // the chaos ends before the clause can fire
         sim::ChaosInjector::ClauseReport report;
+        bool depends_on_raft = false;  // as FaultRow::IfIdle describes it
     };
     std::vector<ClauseRecord> record() const;
 

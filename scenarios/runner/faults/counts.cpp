@@ -66,9 +66,15 @@ std::vector<FaultCounts::Idle> FaultCounts::never_fired() const {
         if (fault.ordinal != 0 && cluster_.world().fired(fault.ordinal) > 0)
             done.insert(step_of(fault));
     std::vector<Idle> idle;
-    for (const Injected& fault : steps_)
-        if (!fault.is_precaution && done.insert(step_of(fault)).second)
-            idle.push_back({fault.step, fault.at, fault.reason});
+    // Say `pause n1` finds n1 down in one round, and meets no message in the next. It was injected
+    // once, so the step is idle for the second reason.
+    for (const bool is_mild : {true, false})
+        for (const Injected& fault : steps_) {
+            if (fault.is_precaution || (fault.if_idle != FaultRow::IfIdle::vacuous) != is_mild)
+                continue;
+            if (done.insert(step_of(fault)).second)
+                idle.push_back({fault.step, fault.at, fault.reason, fault.if_idle});
+        }
     return idle;
 }
 

@@ -32,6 +32,7 @@ class FaultCounts {
         Spot at;
         std::string reason;          // why it had no effect, if it turns out to have none
         bool is_precaution = false;  // "just in case": then it may have none
+        FaultRow::IfIdle if_idle = FaultRow::IfIdle::vacuous;
     };
     void injected(Injected fault) { steps_.push_back(std::move(fault)); }
     // Records a step that did nothing because its kind of fault is inert.
@@ -45,9 +46,9 @@ class FaultCounts {
         std::string step;
         Spot at;
         std::string reason;
+        FaultRow::IfIdle if_idle = FaultRow::IfIdle::vacuous;
     };
-    // Returns the steps that never had an effect but should have. Any of them makes the run
-    // vacuous.
+    // Returns the steps that never had an effect but should have.
     std::vector<Idle> never_fired() const;
 
   private:

@@ -66,6 +66,19 @@ std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
     return reason + (is_random ? ", or chance spared them" : "");
 }
 
+// Returns what it means if the fault has no effect. Call it before the injection.
+FaultRow::IfIdle result_if_idle(const sim::Fault& fault, const sim::World& world) {
+    const FaultRow::IfIdle of_row = sim::row_of(fault).if_idle;
+    if (of_row != FaultRow::IfIdle::warning) return of_row;
+    bool can_act = true;
+    if (const auto* links = std::get_if<sim::OnLinks>(&fault)) can_act = !changes_nothing(*links);
+    if (const auto* machines = std::get_if<sim::OnMachines>(&fault)) {
+        can_act = false;
+        for (const NodeId id : machines->nodes) can_act |= world.would_affect(id, machines->fault);
+    }
+    return can_act ? FaultRow::IfIdle::warning : FaultRow::IfIdle::vacuous;
+}
+
 }  // namespace
 
 // Turns one fault step into faults of the simulator.
@@ -172,10 +185,11 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
     bool is_needless = !kind;  // only `heal` and `release` have no kind
     for (const sim::Fault& planned : std::get<0>(plan)) {
         std::string reason = reason_if_idle(planned, world);
+        const FaultRow::IfIdle if_idle = result_if_idle(planned, world);
         const std::uint64_t ordinal = world.inject(planned, fault.lasting);
         if (kind)
             counts_.injected(
-                {*kind, ordinal, step.text, step.at, std::move(reason), is_precaution});
+                {*kind, ordinal, step.text, step.at, std::move(reason), is_precaution, if_idle});
         is_needless = is_needless && world.fired(ordinal) == 0;
     }
     if (is_needless && !is_precaution)

@@ -7,7 +7,7 @@ namespace whitewater::scenarios {
 
 void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
     swarm.fixed.merge(guest.fixed_settings());
-    swarm.missing = guest.unsupported_features();
+    swarm.missing = guest.unsupported_features(swarm.base.setup);
     swarm.options = option_choices(guest.adapter());
     swarm.operations = guest.adapter().operations();
     swarm.min_election = guest.min_election_timeout();

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/runner/save_time.hpp"
 #include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/search/swarm/shares.hpp"
 
 namespace whitewater::scenarios {
 
@@ -38,16 +40,20 @@ bool is_safe_to_vary(const Scenario& opening) {
     });
 }
 
-// Returns true if a guest with its own files can run the opening. We can't make its files rot, and
-// its slower saves must fit the opening's election timeout.
-bool suits_own_files(const Scenario& opening) {
-    if (round_trip(with_slow_saves(opening.setup)) * 2 > opening.setup.raft.election.min)
-        return false;
-    return std::none_of(opening.steps.begin(), opening.steps.end(), [](const Step& step) {
-        const auto* fault = std::get_if<FaultStep>(&step.action);
-        const auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
-        return on != nullptr && std::holds_alternative<DiskRots>(on->fault);
-    });
+// Returns true if the slower saves of real files fit the opening's election timeout.
+bool suits_slow_saves(const Scenario& opening) {
+    return round_trip(with_slow_saves(opening.setup)) * 2 <= opening.setup.raft.election.min;
+}
+
+// Returns true if the Raft can meet each fault of the opening.
+bool has_only_usable_faults(const Scenario& opening, const Swarm& swarm) {
+    const std::set<Feature> lacking = lacking_features(swarm);
+    for (const RowUse& use : needs_of_lines(opening)) {
+        const bool is_fault =
+            use.step != nullptr && std::holds_alternative<FaultStep>(use.step->action);
+        if (is_fault && !can_meet(*use.row, lacking)) return false;
+    }
+    return true;
 }
 
 // Returns a swarm that keeps the opening's machines and times, for which its steps were written.
@@ -57,7 +63,8 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     const RaftSettings& raft = opening.setup.raft;
     if (raft.election.min < swarm.min_election || raft.heartbeat < swarm.min_heartbeat)
         return std::nullopt;
-    if (swarm.has_files && !suits_own_files(opening)) return std::nullopt;
+    if (swarm.has_files && !suits_slow_saves(opening)) return std::nullopt;
+    if (!has_only_usable_faults(opening, swarm)) return std::nullopt;
     Setup given = std::exchange(swarm.base, opening).setup;
     swarm.base.setup.requirements.reset();  // only its assertions needed them, and we drop those
     for (const Feature feature : features_of(swarm.base))

@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/search/swarm/openings.hpp"
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 #include "scenarios/search/swarm/shares.hpp"
@@ -234,8 +235,8 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
         return std::move(*game);
-    // The other games need elections and kinds of messages.
-    if (swarm.missing.contains(Feature::visible_log)) return chaos(draws, swarm, seed);
+    // All other games choose their leaders.
+    if (!can_meet(step_row("elect"), swarm.missing)) return chaos(draws, swarm, seed);
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
     const bool is_alone = swarm.fixed.contains(Setting::nodes) && swarm.base.setup.nodes == 1;

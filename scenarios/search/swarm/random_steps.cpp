@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/shares.hpp"
 
 namespace whitewater::scenarios {
 
@@ -21,8 +23,8 @@ class FaultDraw {
 
     // Returns steps that take about this long. `all` are the draws of the whole scenario.
     std::string steps(const Draws& all, const Swarm& swarm, Duration lasting) {
-        has_files_ = swarm.has_files;
-        has_kinds_ = !swarm.missing.contains(Feature::visible_log);
+        lacking_ = lacking_features(swarm);
+        has_kinds_ = may_draw("kind of message");
         add_requests(all, swarm);
         add_machine_faults();
         if (swarm.applies_late) add_rows("apply");
@@ -41,11 +43,13 @@ class FaultDraw {
     }
 
   private:
+    // Returns true if the Raft can meet the row of step_table.hpp with this name.
+    bool may_draw(std::string_view name) const { return can_meet(step_row(name), lacking_); }
+
     void add_requests(const Draws& all, const Swarm& swarm) {
         if (uses(Feature::membership, all, swarm)) add_churn(swarm);
-        const bool demotes = draws_["demotes"].one_in(2) &&
-                             !swarm.missing.contains(Feature::learners) &&
-                             !swarm.missing.contains(Feature::demotion);
+        const bool demotes = draws_["demotes"].one_in(2) && may_draw("members with learners") &&
+                             may_draw("demotion");
         if (uses(Feature::joint_consensus, all, swarm))
             add("members", 2, demotes ? "members any learners voters" : "members any");
         if (uses(Feature::transfers, all, swarm)) add("transfer", 1, "transfer leadership");
@@ -112,7 +116,7 @@ class FaultDraw {
             const FaultRow::Swarm& how = row.swarm;
             if (row.verb != verb || how.rarity == 0 || !draws_[how.key].one_in(how.rarity))
                 continue;
-            if (has_files_ && row.words.starts_with("rots")) continue;
+            if (!may_draw(row.label)) continue;
             const std::string clause = fmt::format(
                 fmt::runtime(how.clause), fmt::arg("nodes", some_nodes(how.key)),
                 fmt::arg("time", some_time(how.key)), fmt::arg("messages", some_messages(how.key)),
@@ -135,9 +139,9 @@ class FaultDraw {
         add("pause leader", 10, "pause leader");
         add_rows("disk");
         add_rows("wipe");
-        if (!has_files_) return;
-        add("kill", 3, "kill " + some_nodes("kill"));
-        add("read error", 8, "disk fails read");
+        // Without real files, a kill is only one more style of crash.
+        if (!lacking_.contains(Feature::files)) add("kill", 3, "kill " + some_nodes("kill"));
+        if (may_draw("read_fails")) add("read error", 8, "disk fails read");
     }
 
     // Changes go wrong when they reach only some servers before the next leader makes others.
@@ -155,11 +159,11 @@ class FaultDraw {
     void add_lease_faults() {
         if (draws_["drift"].one_in(2))
             add_often("clock followers drift " + to_text(setup_.raft.drift_bound), timeout_);
-        if (draws_["late answers"].one_in(3))
+        if (has_kinds_ && draws_["late answers"].one_in(3))
             add_often(
                 "delay append_entries_reply from all to leader by " + to_text(timeout_ * 9 / 10),
                 timeout_ * 3);
-        add("mute leader", 2, "drop append_entries from leader to all");
+        if (has_kinds_) add("mute leader", 2, "drop append_entries from leader to all");
         add("lost follower", 2, "drop any from leader to follower");
         if (draws_["reboots"].one_in(3)) add_often("crash follower", timeout_, microseconds(100));
     }
@@ -171,7 +175,7 @@ class FaultDraw {
                 draws_["chunks"]["kind"].any_of({"install_snapshot", "install_snapshot_reply"})));
         if (setup_.raft.chunk < RaftSettings().chunk && draws_["broken transfers"].one_in(2))
             add_often("crash follower", timeout_, timeout_ / 2);
-        if (!has_files_) add_permanent("rot in snapshot", 16, "disk rots snapshot");
+        if (may_draw("snapshot_rots")) add_permanent("rot in snapshot", 16, "disk rots snapshot");
     }
 
     void add_link_faults() {
@@ -200,8 +204,8 @@ class FaultDraw {
     Draws draws_;
     const Setup& setup_;
     Duration timeout_;
-    bool has_kinds_ = true;   // of messages between servers
-    bool has_files_ = false;  // the guest's own, in which nothing rots
+    std::set<Feature> lacking_;
+    bool has_kinds_ = true;  // of messages between servers
     std::string clauses_;
 };
 

@@ -17,6 +17,16 @@ inline bool is_for_guest(const Swarm& swarm) {
     return swarm.missing.contains(Feature::own_raft);
 }
 
+// Returns all features that the swarm's Raft lacks. A program that fills in a Swarm itself may say
+// only through `has_files` and `has_threads` what it can meet.
+inline std::set<Feature> lacking_features(const Swarm& swarm) {
+    std::set<Feature> lacking = swarm.missing;
+    lacking.erase(swarm.has_files ? Feature::files : Feature::rot);
+    lacking.insert(swarm.has_files ? Feature::rot : Feature::files);
+    if (!swarm.has_threads) lacking.insert(Feature::threads);
+    return lacking;
+}
+
 // Decides at random whether to keep a drawn scenario. Above its allowance of events, the chance
 // falls in proportion to its estimated length.
 bool is_kept(const Scenario& scenario, const Draws& draws, const Swarm& swarm);

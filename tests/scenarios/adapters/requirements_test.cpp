@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/search/swarm/random_scenario.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
@@ -174,7 +175,49 @@ TEST(JustWith, LeavesAStepOutOnlyForARaftThatLacksTheFeature) {
 TEST(Rot, MayFindNothingOnTheDiskOfAnotherRaft) {
     const Scenario scenario = scenario_of("disk n1 rots log\nawait leader within 5s\n");
     EXPECT_EQ(run(scenario, {}).verdict, Verdict::vacuous);
-    EXPECT_EQ(run_as(declaring(0), scenario).verdict, Verdict::passed);
+    const RunResult result = run_as(declaring(0), scenario);
+    EXPECT_EQ(result.verdict, Verdict::passed);
+    ASSERT_EQ(result.warnings.size(), 1U);
+    EXPECT_TRUE(result.warnings[0].starts_with("line 1: 'disk n1 rots log' never took effect"));
+}
+
+TEST(AFaultThatTheRaftCannotMeet, IsNoObstacleIfItMayDoNothing) {
+    const ww_raft raft = declaring(WW_SUPPORTS_FILES);
+    const GuestRaft guest(raft);
+    Scenario scenario = scenario_of("nodes 3\ndisk n1 rots log\nwait 1s\n");
+    EXPECT_EQ(guest.obstacle(scenario),
+              "line 2, 'disk n1 rots log': this Raft keeps its own files, in which no bit can be "
+              "flipped; to lose a disk, write 'wipe A'");
+    scenario.source.is_of_failure = true;
+    EXPECT_EQ(guest.obstacle(scenario), "");
+    for (const char* text : {"disk n1 rots log just in case", "disk n1 rots log just with rot",
+                             "lenient on\ndisk n1 rots log"})
+        EXPECT_TRUE(runs(raft, text)) << text;
+    EXPECT_FALSE(runs(declaring(WW_HIDDEN_LOG), "lenient on\ndrop request_vote from n1 to n2"));
+}
+
+TEST(OurRaft, LeavesOutAStepThatIsJustWithFiles) {
+    const RunResult result = play("nodes 3\ndisk n1 fails read just with files\nwait 1s\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_EQ(exempt(result), "just_with.files ");
+}
+
+TEST(TheSwarm, DrawsNoLineThatTheRaftCannotMeet) {
+    constexpr std::uint64_t whole = WW_OWN_STATE | WW_HIDDEN_LOG | WW_SUPPORTS_FILES;
+    constexpr std::uint64_t optional = WW_SUPPORTS_SNAPSHOTS | WW_SUPPORTS_TRANSFER | all_changes;
+    for (const std::uint64_t supports :
+         {std::uint64_t{0}, optional, optional | WW_SUPPORTS_FILES, whole,
+          whole | optional | WW_SUPPORTS_LEASES | WW_SUPPORTS_READS | WW_SUPPORTS_THREADS}) {
+        const ww_raft raft = declaring(supports);
+        Swarm swarm;
+        fit_to_guest(swarm, GuestRaft(raft));
+        for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+            const Scenario scenario = random_scenario(seed, swarm);
+            for (const RowUse& use : needs_of_lines(scenario))
+                ASSERT_TRUE(can_meet(*use.row, swarm.missing)) << use.text << print(scenario);
+            ASSERT_TRUE(unmet_clauses(scenario, swarm.missing).empty()) << print(scenario);
+        }
+    }
 }
 
 TEST(APlantedBug, TakesItsMustWithIt) {

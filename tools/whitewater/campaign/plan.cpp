@@ -77,6 +77,12 @@ std::string Plan::name_of_scenario(std::size_t index) const {
     return index == scenarios.size() ? "the planned failure" : scenarios[index].name;
 }
 
+std::string Plan::line_for_left_out(const scenarios::Exemption& scenario) const {
+    return printable(fmt::format("not applicable to {}: {}: {}",
+                                 raft_title.empty() ? "Whitewater's own Raft" : raft_title,
+                                 scenario.what, scenario.reason));
+}
+
 Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scenario>& scenarios,
              Plan plan) {
     for (const scenarios::Scenario& scenario : scenarios)
@@ -84,13 +90,13 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
                                   fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
     plan.options.known.insert(options.known.begin(), options.known.end());
     plan.options.fail_on = options.fail_on;
+    plan.left_out = options.left_out;
     if (options.guest == nullptr) return plan;
     plan.raft = options.raft();
     plan.raft_title = options.guest->title();
     plan.raft_name = options.guest->raft().adapter().name();
     plan.raft_option = options.guest->option();
     plan.terms = options.terms;
-    plan.left_out = options.left_out;
     return plan;
 }
 

@@ -68,6 +68,8 @@ struct Plan {
         return index < scenarios.size() && scenarios[index].text.empty();
     }
     std::string name_of_scenario(std::size_t index) const;
+    // Returns "not applicable to libmine 1.4.0: a.scenario: ...", without a line end.
+    std::string line_for_left_out(const scenarios::Exemption& scenario) const;
 };
 
 // Returns `plan` with these scenarios, and with the Raft of the options.

@@ -8,9 +8,11 @@
 
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -85,6 +87,18 @@ void say_which_raft(const Parsed& parsed, SimulationOptions& options) {
     options.ending += ", NOT the project's";
     print_err("note: this tests {}, but {} names another Raft; for that, {}add --project\n", title,
               project.value().file, names_raft(parsed) ? "leave out the Raft and " : "");
+}
+
+// Removes the scenarios that need threads or files, and returns an exemption for each.
+std::vector<scenarios::Exemption> keep_runnable_by_our_raft(std::vector<scenarios::Scenario>& all) {
+    std::vector<scenarios::Exemption> left_out;
+    std::erase_if(all, [&left_out](const scenarios::Scenario& scenario) {
+        const std::string reason = obstacle_for_our_raft(scenario);
+        if (reason.empty()) return false;
+        left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
+        return true;
+    });
+    return left_out;
 }
 
 // Reads the options whose values are counts.
@@ -163,7 +177,8 @@ void add_simulation_options(po::options_description& options) {
         "also do what this Raft doesn't promise to survive, such as reordering messages")(
         "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
         "ignore the failure with this ID, or all of this check, and whatever follows from it")(
-        "strict", "also fail if the store broke real-time order without any client noticing");
+        "strict", "also fail if the store broke real-time order without any client noticing")(
+        "fail-idle", "call a run vacuous if a fault such as a partition or a pause met nothing");
     add_fail_on_option(options);
 }
 
@@ -190,6 +205,7 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     options.terms = {.is_beyond_needs = parsed.has("beyond-needs"),
                      .saves_first = parsed.has("saves-first")};
     options.strict = parsed.has("strict");
+    options.fail_idle = parsed.has("fail-idle");
     options.fail_on = fail_on_given(parsed, errors);
     options.is_interrupted = is_interrupted;
     return errors;
@@ -236,7 +252,10 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     for (const scenarios::Scenario& each : scenarios) warn_of_other_raft(each, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);
-    if (options.guest == nullptr) return std::nullopt;
+    if (options.guest == nullptr) {
+        options.left_out = keep_runnable_by_our_raft(scenarios);
+        return std::nullopt;
+    }
     for (scenarios::Scenario& each : scenarios)
         keep_defaults(each, verdict_beside(each.source.file).defaults, &options.guest->raft());
     options.left_out = options.guest->keep_runnable(scenarios);
@@ -289,6 +308,7 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
         run.inert.insert({scenarios::FaultKind::crash, scenarios::FaultKind::restart});
     run.max_events = options.max_events.value_or(scenarios::default_max_events);
     run.strict = options.strict;
+    run.fail_idle = options.fail_idle;
     run.known = options.known;
     run.fail_on = options.fail_on;
     if (options.guest != nullptr) {

@@ -174,10 +174,16 @@ void Summary::add_remarks(Digest& digest) const {
 
 void Summary::add_notes(Digest& digest) const {
     if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
-    // If no scenario applies to this Raft, say why, because there is no other result.
-    if (plan_.scenarios.empty() && !plan_.left_out.empty())
-        digest.notes.push_back(fmt::format("not applicable to {}: {}: {}", plan_.raft_title,
-                                           plan_.left_out[0].what, plan_.left_out[0].reason));
+    // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
+    // change their own files, and if no scenario applies, there is no other result.
+    constexpr std::size_t most_left_out = 3;
+    std::size_t named = 0;
+    for (const scenarios::Exemption& scenario : plan_.left_out) {
+        const bool is_only_result = plan_.scenarios.empty() && named == 0;
+        if (named == most_left_out || (scenario.what.starts_with('@') && !is_only_result)) continue;
+        digest.notes.push_back(plan_.line_for_left_out(scenario));
+        ++named;
+    }
     Words warned;  // warnings about scenarios; if there are several, only their number is shown
     for (const std::string& each : warnings())
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);

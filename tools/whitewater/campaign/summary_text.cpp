@@ -58,9 +58,8 @@ std::string left_out_lines(const Plan& plan) {
         by_reason[each.reason].push_back(each.what);
     std::string text;
     for (const auto& [reason, names] : by_reason)
-        text += printable(fmt::format("not applicable to {}: {}: {}", plan.raft_title,
-                                      fmt::join(names, ", "), reason)) +
-                "\n";
+        text +=
+            plan.line_for_left_out({"", fmt::format("{}", fmt::join(names, ", ")), reason}) + "\n";
     return text;
 }
 

@@ -144,6 +144,8 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     }
     if (!failure) return failure;
     Scenario& scenario = failure.value().scenario;
+    scenario.source.is_of_failure =
+        is_trace || FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
     if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
     if (auto missing = missing_features(scenario); !missing.empty()) return missing;
     if (!is_trace) failure.value().seeds = seeds.value_or(own_seeds(scenario));
@@ -182,6 +184,7 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
     const VerdictOptions& saved = file.saved.options;
     options.known.insert(saved.known.begin(), saved.known.end());
     options.strict |= saved.strict;
+    options.fail_idle |= saved.fail_idle;
     if (!options.fail_on) options.fail_on = saved.fail_on;
     if (!options.max_events) options.max_events = saved.max_events;
     return options.add_settings(saved.settings);

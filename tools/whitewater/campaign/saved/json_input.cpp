@@ -13,6 +13,7 @@ VerdictOptions verdict_options_in(const Json& json) {
         throw std::invalid_argument(error->message);
     json.at("known").get_to(options.known);
     json.at("strict").get_to(options.strict);
+    options.fail_idle = json.value("fail_idle", false);
     if (json.contains("fail_on")) {
         options.fail_on = raft::gravity_named(json.at("fail_on").get<std::string>());
         if (options.fail_on <= raft::Gravity::harm)

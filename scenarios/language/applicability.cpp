@@ -1,0 +1,119 @@
+// Compares the needs of a scenario's lines with what a Raft lacks.
+#include "scenarios/language/applicability.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/language/features.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+const StepRow* unmet_row(const ChaosClause& clause, const std::set<Feature>& lacking) {
+    for (const StepRow* row : rows_of(clause.action))
+        if (!can_meet(*row, lacking)) return row;
+    return nullptr;
+}
+
+UnmetLine unmet_line(const StepRow& row, Spot place, const std::string& text) {
+    return {place, text, std::string(row_of(*row.need).if_lacking), row.instead};
+}
+
+// Returns true if the scenario makes sense although this fault does nothing.
+//
+// A saved failure with `disk n1 rots log` stays a failure, even if that line never flipped a bit.
+// But `drop append_entries` matters to a failure, and a whole server has such messages. We only
+// can't tell them from others, so a pass without that fault would prove nothing.
+bool may_do_nothing(const StepRow& row, const Scenario& scenario) {
+    return (scenario.setup.is_lenient || scenario.source.is_of_failure) &&
+           row.need != Feature::visible_log;
+}
+
+bool is_obstacle(const RowUse& use, const Scenario& scenario, const std::set<Feature>& lacking) {
+    if (can_meet(*use.row, lacking)) return false;
+    if (use.step == nullptr) return true;
+    const std::optional<Feature> only_with = just_with(use.step->action);
+    if (only_with && lacking.contains(*only_with)) return false;
+    const auto* fault = std::get_if<FaultStep>(&use.step->action);
+    return fault == nullptr || !(fault->is_precaution || may_do_nothing(*use.row, scenario));
+}
+
+std::vector<UnmetLine> unmet_clauses_of(const Chaos& chaos, const Scenario& scenario,
+                                        const std::set<Feature>& lacking) {
+    std::vector<UnmetLine> lines;
+    for (const ChaosClause& clause : chaos.clauses) {
+        const StepRow* row = unmet_row(clause, lacking);
+        if (row == nullptr) continue;
+        lines.push_back(unmet_line(*row, clause.at, clause.text));
+        lines.back().is_optional = clause.is_precaution || may_do_nothing(*row, scenario);
+    }
+    return lines;
+}
+
+// Returns a line of the block that had to have an effect, if no line can have one.
+std::optional<UnmetLine> obstacle_in(const Chaos& chaos, const Scenario& scenario,
+                                     const std::set<Feature>& lacking) {
+    const std::vector<UnmetLine> lines = unmet_clauses_of(chaos, scenario, lacking);
+    if (lines.size() < chaos.clauses.size()) return std::nullopt;
+    for (const UnmetLine& line : lines)
+        if (!line.is_optional) return line;
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::string to_text(const UnmetLine& line) {
+    std::string place;
+    if (line.place.line != 0) place = fmt::format("line {}", line.place.line);
+    if (!line.text.empty()) place += fmt::format("{}'{}'", place.empty() ? "" : ", ", line.text);
+    if (!place.empty()) place += ": ";
+    return fmt::format("{}{}; {}", place, line.reason, line.instead);
+}
+
+std::optional<UnmetLine> first_obstacle(const Scenario& scenario,
+                                        const std::set<Feature>& lacking) {
+    for (const RowUse& use : needs_of_lines(scenario))
+        if (is_obstacle(use, scenario, lacking)) return unmet_line(*use.row, use.place, use.text);
+    for (const Step& step : scenario.steps)
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            if (auto line = obstacle_in(*chaos, scenario, lacking)) return line;
+    return std::nullopt;
+}
+
+std::string obstacle_for_our_raft(const Scenario& scenario) {
+    const std::optional<UnmetLine> line = first_obstacle(scenario, lacking_in_our_raft);
+    return line ? to_text(*line) : "";
+}
+
+void leave_out_steps(Scenario& scenario, const std::set<Feature>& lacking) {
+    bool has_changed = false;
+    for (Step& step : scenario.steps) {
+        const std::optional<Feature> feature = just_with(step.action);
+        if (!feature || !lacking.contains(*feature)) continue;
+        const auto* watch = std::get_if<Watch>(&step.action);
+        step.action = Wait{watch != nullptr ? watch->lasting.value_or(Duration{}) : Duration{}};
+        has_changed = true;
+    }
+    if (has_changed) label(scenario);
+}
+
+std::vector<UnmetLine> unmet_clauses(const Scenario& scenario, const std::set<Feature>& lacking) {
+    std::vector<UnmetLine> lines;
+    for (const Step& step : scenario.steps)
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (UnmetLine& line : unmet_clauses_of(*chaos, scenario, lacking))
+                lines.push_back(std::move(line));
+    return lines;
+}
+
+void remove_unmet_clauses(Scenario& scenario, const std::set<Feature>& lacking) {
+    const auto is_unmet = [&](const ChaosClause& clause) {
+        return unmet_row(clause, lacking) != nullptr;
+    };
+    for (Step& step : scenario.steps)
+        if (auto* chaos = std::get_if<Chaos>(&step.action)) std::erase_if(chaos->clauses, is_unmet);
+}
+
+}  // namespace whitewater::scenarios

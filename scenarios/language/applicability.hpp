@@ -1,0 +1,51 @@
+// Decides which scenarios, and which of their lines, apply to a Raft that lacks some features.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/language/step_rows.hpp"
+
+namespace whitewater::scenarios {
+
+// The features that Whitewater's own Raft lacks.
+inline const std::set<Feature> lacking_in_our_raft{Feature::threads, Feature::files};
+
+// Returns true if a Raft without these features can meet what the row describes.
+inline bool can_meet(const StepRow& row, const std::set<Feature>& lacking) {
+    return !row.need || !lacking.contains(*row.need);
+}
+
+// A line that the Raft can never meet.
+struct UnmetLine {
+    Spot place;
+    std::string text;  // empty for a line of the setup
+    std::string reason;
+    std::string_view instead;  // what to write
+    bool is_optional = false;  // the scenario allows that the line has no effect
+};
+
+// Returns "line 2, 'elect n1': this is a whole server, ...; write 'await leader ...'".
+std::string to_text(const UnmetLine& line);
+
+// Returns the first line without which the scenario would test something else, or nullopt. That is
+// no fault that may have no effect, and no line of a chaos block that has other lines to run.
+// Ignores `requires`.
+std::optional<UnmetLine> first_obstacle(const Scenario& scenario, const std::set<Feature>& lacking);
+
+// Returns first_obstacle() for Whitewater's own Raft as text, or "". That Raft ignores `requires`,
+// so that it can be the control for a scenario that was written for another one.
+std::string obstacle_for_our_raft(const Scenario& scenario);
+
+// Leaves out the steps that are `just with` a lacking feature. Each becomes a `wait`, so that
+// `always ... for` still takes its time and no block is empty.
+void leave_out_steps(Scenario& scenario, const std::set<Feature>& lacking);
+
+// Returns the lines of chaos blocks that the Raft can't meet.
+std::vector<UnmetLine> unmet_clauses(const Scenario& scenario, const std::set<Feature>& lacking);
+// Removes those lines. The others keep their random draws.
+void remove_unmet_clauses(Scenario& scenario, const std::set<Feature>& lacking);
+
+}  // namespace whitewater::scenarios
