@@ -98,6 +98,16 @@ whitewater_script(libraries/versions guests TIER all COMMAND ${with_rust} ${with
 # Plain tests show some bugs of those libraries without Whitewater.
 whitewater_script(proofs guests TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
 
+# Each kind of Raft meets each row of the table of needs.
+add_executable(print_rows kinds/print_rows.cpp)
+target_link_libraries(print_rows PRIVATE whitewater::base whitewater::warnings)
+file(GLOB kinds CONFIGURE_DEPENDS ${tests}/kinds/rafts/*.toml)
+foreach(file ${kinds})
+  cmake_path(GET file STEM kind)
+  whitewater_script(kinds/${kind} kinds TIER ci COMMAND ${tests}/kinds/check
+    ${whitewater} $<TARGET_FILE:print_rows> ${kind} ${CMAKE_CURRENT_BINARY_DIR}/kinds/${kind})
+endforeach()
+
 # The kit for C++
 foreach(part core example project)
   whitewater_script(cpp/${part} kits TIER ci
@@ -213,7 +223,7 @@ whitewater_script(decisions tools TIER ci
   COMMAND ${tests}/kv/decisions/check ${whitewater})
 
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
-foreach(part Folder Debugger Sanitizers)
+foreach(part Folder Debugger Recording Sanitizers)
   whitewater_script(failure/${part} tools TIER ci
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()
