@@ -20,6 +20,7 @@ whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/r
 whitewater_script(Tree.HasNoCircles source COMMAND ${tests}/source/circles)
 whitewater_script(lint source TIER ci COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
+whitewater_script(lint/plain source COMMAND ${tests}/source/lint/plain)
 whitewater_script(bugs/weave bugs
   COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
 
