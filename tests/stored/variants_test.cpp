@@ -1,4 +1,4 @@
-// Compiles a visitor with one overload for each alternative, for each public variant of 5f5205e2.
+// Compiles a visitor with one overload for each alternative, for each released public variant.
 //
 // A user's program may contain such a visitor, and a new alternative would break its build. So
 // never change a list here. Carry a new kind in a field, or in an alternative that exists.
@@ -71,6 +71,9 @@ template struct Released<decltype(result_of(&raft::MetaFile::read)), raft::MetaF
 template struct Released<decltype(result_of(&raft::LogFile::read)), raft::LogFile::Contents,
                          raft::Corruption>;
 template struct Released<decltype(result_of(&raft::recover)), raft::Recovered, raft::Corruption>;
+
+template struct Released<decltype(raft::Effects::said)::value_type, raft::OwnAnswer,
+                         raft::SequenceItem>;
 
 using Call = raft::guest::Call;
 template struct Released<Call::Action, Call::Saving, Call::Sending, Call::Restoring, Call::Applying,
