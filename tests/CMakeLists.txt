@@ -204,7 +204,7 @@ whitewater_script(project/killed tools TIER ci
 
 # `check` reads logs and histories as other programs write them.
 set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})
-foreach(part histories logs)
+foreach(part budgets empty_files groups histories logs times)
   whitewater_script(inputs/${part} tools COMMAND ${tests}/tools/inputs/${part}.py ${properties})
 endforeach()
 whitewater_script(inputs/real_etcd tools TIER ci

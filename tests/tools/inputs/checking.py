@@ -14,12 +14,20 @@ def json_lines(*objects: object) -> str:
 
 
 class CheckTest(unittest.TestCase):
-    def expect(self, code: int, texts: str | list[str], options: str = "", says: str = "") -> None:
-        """Checks one file for each text, and compares the exit code and the output."""
+    def expect(self, code: int, texts: str | list[str] | dict[str, str], options: str = "",
+               says: str = "") -> str:
+        """Checks one file for each text, compares the exit code and the output, and returns that.
+
+        A dictionary has the texts by the names of their files.
+        """
+        if isinstance(texts, str):
+            texts = [texts]
+        if isinstance(texts, list):
+            texts = {f"{number}.log": text for number, text in enumerate(texts)}
         with tempfile.TemporaryDirectory() as folder:
             files = []
-            for number, text in enumerate([texts] if isinstance(texts, str) else texts):
-                files.append(pathlib.Path(folder, f"{number}.log"))
+            for name, text in texts.items():
+                files.append(pathlib.Path(folder, name))
                 files[-1].write_text(text)
             result = subprocess.run([os.environ["WHITEWATER"], "check", *files, *options.split()],
                                     capture_output=True, text=True)
@@ -27,3 +35,4 @@ class CheckTest(unittest.TestCase):
         with self.subTest(texts=texts, options=options):
             self.assertEqual(result.returncode, code, output)
             self.assertIn(says, output)
+        return output

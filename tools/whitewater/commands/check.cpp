@@ -45,7 +45,8 @@ po::options_description check_options() {
         "node=server_id,leader=elected or get=0,put=1 (repeatable)");
     add("ignore", po::value<Words>()->value_name("NAME"),
         "decide although this field, process, or event was ignored (repeatable)");
-    add("budget", text_value("TIME"), "give up on a history after about this time (default: 10s)");
+    add("budget", text_value("TIME"),
+        "give up on a history after about this much processor time (default: 10s)");
     add("json", "print one line of JSON per file on standard output");
     add("html", text_value("FILE"), "write a web page with the timeline (one history only)");
     add("order", text_value("FILE"),
@@ -119,6 +120,11 @@ bool has_history(const TraceOrHistory& file) {
     return std::holds_alternative<linearizability::Log>(file.contents);
 }
 
+bool has_operations(const TraceOrHistory& file) {
+    const auto* log = std::get_if<linearizability::Log>(&file.contents);
+    return log != nullptr && !log->operations.empty();
+}
+
 // Returns an error if an option for histories is given for something else.
 std::optional<Diagnostic> history_option_error(const Inputs& all,
                                                const CheckHistoryOptions& options) {
@@ -170,7 +176,7 @@ int check_command(const Words& words) {
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",
             counted(all.skipped.size(), "file"), all.skipped.size() == 1 ? "is" : "are",
             all.skipped.front());
-    const auto histories = std::count_if(all.each.begin(), all.each.end(), has_history);
+    const auto histories = std::count_if(all.each.begin(), all.each.end(), has_operations);
     options.is_one_of_several = histories > 1;
     scenarios::WorstFinding worst;
     for (TraceOrHistory& each : all.each) {

@@ -12,6 +12,7 @@
 #include "kv/linearizability/readers/records/records.hpp"
 #include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
+#include "tools/whitewater/recordings/empty_files.hpp"
 #include "tools/whitewater/recordings/histories/history.hpp"
 #include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
 #include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
@@ -130,6 +131,10 @@ bool has_unknown_order(const Log& log) {
     return true;
 }
 
+bool has_violation(const ServerLogs& logs) {
+    return !judge_server_logs(logs, raft::Gravity::hazard).findings.is_empty();
+}
+
 class InputsReader {
   public:
     InputsReader(std::optional<Format> format, HistoryGrouping histories, const LogOptions& options)
@@ -159,25 +164,63 @@ class InputsReader {
 
     Inputs finish() {
         for (const auto& [report, files] : joined_) take_history(files);
-        if (all_.logs.false_alarm_risks.size() == 1 &&
-            contains(all_.logs.false_alarm_risks[0].what, "several Rafts"))
-            try_groups(all_.logs.false_alarm_risks[0].name);
+        take_blank_files();
+        try_groups();
         return std::move(all_);
     }
 
   private:
-    // Reads the logs again with `field` as the Raft group, and keeps that reading if it still has a
-    // violation. If n1 and n2 both lead term 3 with shard=1, it doesn't matter whether shards are
-    // separate groups.
-    void try_groups(const std::string& field) {
+    // Reads the logs again with each field that may name a Raft group. If n1 and n2 both lead term
+    // 3 with shard=1, it doesn't matter whether shards are separate groups. So a field remains a
+    // risk only if it removes the violation. If none does, the first of these readings counts.
+    void try_groups() {
+        std::vector<IgnoredInLogs>& risks = all_.logs.false_alarm_risks;
+        // Risks only matter for a violation, and each reading takes as long as the first.
+        if (risks.size() > 1 && !has_violation(all_.logs)) return;
+        std::optional<ServerLogs> first_reading;
+        std::vector<IgnoredInLogs> remaining;
+        for (const IgnoredInLogs& risk : risks) {
+            std::optional<ServerLogs> reading;
+            if (risk.may_name_group) reading = reading_with_violation(risk.name);
+            if (!reading)
+                remaining.push_back(risk);
+            else if (!first_reading)
+                first_reading = std::move(reading);
+        }
+        risks = std::move(remaining);
+        if (first_reading && risks.empty()) all_.logs = std::move(*first_reading);
+    }
+
+    // Returns the logs with `field` as the Raft group, if they then have a certain violation.
+    std::optional<ServerLogs> reading_with_violation(const std::string& field) const {
         LogOptions options = options_;
         options.renamings.emplace_back("group", field);
         ServerLogs apart;
         for (const NamedText& log : logs_)
-            if (add_server_log(log.text, log.file, apart, options)) return;
-        if (apart.false_alarm_risks.empty() && apart.doubts.empty() &&
-            !judge_server_logs(apart, raft::Gravity::hazard).findings.is_empty())
-            all_.logs = std::move(apart);
+            if (add_server_log(log.text, log.file, apart, options)) return std::nullopt;
+        // The other fields that may name a group get their own turn.
+        std::erase_if(apart.false_alarm_risks,
+                      [](const IgnoredInLogs& risk) { return risk.may_name_group; });
+        if (!apart.false_alarm_risks.empty() || !apart.doubts.empty()) return std::nullopt;
+        if (!has_violation(apart)) return std::nullopt;
+        return apart;
+    }
+
+    // Beside the logs of servers, a blank n3.jsonl is the log of a server that had nothing to say.
+    // Alone, it is a history without operations. No server logs in EDN or CSV.
+    void take_blank_files() {
+        const bool has_server_logs = !logs_.empty();
+        for (const std::string& file : blank_files_) {
+            std::optional<Log> history = empty_history_named(file);
+            const bool may_be_log =
+                !history || (history->format != Format::jepsen_edn && history->style.empty());
+            if (history && !(may_be_log && has_server_logs)) {
+                all_.each.push_back({file, std::move(*history)});
+                continue;
+            }
+            add_server_log("", file, all_.logs, options_);
+            logs_.push_back({"", file});
+        }
     }
 
     template <class T>
@@ -189,6 +232,13 @@ class InputsReader {
 
     void take(Bytes bytes, const std::string& file) {
         all_.files.push_back(file);
+        if (!format_ && is_blank_text(as_text(bytes))) {
+            if (has_extension(file, ".trace")) return take_trace({}, file);
+            return blank_files_.push_back(file);
+        }
+        // With --format, the reader decides. One of several clients may then have an empty list.
+        if (!format_ && is_history_without_operations(as_text(bytes), options_.renamings))
+            return all_.errors.push_back(about(file, "the file contains no operations"));
         if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
         if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
             if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, options_))
@@ -232,6 +282,7 @@ class InputsReader {
     const LogOptions& options_;
     std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
     std::vector<NamedText> logs_;                           // of servers
+    Words blank_files_;
     Inputs all_;
 };
 

@@ -153,9 +153,14 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     if (Problem problem = take_time(&start, call)) return problem;
     if (Problem problem = take_time(end.type == EventType::ok ? ended : &start, end))
         return problem;
-    if (!end.has_time || end.when() < call.when())
+    if (!end.has_time)
         return builder_.wrong(
             call, "this operation has succeeded, so it needs an end that isn't before its start");
+    if (end.when() < call.when())
+        return builder_.wrong(
+            call, fmt::format("this operation ends at {}, before its start at {}; write all times "
+                              "with all their digits, in one unit, and with their zones",
+                              end.time_text, call.time_text));
     if (Problem problem = take_result(end)) return problem;
     if (is_read_operation(call.f)) call.value = Datum();
     if (Problem problem = add(call)) return problem;

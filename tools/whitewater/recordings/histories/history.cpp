@@ -12,6 +12,7 @@
 #include "scenarios/runner/report.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "sim/base/printable.hpp"
+#include "tools/whitewater/recordings/histories/clocks.hpp"
 #include "tools/whitewater/recordings/histories/initial_value.hpp"
 #include "tools/whitewater/recordings/histories/judge_log.hpp"
 #include "tools/whitewater/recordings/histories/reading_report.hpp"
@@ -49,17 +50,27 @@ struct HistoryResult {
     const Log& log;
     LogVerdict found;
     std::vector<linearizability::Omission> doubts;
+    TimeDefects times;
 
     // Returns the verdict on what was read, even if ignored input could make it wrong.
     scenarios::Verdict as_read() const {
         if (found.judgement == linearizability::Judgement::not_linearizable)
             return scenarios::Verdict::not_linearizable;
         if (!has_ending(log, linearizability::Ending::ok)) return scenarios::Verdict::vacuous;
+        if (!times.why_orderless.empty()) return scenarios::Verdict::vacuous;
         return found.judgement == linearizability::Judgement::ok ? scenarios::Verdict::passed
                                                                  : scenarios::Verdict::undecided;
     }
     scenarios::Verdict verdict() const {
         return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
+    }
+
+    // Returns the sentences about the times. A violation stands even if they give no order.
+    std::vector<std::string> notes() const {
+        std::vector<std::string> sentences = times.notes;
+        if (as_read() == scenarios::Verdict::vacuous && !times.why_orderless.empty())
+            sentences.insert(sentences.begin(), times.why_orderless);
+        return sentences;
     }
 };
 
@@ -67,19 +78,32 @@ const char* name_for_history(scenarios::Verdict verdict) {
     return verdict == scenarios::Verdict::passed ? "linearizable" : name_of(verdict);
 }
 
+// Returns why the search has ended without a verdict, and what the user can do.
+std::string undecided_text(const LogVerdict& verdict) {
+    if (verdict.is_out_of_time)
+        return fmt::format("after {} steps; try a larger --budget, or {}", verdict.steps,
+                           verdict.advice);
+    return fmt::format("out of memory after {} steps; {}", verdict.steps, verdict.advice);
+}
+
 void print_headline(const HistoryResult& result) {
     const Log& log = result.log;
     const LogVerdict& verdict = result.found;
+    if (log.operations.empty())
+        return print_out("nothing to check  {}  no operations, because the file is empty\n",
+                         log.file);
     const std::string what = fmt::format(
         "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
     if (!result.doubts.empty())
         print_out("undecided         {}  {} as read, but something was ignored\n", what,
                   name_for_history(result.as_read()));
-    else if (result.verdict() == scenarios::Verdict::vacuous)
+    else if (!has_ending(log, linearizability::Ending::ok) &&
+             result.verdict() == scenarios::Verdict::vacuous)
         print_out("nothing to check  {}  no operation succeeded\n", log.file);
+    else if (result.verdict() == scenarios::Verdict::vacuous)
+        print_out("vacuous           {}\n", what);
     else if (result.verdict() == scenarios::Verdict::undecided)
-        print_out("undecided         {}  after {} steps; try a larger --budget, or {}\n", what,
-                  verdict.steps, verdict.advice);
+        print_out("undecided         {}  {}\n", what, undecided_text(verdict));
     else
         print_out(
             "{:<18}{}  ({})\n",
@@ -92,6 +116,8 @@ void print_headline(const HistoryResult& result) {
             "counted through.\n");
     for (const linearizability::Omission& doubt : result.doubts)
         print_out("  {}\n", doubt_text(log, doubt));
+    for (const std::string& note : result.notes())
+        print_lines(fmt::format("  {}\n", wrapped(printable(note), columns(), 2)));
 }
 
 // Prints lines such as "c1 is process worker-7" for the clients in the violation, if the file has
@@ -140,6 +166,7 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
     line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
     line["judged_apart"] = options.is_one_of_several;
     line["ignored"] = ignored_json(log, result.doubts);
+    if (!result.notes().empty()) line["notes"] = result.notes();
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {
         line["sentence"] = verdict.timeline.sentence;
         line["core_is_minimal"] = verdict.is_core_minimal;
@@ -184,6 +211,15 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
               is_left ? "deleted" : "not written");
 }
 
+// Judges `exact`, in which 7 and "7" differ. Unless that gives the same verdict, `log` gets its
+// doubt about the spelling. Returns false if the search was undecided.
+bool try_exact_spelling(const Log& exact, const LogVerdict& verdict,
+                        const CheckHistoryOptions& options, Log& log) {
+    const auto other = judge_log(exact, options.model, options.budget, TimelineOf::violations);
+    if (!other || other.value().judgement != verdict.judgement) log.omissions = exact.omissions;
+    return !other || other.value().judgement != linearizability::Judgement::undecided;
+}
+
 }  // namespace
 
 bool is_history(std::string_view text) {
@@ -211,16 +247,17 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
         report_errors(judged.errors());
         return scenarios::Verdict::usage;
     }
-    HistoryResult result{log, std::move(judged.value()), {}};
+    HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
     const LogVerdict& verdict = result.found;
     if (verdict.judgement != linearizability::Judgement::undecided) {
-        if (exact) {
-            const auto other =
-                judge_log(*exact, options.model, options.budget, TimelineOf::violations);
-            if (!other || other.value().judgement != verdict.judgement)
-                log.omissions = exact->omissions;
-        }
+        const bool is_exact_undecided = exact && !try_exact_spelling(*exact, verdict, options, log);
+        if (const auto& rounding = result.times.partial_rounding)
+            log.omissions.note({rounding->kind, rounding->name, rounding->doubt, rounding->why},
+                               rounding->file, rounding->line);
         result.doubts = doubts_about(log, verdict.judgement, options.ignore);
+        for (linearizability::Omission& doubt : result.doubts)
+            if (is_exact_undecided && doubt.name == "spelling")
+                doubt.why = "may decide the verdict, and --budget was too small to try --exact";
         for (const auto& field : doubtful_fields(log, verdict, options))
             result.doubts.push_back(field);
     }

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 
 #include "kv/linearizability/explain/observed.hpp"
@@ -90,11 +91,33 @@ std::string hint_at_knossos(const Log& log, const Operation& culprit) {
            "nothing was there.";
 }
 
+// Returns how to record a history that is easier to check. Looks only at the first undecided key,
+// and names only what made that key hard.
+std::string advice_on(const History& history, const std::string& key) {
+    std::vector<std::string_view> written;
+    bool has_silent_cas = false;
+    for (const Operation& operation : history.operations()) {
+        const RequestView& request = operation.request;
+        const Outcome outcome = operation.response.outcome;
+        if (request.key != key) continue;
+        has_silent_cas |= outcome == Outcome::failed;
+        const bool may_have_written = outcome == Outcome::ok || outcome == Outcome::unknown;
+        if (request.kind != Kind::get && may_have_written) written.push_back(request.argument);
+    }
+    std::sort(written.begin(), written.end());
+    std::vector<std::string_view> wishes;
+    if (std::adjacent_find(written.begin(), written.end()) != written.end())
+        wishes.emplace_back("no value is written twice");
+    if (has_silent_cas) wishes.emplace_back("a failed cas reports what it found");
+    if (wishes.empty()) return "record a shorter history";
+    return fmt::format("record a history in which {}", fmt::join(wishes, " and "));
+}
+
 template <StoreModel model>
 Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
-    const Deadline deadline(options.budget);
     const Result<History> history = store_history(log, model);
     if (!history) return history.errors();
+    const Deadline deadline(options.budget);
     const linearizability::Verdict found = until(deadline.verdict, [&](const SearchBudget& search) {
         return check(history.value(), search);
     });
@@ -102,9 +125,9 @@ Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     verdict.judgement = found.judgement;
     verdict.path = name_of(found.path);
     verdict.steps = found.steps;
-    verdict.advice =
-        "record a history in which no value is written twice and a failed cas reports what it "
-        "found";
+    verdict.is_out_of_time = deadline.has_passed();
+    if (!found.undecided_keys.empty())
+        verdict.advice = advice_on(history.value(), found.undecided_keys.front());
     for (const OperationId id : found.order) verdict.order.push_back(id.value - 1);
     if (found.violation || options.timeline_of == TimelineOf::everything)
         verdict.timeline = timeline_of(history.value(), found);

@@ -30,6 +30,8 @@ struct LogVerdict {
 
     // If the history would be linearizable with another initial value: a sentence that says so.
     std::string hint;
+
+    bool is_out_of_time = false;  // if it is undecided: false means that the memory ran out
 };
 
 // Returns the names of all models, separated by commas.
@@ -47,8 +49,8 @@ struct JudgeOptions {
 // Checks the log. If `model` is empty, uses the model that the log names or that fits its
 // operations. Returns an error if the model is unknown or does not have an operation of the log.
 //
-// `budget` limits the time approximately. It decides whether there is a verdict, but never which
-// one. If it runs out during the explanation, the core may not be minimal.
+// `budget` limits the processor time approximately. It decides whether there is a verdict, but
+// never which one. If it runs out during the explanation, the core may not be minimal.
 Result<LogVerdict> judge_log(const linearizability::Log& log, const std::string& model,
                              std::chrono::milliseconds budget,
                              TimelineOf timeline_of = TimelineOf::everything);

@@ -54,11 +54,12 @@ using CauseOf = Cause (*)(const Log&, const Core&, const ShouldStop&);
 
 // Sets the sentence: the cause or, if none is found, a list of the answers in the core.
 void explain(const Log& log, CauseOf cause_of, const Deadline& deadline, LogVerdict& verdict) {
-    const Clock::time_point end = deadline.explanation();
+    const std::chrono::nanoseconds end = deadline.explanation();
     const bool starts_as_usual =
         !log.initial || log.initial->is_nil() || cause_of == registers_cause;
-    const Cause cause =
-        starts_as_usual ? cause_of(log, verdict.core, [&] { return Clock::now() > end; }) : Cause();
+    const Cause cause = starts_as_usual
+                            ? cause_of(log, verdict.core, [&] { return processor_time() > end; })
+                            : Cause();
     std::string& sentence = verdict.timeline.sentence;
     sentence = cause.empty() ? conflict(log, verdict.core) : cause.sentence;
     if (!cause.empty())
@@ -84,9 +85,10 @@ std::vector<Datum> possible_starts(const Logged& culprit) {
 template <class Model>
 std::string hint_at_start(const std::vector<ModelOperation<Model>>& operations,
                           const Logged& culprit, const Deadline& deadline) {
+    const std::chrono::nanoseconds end = deadline.explanation();
     for (const Datum& start : possible_starts<Model>(culprit)) {
         SearchBudget search{.steps = 1'000'000};
-        search.should_stop = [&] { return Clock::now() > deadline.explanation(); };
+        search.should_stop = [&] { return processor_time() > end; };
         const auto state = Model::initial(start);
         if (!state || check_model<Model>(operations, search, *state).judgement !=
                           linearizability::Judgement::ok)
@@ -127,6 +129,7 @@ Result<LogVerdict> judge_model(const Log& log, const JudgeOptions& options) {
     verdict.judgement = found.judgement;
     verdict.path = "search";
     verdict.steps = found.steps;
+    verdict.is_out_of_time = deadline.has_passed();
     verdict.advice = fmt::format("record a shorter history, because this model tries out orders{}",
                                  better_tool<Model>);
     std::vector<std::size_t> in_log;

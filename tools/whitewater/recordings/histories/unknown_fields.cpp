@@ -6,6 +6,7 @@
 #include <set>
 
 #include "kv/linearizability/readers/ignored/other_fields.hpp"
+#include "tools/whitewater/recordings/histories/deadline.hpp"
 #include "tools/whitewater/recordings/histories/reading_report.hpp"
 
 namespace whitewater::tools {
@@ -58,23 +59,30 @@ void renumber_events(Log& part) {
     for (const auto& [old, event] : events) *event = part.events++;
 }
 
-// Returns true if the operations with one value of the field aren't linearizable by themselves.
-bool fails_when_split(const Log& log, const UnknownField& field, const std::string& model,
-                      std::chrono::milliseconds budget) {
+// Judges the operations with each value of the field by themselves, and returns the worst result.
+// The parts share the budget.
+linearizability::Judgement judgement_when_split(const Log& log, const UnknownField& field,
+                                                const std::string& model,
+                                                std::chrono::milliseconds budget) {
+    using linearizability::Judgement;
     std::map<std::uint32_t, std::vector<Logged>> parts;
     for (const Logged& each : log.operations) parts[field.values[each.number]].push_back(each);
     Log part;
     part.format = log.format;
     part.initial = log.initial;
+    const Deadline deadline(budget);
+    Judgement worst = Judgement::ok;
     for (auto& [value, operations] : parts) {
         part.operations = std::move(operations);
         renumber_events(part);
         const bool is_plain = model == "kv" && part.operations[0].f == "txn";
         const Result<LogVerdict> verdict =
-            judge_log(part, is_plain ? "" : model, budget, TimelineOf::violations);
-        if (!verdict || verdict.value().judgement != linearizability::Judgement::ok) return true;
+            judge_log(part, is_plain ? "" : model, deadline.rest(), TimelineOf::violations);
+        if (!verdict || verdict.value().judgement == Judgement::not_linearizable)
+            return Judgement::not_linearizable;
+        if (verdict.value().judgement == Judgement::undecided) worst = Judgement::undecided;
     }
-    return false;
+    return worst;
 }
 
 // Returns what the field may mean, such as "may be a part of the key". Returns "" if it can't
@@ -95,11 +103,13 @@ std::string_view possible_meaning_of(const UnknownField& field, const Log& log,
         return "may be what the operation read (--field result=NAME)";
     if (fails && marks_violating_operation(log, field, verdict))
         return "may change what the operation means";
-    if (field.is_of_calls && (fails || is_seldom_switched(log, field)) &&
-        fails_when_split(log, field, verdict.model, budget) != fails)
-        return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
-                                                : "may be a part of the key";
-    return {};
+    if (!field.is_of_calls || !(fails || is_seldom_switched(log, field))) return {};
+    const auto when_split = judgement_when_split(log, field, verdict.model, budget);
+    if (when_split == verdict.judgement) return {};
+    if (when_split == linearizability::Judgement::undecided)
+        return "may be a part of the key, and --budget was too small to try that";
+    return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
+                                            : "may be a part of the key";
 }
 
 }  // namespace

@@ -123,6 +123,9 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
         print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
                   gravity_and_event(each));
+    if (logs.events.empty() && logs.lines.count == 0)
+        return print_out("  {} empty: no operations of clients, and no events of servers\n",
+                         logs.files.size() == 1 ? "the file is" : "the files are");
     print_ignored(logs, judged);
     if (verdict == Verdict::vacuous)
         print_out("  pass the logs of all servers, from before an election on\n");

@@ -39,6 +39,7 @@ class LibraryLineReader {
     std::string_view renamed_field(std::string_view name) const;
     void add(ServerEvent event);
     void note_fields();
+    std::string_view group_of_line() const;
     void note_possible_new_run();
 
     LogFile& file_;

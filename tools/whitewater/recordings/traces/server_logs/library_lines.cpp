@@ -122,6 +122,15 @@ LogText LibraryLineReader::renamed_field(LogText name) const {
     return name == "group" ? value_of_key(line_, is_of_tikv ? "region_id" : name) : "";
 }
 
+LogText LibraryLineReader::group_of_line() const {
+    for (const auto& [ours, theirs] : file_.options.renamings) {
+        if (ours != "group") continue;
+        for (const LogTag& tag : tags_of(line_))
+            if (tag.name == theirs) return tag.value;
+    }
+    return renamed_field("group");
+}
+
 bool LibraryLineReader::take(LogText line) {
     const std::string plain = plain_log_text(line);
     line_ = plain;
@@ -153,7 +162,7 @@ bool LibraryLineReader::take(LogText line) {
         file_.note_false_alarm_risk(
             file_.this_line("cut-off", "no end, so its last value may be incomplete"));
     ServerEvent event;
-    event.group = file_.group_named(std::string(renamed_field("group")));
+    event.group = file_.group_named(std::string(group_of_line()));
     is_hashicorp ? take_hashicorp(event) : take_etcd(event, message);
     return true;
 }
@@ -195,15 +204,21 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     add(event);
 }
 
-// Notes the line's other fields, because one may name a Raft group, such as channel=a. Skips the
+// Notes the line's other fields and tags, because one may name a Raft group: channel=a. Skips the
 // library's own term=3 and leader-id=n1: servers share those values, too, so they would look like
 // groups.
 void LibraryLineReader::note_fields() {
-    const auto take_fields = [this](const linearizability::Datum& map) {
+    const auto is_of_library = [](LogText name) {
+        return name == "term" || name.starts_with("leader");
+    };
+    std::vector<LogTag> tags = tags_of(line_);
+    const auto take_fields = [&](const linearizability::Datum& map) {
         std::vector<linearizability::Datum> fields;
-        for (std::size_t i = 0; i < map.items.size(); i += 2)
-            if (map.items[i].text != "term" && !map.items[i].text.starts_with("leader"))
-                fields.insert(fields.end(), {map.items[i], map.items[i + 1]});
+        for (std::size_t i = 0; i < map.items.size(); i += 2) {
+            const LogText name = map.items[i].text;
+            if (!is_of_library(name)) fields.insert(fields.end(), {map.items[i], map.items[i + 1]});
+            std::erase_if(tags, [name](const LogTag& tag) { return tag.name == name; });
+        }
         note_unknown_fields(fields, file_);
         return true;
     };
@@ -216,6 +231,9 @@ void LibraryLineReader::note_fields() {
                      .damage = [] {},
                      .wants_any = true}
         .read(line);
+    file_.logs.has_leader |= file_.logs.events.back().kind == LogKind::leader;
+    for (const LogTag& tag : tags)
+        if (!is_of_library(tag.name)) note_tag(tag, file_);
 }
 
 void LibraryLineReader::take_hashicorp(ServerEvent event) {
@@ -280,7 +298,15 @@ bool LibraryLineReader::find_term_of_leader(ServerEvent& event) {
 
 void LibraryLineReader::add(ServerEvent event) {
     if (file_.may_have_truncated_term(event)) return;
-    if (event.is_out_of_order) return file_.add(event);
+    if (event.is_out_of_order) {
+        file_.add(event);
+        // "raft.node: 1 elected leader 2" may be the only line of a group. Its other tags belong to
+        // server 1, but the event is of server 2, so they would seem to be shared.
+        if (event.group != 0) return;
+        for (const LogTag& tag : tags_of(line_))
+            if (tag.is_named_like_group) note_tag(tag, file_);
+        return;
+    }
     Server& server = servers_[{event.server, event.group}];
     const std::int64_t before = std::exchange(server.time, time_of_line(line_));
     if (before != 0 && server.time != before) time_trend_ += server.time > before ? 1 : -1;
@@ -295,8 +321,8 @@ void LibraryLineReader::add(ServerEvent event) {
     }
     if (event.kind == LogKind::leader) server.led = event.term;
     file_.add(event);
-    if (event.group == 0 && !file_.may_be_cut_off && !contains(line_, kraft_transition))
-        note_fields();
+    // A last line without a newline counts, too, because it may be the only one of its group.
+    if (event.group == 0 && !contains(line_, kraft_transition)) note_fields();
 }
 
 void LibraryLineReader::note_possible_new_run() {

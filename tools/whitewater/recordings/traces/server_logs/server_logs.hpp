@@ -61,6 +61,7 @@ struct IgnoredInLogs {
     std::string name;       // of a field or an event, or `damaged_lines`; empty for other lines
     std::string what{};     // for messages, such as `the unknown event "comit"`
     bool is_field = false;  // otherwise, a whole line
+    bool may_name_group = false;
 };
 
 using ServerInGroup = std::pair<std::uint32_t, std::uint32_t>;
@@ -75,6 +76,7 @@ struct UnknownFieldValues {
 
     IgnoredInLogs first;
     bool is_time = false;
+    bool is_named_like_group = false;
     bool is_in_start = false;
     bool is_logger_metadata = false;  // true if votes or roles have it, so it is no entry's data
     bool is_shared = false;           // true if two servers have the same value

@@ -71,10 +71,33 @@ void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, LogFil
         }
 }
 
+// Notes a value of the event that was added last. Returns the field, or nullptr if there are too
+// many.
+UnknownFieldValues* note_field(std::string_view name, const Datum& value, LogFile& file) {
+    constexpr std::size_t most_names = 1'000;
+    ServerLogs& logs = file.logs;
+    auto found = logs.unknown.find(name);
+    if (found == logs.unknown.end()) {
+        if (logs.unknown.size() == most_names) return nullptr;
+        const UnknownFieldValues field{file.this_field(name), is_date_or_fraction(value)};
+        found = logs.unknown.emplace(name, field).first;
+        // A field "group" of the event itself is known. Any other is a label of a log shipper.
+        found->second.is_named_like_group = name != "group" && names_group(name, text_of(value));
+    }
+    UnknownFieldValues& field = found->second;
+    if (!field.is_time && !is_blank(value)) note_value(field, value, logs.events.back());
+    return &field;
+}
+
 }  // namespace
 
+void note_tag(const LogTag& tag, LogFile& file) {
+    const Datum value = linearizability::datum_of_word(tag.value, file.line, 0);
+    UnknownFieldValues* const field = note_field(tag.name, value, file);
+    if (field != nullptr) field->is_named_like_group |= tag.is_named_like_group;
+}
+
 void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
-    constexpr std::size_t most_names = 1'000;
     ServerLogs& logs = file.logs;
     const ServerEvent& event = logs.events.back();
     logs.has_start |= event.kind == LogKind::start;
@@ -82,22 +105,17 @@ void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
     if (event.kind == LogKind::vote) note_vote(fields, event, file);
     for (std::size_t i = 0; i < fields.size(); i += 2) {
         const std::string_view name = fields[i].text;
-        const Datum& value = fields[i + 1];
         if (logs.fields.count++ == 0) logs.fields = file.this_field(name);
-        auto found = logs.unknown.find(name);
-        if (found == logs.unknown.end() && logs.unknown.size() < most_names)
-            found = logs.unknown
-                        .emplace(name, UnknownFieldValues{file.this_field(name),
-                                                          is_date_or_fraction(value)})
-                        .first;
-        if (found != logs.unknown.end() && !found->second.is_time && !is_blank(value))
-            note_value(found->second, value, event);
+        note_field(name, fields[i + 1], file);
     }
 }
 
 // A field may name a group if several of its values, and more than half, have a leader. That rules
 // out "caller", of which few values have one. It also must not belong to single servers, as "pid"
 // does: no two servers share a value, and each has its own from its start.
+//
+// The values of a short log may not show that. In [n1,r5/1] and [n2,r6/2], both n and r have one
+// value for each server. So a field that is named like a group only needs two values.
 void judge_unknown_fields(LogFile& file) {
     for (const auto& [name, field] : file.logs.unknown) {
         IgnoredInLogs ignored = field.first;
@@ -116,7 +134,9 @@ void judge_unknown_fields(LogFile& file) {
         ignored.what = fmt::format(
             "the field \"{0}\", which may mean that these are several Rafts (--field group={0})",
             name);
-        if (led > 1 && 2 * led > field.groups.size() && !is_of_server)
+        ignored.may_name_group = true;
+        const bool acts_like_group = led > 1 && 2 * led > field.groups.size() && !is_of_server;
+        if (acts_like_group || (field.is_named_like_group && field.groups.size() > 1))
             file.note_false_alarm_risk(ignored);
     }
 }

@@ -1,0 +1,261 @@
+// Compares the times of a history with each other: their digits, their sizes, and their zones.
+#include "tools/whitewater/recordings/histories/clocks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+
+#include "sim/base/printable.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+using linearizability::Log;
+using linearizability::Logged;
+
+constexpr std::string_view rounded_times = "rounded-times";  // the name for --ignore
+
+// The time of a call or an answer.
+struct LoggedTime {
+    std::int64_t value = 0;  // in the file's unit, or in microseconds for a date
+    std::string_view text;   // may be empty for a whole number
+    int line = 0;
+
+    bool is_date() const { return text.size() > 10 && (text[4] == '-' || text[4] == '/'); }
+    bool equals(const LoggedTime& other) const {
+        return value == other.value && text == other.text;
+    }
+};
+
+bool was_answered(const Logged& operation) {
+    return operation.ending == linearizability::Ending::ok ||
+           operation.ending == linearizability::Ending::fail;
+}
+
+// The readers have divided the numbers of Jepsen and etcd by 1,000, as if they were nanoseconds.
+LoggedTime as_written(const Log& log, LoggedTime time) {
+    if (log.format == linearizability::Format::json_lines) return time;
+    time.value *= 1'000;
+    return time;
+}
+
+LoggedTime start_time(const Log& log, const Logged& operation) {
+    return as_written(log, {operation.call_time, operation.call_time_text, operation.call_line});
+}
+
+LoggedTime answer_time(const Log& log, const Logged& operation) {
+    return as_written(log, {operation.end_time, operation.end_time_text, operation.end_line});
+}
+
+void for_each_time(const Log& log, const auto& visit) {
+    for (const Logged& operation : log.operations) {
+        visit(start_time(log, operation));
+        if (was_answered(operation)) visit(answer_time(log, operation));
+    }
+}
+
+// Returns "1.77262E+12 in line 2".
+std::string quoted_time(const Log& log, const LoggedTime& time) {
+    const Place place = log.place_of(time.line);
+    const std::string text = time.text.empty() ? fmt::to_string(time.value) : printable(time.text);
+    const std::string file = log.parts.empty() ? "" : " of " + place.file;
+    return fmt::format("{} in line {}{}", text, place.line, file);
+}
+
+// Returns true for a number such as 1.77262E+12. A spreadsheet keeps at most six digits of a number
+// that has twelve or more. Go writes an exact 1e+06 in the same way, but that is smaller.
+bool looks_rounded(const LoggedTime& time) {
+    constexpr std::int64_t smallest_rounded = 100'000'000'000;
+    constexpr std::size_t longest_mantissa = std::string_view("1.77262").size();
+    return time.value >= smallest_rounded && time.text.find_first_of("eE") <= longest_mantissa;
+}
+
+// How much the times of the answered operations differ.
+struct TimeSpread {
+    std::size_t operations = 0;
+    std::size_t instantaneous = 0;  // operations that end when they start
+    bool has_one_start = true;
+    bool has_one_end = true;
+    std::size_t most_of_one_client = 0;
+};
+
+TimeSpread time_spread_of(const Log& log) {
+    TimeSpread spread;
+    std::map<std::uint32_t, std::size_t> counts;  // by client
+    const Logged* first = nullptr;
+    for (const Logged& operation : log.operations) {
+        if (!was_answered(operation)) continue;
+        if (first == nullptr) first = &operation;
+        const LoggedTime start = start_time(log, operation);
+        const LoggedTime end = answer_time(log, operation);
+        ++spread.operations;
+        if (start.equals(end)) ++spread.instantaneous;
+        spread.has_one_start &= start.equals(start_time(log, *first));
+        spread.has_one_end &= end.equals(answer_time(log, *first));
+        const std::size_t count = ++counts[operation.process];
+        spread.most_of_one_client = std::max(spread.most_of_one_client, count);
+    }
+    return spread;
+}
+
+// Returns why the times order no operations, or "" if they do.
+//
+// Three clients that all start at 0 may really be concurrent. But if one client starts three
+// operations at that instant, and nobody starts another, the column has been rounded.
+std::string orderless_text(const TimeSpread& spread) {
+    constexpr std::size_t too_many_at_once = 3;
+    if (spread.operations < 2) return "";
+    if (spread.has_one_start && spread.instantaneous == spread.operations)
+        return "All times are equal";
+    if (spread.most_of_one_client < too_many_at_once) return "";
+    if (spread.has_one_start) return "All operations start at the same time";
+    if (spread.has_one_end) return "All operations end at the same time";
+    return "";
+}
+
+// Adds the defects that come from too few digits. If all times are rounded alike, operations only
+// seem to overlap, which can hide a violation but can't cause one. If some are exact, a start that
+// was rounded up can also pass the end of an operation that it really overlapped.
+void add_rounding(const Log& log, TimeDefects& defects) {
+    std::optional<LoggedTime> rounded;
+    bool has_exact_time = false;
+    for_each_time(log, [&](const LoggedTime& time) {
+        if (!looks_rounded(time))
+            has_exact_time = true;
+        else if (!rounded)
+            rounded = time;
+    });
+    if (rounded && has_exact_time) {
+        const Place place = log.place_of(rounded->line);
+        defects.partial_rounding = {
+            .kind = linearizability::Ignored::Kind::line,
+            .name = std::string(rounded_times),
+            .doubt = linearizability::Doubt::of_any_verdict,
+            .why =
+                "has a time that seems rounded, as by a spreadsheet, although others are exact. "
+                "That can change the order, so export the times with all their digits",
+            .count = 1,
+            .file = place.file,
+            .line = place.line};
+        return;
+    }
+    const TimeSpread spread = time_spread_of(log);
+    const bool is_coarse = spread.operations > 1 && 2 * spread.instantaneous > spread.operations;
+    const std::string count = fmt::format("{} of {} operations end when they start",
+                                          spread.instantaneous, spread.operations);
+    std::string cause = orderless_text(spread);
+    if (cause.empty() && rounded && is_coarse) cause = count;
+    if (!cause.empty()) {
+        const LoggedTime example = rounded.value_or(start_time(log, log.operations.front()));
+        defects.why_orderless = fmt::format(
+            "{}, so the order of the operations is unknown. A spreadsheet may have rounded the "
+            "times, such as {}. Export them with all their digits.",
+            cause, quoted_time(log, example));
+    } else if (is_coarse) {
+        defects.notes.push_back(count + ". Such a coarse clock can hide a violation.");
+    }
+}
+
+// Returns the unit in which the number is a time since 1970 between 2001 and 2096, or "".
+std::string_view unit_since_1970(std::int64_t number) {
+    constexpr std::int64_t earliest = 1'000'000'000;
+    constexpr std::int64_t latest = 4'000'000'000;
+    for (const std::string_view unit : {"seconds", "milliseconds", "microseconds", "nanoseconds"}) {
+        if (number >= earliest && number < latest) return unit;
+        number /= 1'000;
+    }
+    return "";
+}
+
+// Returns the zone of a date: "+0100" for +01:00, "+0000" for Z, and "" if it has none.
+std::string zone_of(std::string_view date) {
+    constexpr std::size_t up_to_seconds = std::string_view("2026-03-01T10:00:00").size();
+    const std::size_t start = date.find_first_of("Zz+-", up_to_seconds);
+    if (start == std::string_view::npos) return "";
+    if (date[start] != '+' && date[start] != '-') return "+0000";
+    std::string zone(date.substr(start));
+    std::erase(zone, ':');
+    zone.resize(std::string_view("+0000").size(), '0');
+    return zone;
+}
+
+// Returns a note if two clients whose dates have no zone begin a whole number of hours apart, and
+// the first has ended by then. Each may have written its local time. Otherwise, returns "".
+std::string local_times_note(const Log& log) {
+    constexpr std::int64_t minute = 60'000'000;
+    constexpr std::int64_t half_hour = 30 * minute;  // some zones differ by that
+    constexpr std::int64_t widest_offset = 53 * half_hour;
+    const Logged& first = log.operations.front();
+    std::int64_t latest_before = first.call_time;
+    std::map<std::uint32_t, std::size_t> counts;  // by client
+    for (const Logged& operation : log.operations) {
+        const bool is_new_client = ++counts[operation.process] == 1;
+        const std::int64_t offset = operation.call_time - first.call_time;
+        const bool follows_pause = operation.call_time - latest_before > half_hour / 2;
+        const bool is_offset_of_zone = (offset + minute) % half_hour < 2 * minute;
+        if (is_new_client && follows_pause && is_offset_of_zone && offset < widest_offset)
+            return fmt::format(
+                "The clients may be in different time zones, because one begins at {}, and another "
+                "at {}. If so, the verdict may be wrong; add the zone to each time.",
+                quoted_time(log, start_time(log, first)),
+                quoted_time(log, start_time(log, operation)));
+        latest_before = std::max({latest_before, operation.call_time, operation.end_time});
+    }
+    return "";
+}
+
+// Returns a note if the dates are in several zones, or else "".
+std::string zones_note(const Log& log) {
+    std::map<std::string, LoggedTime> examples;  // by zone
+    for_each_time(log, [&](const LoggedTime& time) {
+        if (time.is_date()) examples.try_emplace(zone_of(time.text), time);
+    });
+    if (examples.empty()) return "";
+    const auto& [first_zone, first_time] = *examples.begin();
+    const LoggedTime& other_time = examples.rbegin()->second;
+    if (examples.size() == 1) return first_zone.empty() ? local_times_note(log) : "";
+    if (!first_zone.empty())
+        return fmt::format(
+            "The times are in several zones, such as {} and {}. They were compared in UTC.",
+            quoted_time(log, first_time), quoted_time(log, other_time));
+    return fmt::format(
+        "Some times have a zone, such as {}, but {} has none, and was read as UTC. If it is a "
+        "local time, the verdict may be wrong; add the zone to each time.",
+        quoted_time(log, other_time), quoted_time(log, first_time));
+}
+
+// Returns a note if all times count from 1970, but in several units. Otherwise, returns "". A clock
+// that counts nanoseconds from the start of a test passes through those sizes, too, but it also has
+// times between them.
+std::string units_note(const Log& log) {
+    std::map<std::string_view, LoggedTime> examples;  // by unit
+    for_each_time(log, [&](const LoggedTime& time) {
+        examples.try_emplace(unit_since_1970(time.value), time);
+    });
+    if (examples.size() < 2 || examples.contains("")) return "";
+    const auto& [one_unit, one_time] = *examples.begin();
+    const auto& [other_unit, other_time] = *examples.rbegin();
+    return fmt::format(
+        "The times seem to have mixed units: {} is in {}, but {} is in {}. If so, the verdict may "
+        "be wrong; write all times in one unit.",
+        quoted_time(log, one_time), one_unit, quoted_time(log, other_time), other_unit);
+}
+
+}  // namespace
+
+TimeDefects time_defects_of(const Log& log, const std::vector<std::string>& ignore) {
+    TimeDefects defects;
+    if (!log.has_times || log.operations.empty()) return defects;
+    // If the times agree with the lines, the lines give the order, and equal times lose nothing.
+    const bool is_sorted = log.order == linearizability::EventOrder::times;
+    const bool is_excused = std::find(ignore.begin(), ignore.end(), rounded_times) != ignore.end();
+    if (is_sorted && !is_excused) add_rounding(log, defects);
+    for (const std::string& note : {units_note(log), zones_note(log)})
+        if (!note.empty()) defects.notes.push_back(note);
+    return defects;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,25 @@
+// Finds signs that the times of a history were rounded, or come from clocks that differ.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kv/linearizability/readers/log.hpp"
+
+namespace whitewater::tools {
+
+struct TimeDefects {
+    // If the times say nothing about the order of the operations, a sentence that says why. Any
+    // answers would then pass.
+    std::string why_orderless;
+    // The first rounded time, if others are exact. Either verdict may then be wrong.
+    std::optional<linearizability::Omission> partial_rounding;
+    std::vector<std::string> notes;  // sentences that change no verdict
+};
+
+// Examines the times of the log. `ignore` has the values of --ignore.
+TimeDefects time_defects_of(const linearizability::Log& log,
+                            const std::vector<std::string>& ignore);
+
+}  // namespace whitewater::tools
