@@ -16,8 +16,10 @@ void Checkers::agreed_observations(const SequenceItem& item) {
         {item.sequence, item.position},
         Sequences::FirstSeen{item.node, item.hash, item.shown, event_});
     if (found.second) return;
-    count_comparison(Check::agreed_observations);
     const Sequences::FirstSeen& first = found.first->second;
+    // n1 and n2 both report, without data, that they took a snapshot at 20. That compares no state.
+    if (first.hash == item.hash && item.shown.empty()) return;
+    count_comparison(Check::agreed_observations);
     if (first.hash == item.hash) return;
     report(Check::agreed_observations, [&] {
         return details(

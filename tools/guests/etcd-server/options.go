@@ -101,7 +101,8 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 }
 
 // newLogger returns a logger that writes to the trace, without timestamps. If the run isn't
-// recorded, it only writes the lines of a panic or a fatal error, which explain the exit.
+// recorded, it only writes the lines of a panic or a fatal error, which explain the exit. It also
+// reports the snapshots.
 func newLogger(m *whole.Machine) *zap.Logger {
 	level := zap.PanicLevel
 	if m.IsRecorded {
@@ -110,7 +111,8 @@ func newLogger(m *whole.Machine) *zap.Logger {
 	encoder := zapcore.NewConsoleEncoder(zapcore.EncoderConfig{
 		MessageKey: "message", ConsoleSeparator: " ",
 		EncodeDuration: zapcore.StringDurationEncoder, EncodeTime: zapcore.ISO8601TimeEncoder})
-	return zap.New(zapcore.NewCore(encoder, zapcore.AddSync(m), level))
+	trace := zapcore.NewCore(encoder, zapcore.AddSync(m), level)
+	return zap.New(zapcore.NewTee(trace, snapshotWatch{m.ReportSnapshots()}))
 }
 
 func number(text string) int {

@@ -38,8 +38,8 @@ type Server interface {
 }
 
 // Machine is what one start of a server runs on. It has the settings of ww.Start, and the methods
-// Observe, Subscribe, Logf, Formed, Halt, and Leave. Those for messages, saves, and applying aren't
-// for it.
+// Observe, Subscribe, ReportSnapshots, Logf, Formed, Halt, and Leave. Those for messages, saves,
+// and applying aren't for it.
 type Machine struct{ *sim.Node }
 
 // Run starts a program's main function in a new goroutine, with these arguments in os.Args. The
