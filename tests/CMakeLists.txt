@@ -181,6 +181,9 @@ whitewater_script(explore tools TIER ci
 # Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
 whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater})
 
+# A pass names what the Raft declares and no run did.
+whitewater_script(untried tools COMMAND ${tests}/tools/untried/check ${whitewater})
+
 # A new user gets along with six commands and eight terms.
 whitewater_script(newcomer tools COMMAND ${tests}/tools/newcomer/check ${whitewater})
 

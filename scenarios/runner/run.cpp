@@ -451,7 +451,7 @@ class Run {
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
     sim::Trace discarded_;
     sim::Collector collector_;
-    FeatureWatch features_;
+    FeatureWatch features_{options_.guest};
     kv::Cluster cluster_;
     StepRunner steps_;
     std::optional<LivenessPhase> phase_;

@@ -6,6 +6,9 @@
 #include <utility>
 #include <variant>
 
+#include "raft/guest/state/request.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+
 namespace whitewater::scenarios {
 
 using raft::ObservationKind;
@@ -33,7 +36,9 @@ class FeatureWatch::Server final : public raft::Consensus {
         note(effects);
     }
     bool shut_down(LocalTime now, raft::Effects& effects) override {
-        return inner_->shut_down(now, effects);
+        const bool has_begun = inner_->shut_down(now, effects);
+        if (has_begun) watch_.note_further(feature_names::shutdowns);
+        return has_begun;
     }
     raft::Committed committed(raft::Index index) const override { return inner_->committed(index); }
     bool verifies_packets() const override { return inner_->verifies_packets(); }
@@ -69,7 +74,19 @@ class FeatureWatch::Server final : public raft::Consensus {
             if (answer.id == read.id && is_served(answer)) watch_.worked_.set(leases);
     }
 
+    void note_request(const raft::Propose& proposal, const raft::Effects& /*effects*/) {
+        if (proposal.is_operation) {
+            const std::string name(as_text(proposal.command));
+            return watch_.note_further(feature_names::operation_prefix + name);
+        }
+        if (!watch_.traits_.has_own_state) return;
+        const std::uint32_t kind = raft::guest::request_in(proposal.command).kind;
+        for (const WatchedRequest& request : watched_requests)
+            if (request.kind == kind) watch_.note_further(request.name);
+    }
+
     void note_request(const raft::Compact& state, const raft::Effects& /*effects*/) {
+        watch_.has_offered_snapshot_ = true;
         if (state.applied.value >= long_log) ask(snapshots);
     }
 
@@ -90,6 +107,7 @@ class FeatureWatch::Server final : public raft::Consensus {
     }
 
     void note_request(const raft::Packet& packet, const raft::Effects& /*effects*/) {
+        has_heard_from_peer_ = true;
         const auto found = watch_.handovers_.find(settings_.self);
         if (found == watch_.handovers_.end() || role_ != raft::Role::follower) return;
         if (found->second.from == packet.from && found->second.term == term_)
@@ -99,13 +117,47 @@ class FeatureWatch::Server final : public raft::Consensus {
     void note(const raft::Effects& effects, const raft::Input* input = nullptr) {
         watch_.timers_[settings_.self.value].note(settings_, now_, input, effects);
         if (effects.lease_end) watch_.worked_.set(leases);
+        if (!effects.file_changes.empty()) watch_.note_further(feature_names::files);
+        // n1 keeps its whole log beside its snapshot, so the checkers don't hear that it starts
+        // from that snapshot. But no other server can have sent it one yet.
+        if (effects.restore && !has_heard_from_peer_)
+            watch_.note_further(feature_names::snapshot_restarts);
         for (const raft::ReadAnswer& answer : effects.reads)
-            if (is_served(answer)) watch_.worked_.set(reads);
+            if (is_served(answer)) note_served_read();
+        for (const auto& said : effects.said)
+            if (const auto* item = std::get_if<raft::SequenceItem>(&said)) note_report(*item);
         for (const raft::Observation& seen : effects.observations) {
             if (seen.kind == ObservationKind::snapshot_taken) watch_.worked_.set(snapshots);
+            if (seen.kind == ObservationKind::snapshot_loaded) note_loaded_snapshot(seen);
             if (seen.kind == ObservationKind::configured) note_members(seen);
             if (seen.kind == ObservationKind::role_changed) note_role(seen);
         }
+    }
+
+    void note_served_read() {
+        watch_.worked_.set(reads);
+        if (role_ != raft::Role::leader) watch_.note_further(feature_names::follower_reads);
+    }
+
+    void note_loaded_snapshot(const raft::Observation& seen) {
+        const bool is_from_disk = seen.peer == nobody;
+        watch_.note_further(is_from_disk ? feature_names::snapshot_restarts
+                                         : feature_names::snapshot_installs);
+    }
+
+    // We can't see the snapshots of a whole server, so its adapter reports them as observations.
+    // tools/kits/go/whole/snapshots.go has the same names.
+    void note_report(const raft::SequenceItem& item) {
+        const std::string& name = item.sequence;
+        if (name == "whitewater.snapshot_taken")
+            watch_.worked_.set(snapshots);
+        else if (name == "whitewater.snapshot_installed")
+            watch_.note_further(feature_names::snapshot_installs);
+        else if (name == "whitewater.snapshot_restored")
+            watch_.note_further(feature_names::snapshot_restarts);
+        else if (name != "whitewater.reports_snapshots")
+            return;
+        watch_.note_further(feature_names::snapshot_reports);
     }
 
     void note_members(const raft::Observation& seen) {
@@ -147,12 +199,39 @@ class FeatureWatch::Server final : public raft::Consensus {
     // When it last heard from a leader that should hand over to it.
     std::optional<LocalTime> handover_heard_at_;
     bool is_successor_ = false;  // its latest election began right after such a message
+    bool has_heard_from_peer_ = false;
 };
+
+FeatureWatch::FeatureWatch(const GuestRaft* guest) {
+    if (guest != nullptr) traits_ = guest->adapter().traits();
+}
 
 kv::ConsensusFactory FeatureWatch::watching(kv::ConsensusFactory factory) {
     return [this, create = std::move(factory)](const raft::Settings& settings) {
         return std::make_unique<Server>(*this, settings, create(settings));
     };
+}
+
+std::set<std::string> FeatureWatch::asked() const {
+    // A whole server obeys `snapshot n1`, but its adapter doesn't report snapshots. It mustn't
+    // look like one that was asked in vain, or a search would call it vacuous.
+    const bool hides_snapshots =
+        traits_.hides_log && !further_.contains(feature_names::snapshot_reports);
+    Features requested = asked_;
+    if (hides_snapshots) requested.reset(snapshots);
+    std::set<std::string> names = names_in(requested);
+    if (has_offered_snapshot_) names.emplace(feature_names::snapshot_offers);
+    return names;
+}
+
+std::set<std::string> FeatureWatch::worked() const {
+    std::set<std::string> names = names_in(worked_);
+    names.insert(further_.begin(), further_.end());
+    return names;
+}
+
+void FeatureWatch::note_further(std::string_view name) {
+    if (!further_.contains(name)) further_.emplace(name);
 }
 
 std::set<std::string> FeatureWatch::names_in(Features features) {

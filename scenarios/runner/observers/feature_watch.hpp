@@ -9,10 +9,14 @@
 #include <string>
 #include <string_view>
 
+#include "raft/guest/whitewater.h"
 #include "scenarios/runner/observers/timer_watch.hpp"
 
 namespace whitewater::scenarios {
 
+class GuestRaft;
+
+// A feature that makes a search vacuous if many runs ask for it, and it never works.
 struct WatchedFeature {
     std::string_view name;     // used in IDs and saved results, so it never changes
     std::string_view flag;     // the flag in whitewater.h that declares the feature
@@ -34,14 +38,43 @@ inline constexpr std::array watched_features = {
                    "no successor won an election that it began before its timeout"},
 };
 
+// The further names in RunFigures::asked and RunFigures::worked. They decide no verdict, but a
+// summary says which of them no run has. Saved results have them, so they never change.
+namespace feature_names {
+inline constexpr const char* snapshot_installs = "snapshot_installs";  // from another server
+inline constexpr const char* snapshot_restarts = "snapshot_restarts";  // from its own disk
+inline constexpr const char* snapshot_reports = "snapshot_reports";  // by a whole server's adapter
+inline constexpr const char* snapshot_offers = "snapshot_offers";    // asked, with any log
+inline constexpr const char* follower_reads = "follower_reads";
+inline constexpr const char* files = "files";
+inline constexpr const char* shutdowns = "shutdowns";
+inline constexpr const char* request_prefix = "request.";
+inline constexpr const char* operation_prefix = "operation.";  // the adapter's name for it follows
+}  // namespace feature_names
+
+// A kind of request for a server with its own state machine.
+struct WatchedRequest {
+    std::uint32_t kind;
+    std::string_view name;
+};
+
+inline constexpr std::array watched_requests = {
+    WatchedRequest{WW_GET, "request.get"},       WatchedRequest{WW_PUT, "request.put"},
+    WatchedRequest{WW_DELETE, "request.delete"}, WatchedRequest{WW_APPEND, "request.append"},
+    WatchedRequest{WW_CAS, "request.cas"},
+};
+
 class FeatureWatch {
   public:
+    // `guest` has the Raft's declarations, and may be null.
+    explicit FeatureWatch(const GuestRaft* guest);
+
     // Returns a factory whose servers report to this object, which must outlive them.
     kv::ConsensusFactory watching(kv::ConsensusFactory factory);
 
     // These return the names of the features that the run requested, and of those that worked.
-    std::set<std::string> asked() const { return names_in(asked_); }
-    std::set<std::string> worked() const { return names_in(worked_); }
+    std::set<std::string> asked() const;
+    std::set<std::string> worked() const;
     const TimerWatches& timers() const { return timers_; }
 
   private:
@@ -51,15 +84,19 @@ class FeatureWatch {
     using Features = std::bitset<watched_features.size()>;
 
     static std::set<std::string> names_in(Features features);
+    void note_further(std::string_view name);
 
     struct Handover {
         NodeId from;
         raft::Term term;
     };
 
+    raft::Traits traits_;
     TimerWatches timers_;
     Features asked_;
     Features worked_;
+    std::set<std::string, std::less<>> further_;  // what else has worked; see `feature_names`
+    bool has_offered_snapshot_ = false;
     std::map<NodeId, Handover> handovers_;  // the latest request for each successor
 };
 

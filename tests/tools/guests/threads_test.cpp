@@ -48,7 +48,6 @@ TEST(Threads, AreMissingFromOurOwnRaftWhichSaysSo) {
     const std::string scenario = short_scenario("raft stalls 3%");
     const CommandResult result = result_of(run_command, {scenario});
     EXPECT_EQ(result.code, 0);
-    EXPECT_HAS(result.out, ", excused 1 thing; see --verbose\n");
     EXPECT_HAS(result_of(run_command, {scenario, "--verbose"}).out, "setting.stalls");
 }
 

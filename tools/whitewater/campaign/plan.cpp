@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -88,6 +89,9 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     for (const scenarios::Scenario& scenario : scenarios)
         plan.scenarios.push_back({printable(scenario.source.file),
                                   fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
+    for (const scenarios::Scenario& scenario : scenarios)
+        plan.asks_for_snapshots |= features_of(scenario).contains(scenarios::Feature::snapshots);
+    plan.declared = features_declared_by(options.guest ? &options.guest->raft() : nullptr);
     plan.options.known.insert(options.known.begin(), options.known.end());
     plan.options.fail_on = options.fail_on;
     plan.left_out = options.left_out;

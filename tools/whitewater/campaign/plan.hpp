@@ -10,6 +10,7 @@
 #include "tools/whitewater/campaign/seeds.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/campaign/source_hash.hpp"
+#include "tools/whitewater/campaign/untried_features.hpp"
 
 namespace whitewater::tools {
 
@@ -46,7 +47,9 @@ struct Plan {
     std::string raft_name;
     std::string raft_option;  // only for commands that are printed
     Guest::Terms terms;
+    DeclaredFeatures declared;  // empty in a plan of a version before 0.5.0
     std::vector<ScenarioText> scenarios;
+    bool asks_for_snapshots = false;             // one of those does; only `run` needs this
     std::vector<scenarios::Exemption> left_out;  // the scenarios that this Raft can't run
     VerdictOptions options;
     bool is_swarm = false;

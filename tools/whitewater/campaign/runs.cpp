@@ -36,6 +36,17 @@ bool is_measured(std::uint64_t seed) {
     return mix(seed) % 3 == 0;
 }
 
+// Like simulate(), but the answer's field `trace` has the features that worked, for record_of().
+ScenarioAnswer simulate_with_features(const Scenario& scenario, ScenarioTask task,
+                                      const Assignment& assignment) {
+    FeatureUseSink features(nullptr);
+    task.options.recording = &features;
+    ScenarioAnswer answer = simulate(scenario, task, assignment);
+    answer.trace =
+        serialized(features.worked(), std::vector<scenarios::Exemption>(), scenarios::Counts());
+    return answer;
+}
+
 // Returns the generator of random variants of a scenario. It never varies a setting that the file
 // or --set has chosen.
 Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& options) {
@@ -126,6 +137,16 @@ bool Runs::is_drawn(const RunId& run) const {
     return swarms_[run.scenario].base.steps.empty() || run.seed % 5 != 1;
 }
 
+// Returns true if this run of our own Raft notes which features work. That slows it down, so a long
+// search does it only for a sample. But a short one must not say "no snapshot was taken" because it
+// has looked away.
+bool Runs::notes_features(std::uint64_t seed) const {
+    constexpr std::uint64_t short_search = 100;
+    if (options_.guest != nullptr) return false;  // the runner watches each run of another Raft
+    const std::uint64_t first_seed = plan_.seeds ? plan_.seeds->first : 1;
+    return is_measured(seed) || seed - first_seed < short_search;
+}
+
 Scenario Runs::scenario(const RunId& run) const {
     Scenario scenario;
     if (plan_.is_planned_failure(run))
@@ -142,13 +163,17 @@ Scenario Runs::scenario(const RunId& run) const {
 ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptions& options,
                              const Assignment& assignment) const {
     ScenarioTask task{.options = options, .wants_ingredients = true};
-    if (!is_measured(assignment.seed)) return simulate(scenario, task, assignment);
+    if (!is_measured(assignment.seed)) {
+        if (notes_features(assignment.seed))
+            return simulate_with_features(scenario, task, assignment);
+        return simulate(scenario, task, assignment);
+    }
     Scenario fitted = scenario;
     if (options_.guest) options_.guest->raft().fit(fitted);
     if (swarms_.front().has_files) fitted.setup = scenarios::with_slow_saves(fitted.setup);
     scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
                               judge_for(task.options).traits);
-    FeatureUseSink features(meter);
+    FeatureUseSink features(&meter);
     task.options.recording = &features;
     task.options.consensus = meter.watching(task.options.consensus);
     ScenarioAnswer answer = simulate(scenario, task, assignment);
@@ -187,7 +212,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
         record.faults.emplace_back(scenarios::word_for(fault.first));
     Reader reader(answer.trace);  // empty if the run wasn't measured, or the worker died
     const auto worked = read_value<std::set<std::string>>(reader);
-    record.has_feature_sample = options_.guest == nullptr && is_measured(run.seed);
+    record.has_feature_sample = notes_features(run.seed);
     if (record.has_feature_sample) record.result.figures.worked = worked;
     for (scenarios::Exemption& each : read_value<std::vector<scenarios::Exemption>>(reader))
         result.exemptions.push_back(std::move(each));

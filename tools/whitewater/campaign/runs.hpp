@@ -70,6 +70,7 @@ class Runs {
                            const Assignment& assignment) const;
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
     bool is_drawn(const RunId& run) const;
+    bool notes_features(std::uint64_t seed) const;
 
     const Plan& plan_;
     const SimulationOptions& options_;

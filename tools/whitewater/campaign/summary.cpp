@@ -27,6 +27,7 @@ void Summary::add(const RunRecord& record) {
     tallies_[record.run.scenario].add(result, record.run.scenario);
     for (const scenarios::FailedRun& each : record.failures) add_failure(each);
     for (const std::string& fault : record.faults) ++faults_[fault];
+    for (const std::string& feature : result.figures.worked) ++features_[feature];
     is_search_ |= record.is_of_search;
     if (record.has_feature_sample) ++sampled_runs_;
     add_costs(record);

@@ -108,6 +108,10 @@ class Summary {
     std::vector<ListedFailure> failures(Stage stage) const;
     void add_remarks(Digest& digest) const;
     void add_notes(Digest& digest) const;
+    bool should_try_everything() const;
+    bool is_meant_to_try(const std::string& feature) const;
+    // Returns what the runs should have tried, but never did.
+    std::vector<UntriedFeature> untried() const;
     Words warnings() const;
     std::string details_of_search() const;
     std::string details() const;
@@ -133,8 +137,9 @@ class Summary {
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
     bool is_search_ = false;        // true for a search, whose runs report faults and costs
     bool has_ended_early_ = false;  // --fail-fast stopped a shard for too much wasted work
-    std::map<std::string, std::uint64_t> faults_;  // the runs in which each kind took effect
-    std::uint64_t sampled_runs_ = 0;               // the runs that noted which features worked
+    std::map<std::string, std::uint64_t> faults_;    // the runs in which each kind took effect
+    std::map<std::string, std::uint64_t> features_;  // the runs in which each one worked
+    std::uint64_t sampled_runs_ = 0;                 // the runs that noted which features worked
     std::uint64_t simulated_us_ = 0;
 };
 

@@ -1,5 +1,5 @@
-// Builds the summary of a campaign: its failures, and a few lines on advice and on which checks ran
-// or were relaxed.
+// Builds the summary of a campaign: its failures, and a few lines on what the runs didn't check or
+// try.
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -41,21 +41,6 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
                         : fmt::format(" It led to {} in {}.", group.example.what, runs);
     }
     return known;
-}
-
-// Returns "ran 30 of 34 checks, excused 7 things, saw 5 harmless oddities". The "things" are
-// relaxed checks and the "oddities" are advice. A newcomer must see that there were some.
-std::string counts_of(const scenarios::Tally& tally, const Digest& digest) {
-    Words parts;
-    if (tally.checked)
-        parts.push_back(
-            fmt::format("ran {} of {} checks", tally.checked->count(), raft::check_count));
-    if (!digest.exemptions.empty())
-        parts.push_back("excused " + counted(digest.exemptions.size(), "thing"));
-    if (const std::size_t count = digest.advice.size(); count > 0)
-        parts.push_back(
-            fmt::format("saw {} harmless {}", count, count == 1 ? "oddity" : "oddities"));
-    return fmt::format("{}", fmt::join(parts, ", "));
 }
 
 // Adds a line for each thing that the adapter could report, with the checks that need it.
@@ -188,17 +173,18 @@ void Summary::add_notes(Digest& digest) const {
     for (const std::string& each : warnings())
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
     if (warned.size() == 1) digest.notes.push_back(warned.front());
-    if (warned.size() > 1) digest.notes.push_back(counted(warned.size(), "warning"));
+    if (warned.size() > 1)
+        digest.notes.push_back(counted(warned.size(), "warning") + "; --verbose lists them");
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
     if (!plan_.raft_option.starts_with("--raft @") && !scenarios::is_course_lab(plan_.raft_title))
         add_adapter_remedies(total_, digest.notes);
-    digest.counts = counts_of(total_, digest);
 }
 
 Digest Summary::digest() const {
     Digest digest{.title = title_of_plan(plan_),
                   .failures = failures(Stage::ended),
+                  .untried = untried(),
                   .details = details(),
                   .verdict = verdict(),
                   .totals = figures(),

@@ -51,6 +51,16 @@ std::string line_for(const scenarios::Finding& advice) {
            "\n";
 }
 
+// Returns a line such as "features that worked: snapshots in 12 runs, transfers in 1 run".
+std::string features_line(const DeclaredFeatures& declared,
+                          const std::map<std::string, std::uint64_t>& runs) {
+    Words items;
+    for (const std::string& name : declared.names)
+        if (const auto found = runs.find(name); found != runs.end())
+            items.push_back(fmt::format("{} in {}", name, counted(found->second, "run")));
+    return list_line("features that worked", items);
+}
+
 // Returns a line for each reason, with the scenarios that it keeps from running.
 std::string left_out_lines(const Plan& plan) {
     std::map<std::string, Words> by_reason;
@@ -113,6 +123,7 @@ std::string Summary::details() const {
     const auto name = [this](RunId run) { return run_name(run); };
     const scenarios::RunResult together = judge_whole_campaign();
     std::string text = is_search_ ? details_of_search() : "";
+    text += features_line(plan_.declared, features_);
     for (const std::string& warning : warnings()) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);
     for (const scenarios::Exemption& each : together.exemptions) text += line_for(each);

@@ -2,6 +2,7 @@
 #include "tools/whitewater/report/digest.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -139,12 +140,33 @@ Words facts_about(const ListedFailure& failure, Length length) {
     return facts;
 }
 
+Words untried_lines(const Digest& digest, Length length) {
+    constexpr std::size_t most_lines = 3;
+    const bool all_fit = length == Length::complete || digest.untried.size() <= most_lines;
+    Words lines;
+    Words rest;
+    for (const UntriedFeature& feature : digest.untried) {
+        if (all_fit || lines.size() + 1 < most_lines)
+            lines.push_back(feature.sentence);
+        else
+            rest.push_back(feature.name);
+    }
+    if (!rest.empty())
+        lines.push_back(
+            fmt::format("also never tried: {}; --verbose says what to do", fmt::join(rest, ", ")));
+    return lines;
+}
+
 nlohmann::ordered_json to_json(const Digest& digest) {
     auto failures = nlohmann::ordered_json::array();
     for (const ListedFailure& each : worst_first(digest.failures))
         failures.push_back(failure_json(each));
     Words notes = digest.notes;
-    if (!digest.counts.empty()) notes.push_back(digest.counts);
+    // Programs for earlier versions may expect that there is always a note.
+    notes.push_back(fmt::format("ran {} of {} checks", digest.checked.size(), raft::check_count));
+    auto untried = nlohmann::ordered_json::array();
+    for (const UntriedFeature& feature : digest.untried)
+        untried.push_back({{"id", feature.id}, {"sentence", feature.sentence}});
     return {{"version", WHITEWATER_VERSION},
             {"title", digest.title},
             {"verdict", name_of(digest.verdict)},
@@ -157,6 +179,7 @@ nlohmann::ordered_json to_json(const Digest& digest) {
             {"exemptions", remarks_json(digest.exemptions)},
             {"not_applicable", remarks_json(digest.not_applicable)},
             {"checked", digest.checked},
+            {"untried", std::move(untried)},
             {"notes", notes},
             {"details", digest.details}};
 }

@@ -50,12 +50,19 @@ struct ListedRemark {
     std::string first_run{};
 };
 
+// Something that the Raft can do, but that no run did, or that Whitewater couldn't see.
+struct UntriedFeature {
+    std::string id;        // for programs, such as "snapshot_installs"
+    std::string name;      // for a list, such as "installing a snapshot"
+    std::string sentence;  // what is missing, and what the user can do
+};
+
 // The summary that a command prints at its end.
 struct Digest {
     std::string title{};
     std::vector<ListedFailure> failures{};  // in any order
     Words notes{};                          // warnings and other remarks, one line each
-    std::string counts{};                   // "ran 30 of 34 checks, excused 7 things"
+    std::vector<UntriedFeature> untried{};  // the most important first
     std::string details{};                  // the lines that only --verbose prints
     std::string next{};                     // the lines that suggest a command
     scenarios::Verdict verdict{};
@@ -88,6 +95,9 @@ std::string verdict_line(const Digest& digest);
 enum class Length : std::uint8_t { brief, complete };
 // Returns what is known about the cause, as sentences: what it needs, and what it leads to.
 Words facts_about(const ListedFailure& failure, Length length);
+// Returns the lines about what no run has tried. The brief form has at most three, whose last one
+// names all that don't fit.
+Words untried_lines(const Digest& digest, Length length);
 // Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
 std::string abbreviated_list(const Words& items, std::size_t room);
 

@@ -95,7 +95,8 @@ std::string to_markdown(const Digest& digest) {
     }
     Words notes;
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
-    if (!digest.counts.empty()) notes.push_back(markdown_line(digest.counts));
+    for (const std::string& line : untried_lines(digest, Length::complete))
+        notes.push_back(markdown_line(line));
 
     std::string text =
         fmt::format("## Whitewater {}\n\n{}\n", markdown_escaped(verdict_line(digest)),

@@ -1,4 +1,4 @@
-// Lays out the final summary for a terminal: the failures, the notes and counts, and the verdict.
+// Lays out the final summary for a terminal: the failures, the notes, and the verdict.
 #include <fmt/format.h>
 
 #include "scenarios/failure/files.hpp"
@@ -49,7 +49,7 @@ class DigestText {
                 add_one_line(each);
         }
         if (is_brief() && !failures.empty() && !failures.back().needs_attention()) text_ += "\n";
-        add_verbose_details(digest);
+        add_notes(digest);
         const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";
         return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
     }
@@ -129,13 +129,13 @@ class DigestText {
         text_ += "\n";
     }
 
-    void add_verbose_details(const Digest& digest) {
+    void add_notes(const Digest& digest) {
         if (!is_brief()) text_ += printable_lines(digest.details);
         for (const std::string& note : digest.notes)
             if (is_brief() || digest.details.find(note) == std::string::npos)
                 text_ += printable(note) + "\n";
-        if (is_brief() && !digest.details.empty())
-            text_ += digest.counts + (digest.counts.empty() ? "" : "; ") + "see --verbose\n";
+        for (const std::string& line : untried_lines(digest, length_))
+            text_ += printable(line) + "\n";
     }
 
     Length length_;

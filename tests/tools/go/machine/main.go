@@ -29,6 +29,11 @@ var activities = map[string]func(*whole.Machine){
 	"hurry":  func(m *whole.Machine) { watch(m).Progress(6) },
 	"every":  func(m *whole.Machine) { fmt.Println("a snapshot every", m.SnapshotEvery) },
 	"health": haltLongAfterDiskError,
+
+	"promise": func(m *whole.Machine) { m.ReportSnapshots() },
+	"take":    func(m *whole.Machine) { m.ReportSnapshots().Taken(7) },
+	"install": func(m *whole.Machine) { m.ReportSnapshots().Installed(7) },
+	"restore": func(m *whole.Machine) { m.ReportSnapshots().Restored(7) },
 }
 
 func main() {

@@ -153,6 +153,7 @@ CampaignPage Summary::page(Stage stage) const {
         page.facts.emplace_back("The search was running when it wrote this page. Reload it.");
         return page;
     }
+    for (const UntriedFeature& feature : untried()) page.facts.push_back(feature.sentence);
     const scenarios::Verdict worst = verdict();
     page.state = worst == scenarios::Verdict::passed        ? passed
                  : worst == scenarios::Verdict::interrupted ? unfinished

@@ -172,6 +172,9 @@ std::string to_json(const Plan& plan) {
     json["raft_name"] = plan.raft_name;
     json["raft_option"] = plan.raft_option;
     if (plan.terms != Guest::Terms()) json["raft_flags"] = plan.terms.flags();
+    json["features"] = plan.declared.names;
+    if (plan.declared.is_whole) json["whole_server"] = true;
+    if (!plan.declared.files_option.empty()) json["files_option"] = plan.declared.files_option;
     json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
@@ -195,6 +198,9 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.raft_name = json.value("raft_name", name_in_title(plan.raft_title));
         plan.raft_option = json.value("raft_option", "--raft FILE");
         plan.terms = terms_in(json);
+        plan.declared = {.names = json.value("features", Words()),
+                         .is_whole = json.value("whole_server", false),
+                         .files_option = json.value("files_option", "")};
         plan.left_out = exemptions_in(json, "not_applicable");
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);
