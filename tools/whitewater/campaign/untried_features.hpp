@@ -10,7 +10,7 @@
 
 namespace whitewater::tools {
 
-// What a Raft can do. A search saves this, because `merge` has no adapter to ask.
+// The features of a Raft. A search saves them, because `merge` has no adapter to ask.
 struct DeclaredFeatures {
     Words names;               // as in RunFigures::worked
     bool is_whole = false;     // a whole server, whose snapshots only its adapter can see
