@@ -1,5 +1,8 @@
-// The descriptors that exist only in memory. Their numbers lie above those of real files.
+// The server's descriptors. Their numbers are the kit's own, and mean nothing to the real kernel.
 #pragma once
+
+#include <fcntl.h>
+#include <sys/stat.h>
 
 #include <cerrno>
 #include <memory>
@@ -13,34 +16,50 @@ namespace ww::threads {
 // an error is negative.
 class Descriptor {
   public:
+    Descriptor() = default;
+    Descriptor(const Descriptor&) = delete;
+    Descriptor& operator=(const Descriptor&) = delete;
     virtual ~Descriptor() = default;
 
     // Returns bits such as POLLIN, which epoll shares.
     virtual std::uint32_t readiness() const = 0;
     // Returns when it becomes ready by itself.
     virtual Instant due() const { return never; }
+    // Returns false for a file or a folder, which epoll rejects.
+    virtual bool can_be_watched() const { return true; }
+    // Returns the error with which a read of `size` bytes fails before it waits, or 0.
+    virtual long check_read(std::size_t /*size*/) const { return 0; }
     // REQUIRES: it is ready for reading.
     virtual long read(char* /*bytes*/, std::size_t /*size*/) { return -EINVAL; }
     virtual long write(std::string_view /*bytes*/) { return -EINVAL; }
     // Returns the bytes that read() would give, if it keeps any.
     virtual std::string_view input() const { return {}; }
+    // Returns what fstat() tells.
+    virtual struct stat status() const;
     // Answers the calls that only this kind has.
     virtual std::optional<long> answer(const SystemCall& /*call*/) { return std::nullopt; }
 
+    bool is_blocking() const { return (flags & O_NONBLOCK) == 0; }
     // Waits as a blocking call does. Returns false if the call must fail with EAGAIN.
     bool await_input() const;
     // Wakes those who wait for any descriptor.
     void note_change();
 
-    bool is_blocking = true;
+    int flags = O_RDWR;              // as F_GETFL tells them
+    mode_t type = 0;                 // such as S_IFSOCK
     std::uint64_t longest_wait = 0;  // for input; 0: forever
     std::uint64_t changes = 1;       // for EPOLLET
 };
 
-// Gives it the lowest free number. `flags` may have O_NONBLOCK.
-int install(const std::shared_ptr<Descriptor>& descriptor, int flags = 0);
+// Gives it the lowest free number from `lowest` on. `flags` may have O_NONBLOCK and O_CLOEXEC.
+int install(const std::shared_ptr<Descriptor>& descriptor, int flags = 0, int lowest = 0);
 
-// Returns null for a real file.
+// Returns whether `flags` has a bit that install() doesn't know.
+inline bool has_unknown_flags(int flags) {
+    return (flags & ~(O_NONBLOCK | O_CLOEXEC)) != 0;
+}
+
+// Returns null if the number isn't open.
 std::shared_ptr<Descriptor> descriptor_at(int number);
 
 // Blocks until any descriptor changes, or until the deadline.
@@ -53,7 +72,19 @@ Result after_retry(Result result) {
     return result;
 }
 
-// Answers a call that uses such a descriptor. Returns nullopt for any other.
-std::optional<long> answer_for_descriptor(const SystemCall& call);
+// Passes a call to the descriptor in its first argument. A kind that lacks the call gives `error`.
+template <int error>
+long ask_descriptor(const SystemCall& call) {
+    const std::shared_ptr<Descriptor> descriptor = descriptor_at(call.integer(0));
+    if (!descriptor) return -EBADF;
+    return descriptor->answer(call).value_or(-error);
+}
+
+// These answer close, dup, fcntl, ioctl, and fstat.
+long close_descriptor(const SystemCall& call);
+long duplicate_descriptor(const SystemCall& call);
+long control_descriptor(const SystemCall& call);
+long control_device(const SystemCall& call);
+long describe_descriptor(const SystemCall& call);
 
 }  // namespace ww::threads

@@ -3,9 +3,11 @@
 #include <sys/time.h>
 
 #include <cstring>
+#include <threads/calls/call_names.hpp>
 #include <threads/endings.hpp>
 #include <threads/pipe.hpp>
 #include <threads/scheduler.hpp>
+#include <utility>
 #include <whitewater/stacks.hpp>
 
 namespace ww::threads {
@@ -15,6 +17,7 @@ namespace {
 using internal::joined;
 
 volatile std::sig_atomic_t seconds_in_event = 0;
+thread_local const SystemCall* current_call = nullptr;
 
 [[noreturn]] void end_after_report() {
     if (scheduler().running() != nullptr) scheduler().end_server();
@@ -34,7 +37,23 @@ void on_uncaught_exception() {
     crash(thrown.kind.c_str(), thrown.message.c_str());
 }
 
-void on_fatal_signal(int signal, siginfo_t* /*info*/, void* /*context*/) {
+bool is_stack_overflow(const siginfo_t& fault, const ucontext_t& registers) {
+    constexpr long largest_frame = 1 << 16;
+    const long distance = as_argument(fault.si_addr) - registers.uc_mcontext.gregs[REG_RSP];
+    return std::abs(distance) < largest_frame;
+}
+
+// A write() from a bad address fails with EFAULT on Linux, but here it is the kit that touches the
+// address. It may also be the kit's own bug. Neither is a crash of the server. A recursion that
+// makes calls may overflow its stack within the kit, though, and that stays the server's crash.
+void on_fatal_signal(int signal, siginfo_t* fault, void* context) {
+    const bool is_in_kit = current_call != nullptr && !scheduler().has_ended();
+    if (is_in_kit && !is_stack_overflow(*fault, *static_cast<ucontext_t*>(context))) {
+        const std::string sentence = "the kit has crashed while it answered " +
+                                     name_of_call(current_call->number) +
+                                     "; check the addresses that this call got";
+        refuse(sentence.c_str());
+    }
     crash("signal", strsignal(signal));
 }
 
@@ -55,8 +74,28 @@ void crash(const char* kind, const char* message) {
 }
 
 void refuse(const char* sentence) {
-    scheduler().harness()->unobservable(scheduler().harness(), sentence);
+    constexpr std::size_t most_frames = 8;
+    scheduler().stop_interrupting();
+    std::string text = sentence;
+    const std::string stack = joined(internal::functions_on_stack(most_frames));
+    if (!stack.empty()) text += " (in " + stack + ")";
+    scheduler().harness()->unobservable(scheduler().harness(), text.c_str());
     end_after_report();
+}
+
+void refuse_function(const std::string& name, const std::string& how) {
+    const std::string use = how.empty() ? name : name + " " + how;
+    refuse(("it calls " + use + ", which isn't simulated").c_str());
+}
+
+void refuse_call(const std::string& how) {
+    refuse_function(name_of_call(current_call->number), how);
+}
+
+CurrentCall::CurrentCall(const SystemCall* call) : outer_(std::exchange(current_call, call)) {}
+
+CurrentCall::~CurrentCall() {
+    current_call = outer_;
 }
 
 void check_for_deadlock(const pthread_mutex_t* mutex) {

@@ -4,14 +4,34 @@
 #include <pthread.h>
 
 #include <string>
+#include <threads/kernel.hpp>
 
 namespace ww::threads {
 
 // Ends the run with a finding that has the caller's stack.
 [[noreturn]] void crash(const char* kind, const char* message);
 
-// Ends the run without blame.
+// Ends the run without blame. The caller's stack follows the sentence.
 [[noreturn]] void refuse(const char* sentence);
+
+// Refuses a function by its name. `how` is empty, or words such as "with MSG_OOB".
+[[noreturn]] void refuse_function(const std::string& name, const std::string& how = "");
+
+// Refuses the system call that the kit is answering.
+[[noreturn]] void refuse_call(const std::string& how = "");
+
+// While this exists, the kit answers that call for the running thread. Null: the server's code
+// runs.
+class CurrentCall {
+  public:
+    explicit CurrentCall(const SystemCall* call);
+    CurrentCall(const CurrentCall&) = delete;
+    CurrentCall& operator=(const CurrentCall&) = delete;
+    ~CurrentCall();
+
+  private:
+    const SystemCall* outer_;
+};
 
 // Crashes if the running thread would wait for this mutex forever, because of a cycle of owners.
 void check_for_deadlock(const pthread_mutex_t* mutex);

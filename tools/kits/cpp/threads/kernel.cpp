@@ -1,11 +1,13 @@
 // The parts of the core that depend on Linux and on x86-64.
 #include <asm/prctl.h>
+#include <elf.h>
 #include <fcntl.h>
 #include <sys/auxv.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <cstring>
 #include <threads/kernel.hpp>
 #include <whitewater/stacks.hpp>
 
@@ -62,8 +64,26 @@ ww::internal::OwnFile ww::internal::map_own_file() {
 
 namespace ww::threads {
 
+namespace {
+
+// Overwrites the beginning of a function with "mov $target, %eax; jmp *%rax". A longer jump might
+// not fit. The address has 32 bits because the program is linked with -no-pie.
+void write_jump(char* function, FastCall target) {
+    const auto address = static_cast<std::uint32_t>(as_argument(target));
+    if (address != as_argument(target)) return;
+    unsigned char code[] = {0xb8, 0, 0, 0, 0, 0xff, 0xe0};
+    std::memcpy(&code[1], &address, sizeof address);
+    std::memcpy(function, code, sizeof code);
+}
+
+}  // namespace
+
 long call_kernel(const SystemCall& call) {
     return ww_call_kernel(&call);
+}
+
+KernelDescriptor::~KernelDescriptor() {
+    if (number_ >= 0) call_kernel({SYS_close, {number_}});
 }
 
 void handle_signal(int signal, SignalHandler handler) {
@@ -71,13 +91,8 @@ void handle_signal(int signal, SignalHandler handler) {
     const unsigned long stack = signal == SIGSEGV ? SA_ONSTACK : 0;  // the thread's may be full
     // A handler may stay on its stack for long, while other threads raise the same signal. So the
     // signal must not be blocked meanwhile.
-    const struct {
-        SignalHandler handler;
-        unsigned long flags;
-        void (*restorer)();
-        unsigned long mask;
-    } action{handler, SA_SIGINFO | SA_NODEFER | SA_RESTART | has_restorer | stack,
-             ww_return_from_signal, 0};
+    const unsigned long flags = SA_SIGINFO | SA_NODEFER | SA_RESTART | has_restorer | stack;
+    const SignalAction action{handler, flags, ww_return_from_signal, 0};
     call_kernel({SYS_rt_sigaction, {signal, as_argument(&action), 0, sizeof action.mask}});
     const unsigned long only_this = 1UL << (signal - 1);
     call_kernel({SYS_rt_sigprocmask, {SIG_UNBLOCK, as_argument(&only_this), 0, sizeof only_this}});
@@ -94,19 +109,45 @@ void stop_trapping() {
     call_kernel({SYS_prctl, {set_syscall_user_dispatch, 0}});
 }
 
+void replace_fast_call(std::string_view name, FastCall replacement) {
+    auto* const image = reinterpret_cast<char*>(getauxval(AT_SYSINFO_EHDR));
+    if (image == nullptr) return;
+    const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(image);
+    const auto* const sections = reinterpret_cast<const Elf64_Shdr*>(image + header.e_shoff);
+    const long size = as_argument(sections + header.e_shnum) - as_argument(image);
+    constexpr long everything = PROT_READ | PROT_WRITE | PROT_EXEC;
+    if (call_kernel({SYS_mprotect, {as_argument(image), size, everything}}) != 0) return;
+    for (const Elf64_Shdr* table = sections; table != sections + header.e_shnum; ++table) {
+        if (table->sh_type != SHT_DYNSYM) continue;
+        const auto* const symbols = reinterpret_cast<const Elf64_Sym*>(image + table->sh_offset);
+        const char* const names = image + sections[table->sh_link].sh_offset;
+        for (std::size_t i = 0; i < table->sh_size / sizeof *symbols; ++i)
+            if (name == names + symbols[i].st_name)
+                write_jump(image + symbols[i].st_value, replacement);
+    }
+}
+
 Context context_of_caller() {
     Context context;
     call_kernel({SYS_arch_prctl, {ARCH_GET_FS, as_argument(&context.thread_pointer)}});
     return context;
 }
 
-Context context_after_clone(const SystemCall& clone, const ucontext_t& trapped) {
+Context context_after_clone(const SystemCall& clone) {
     // ww_switch_stacks pops six registers, and returns with 0 in rax, as clone() does in the child.
     // glibc has put all else that the child needs on its stack.
     constexpr int registers = 6;
     long* const top = clone.pointer<long>(1) - 1;
-    *top = trapped.uc_mcontext.gregs[REG_RIP];
+    *top = clone.trapped->uc_mcontext.gregs[REG_RIP];
     return {top - registers, clone.arguments[4]};
+}
+
+// The C library describes no frame for this instruction, because the child mustn't unwind from it.
+// But the return address is on top of the stack, so this makes it look as if clone() had returned.
+void reveal_caller_of_clone(const SystemCall& clone) {
+    greg_t* const registers = clone.trapped->uc_mcontext.gregs;
+    registers[REG_RIP] = *reinterpret_cast<const greg_t*>(registers[REG_RSP]);
+    registers[REG_RSP] += sizeof(greg_t);
 }
 
 void switch_context(Context& from, const Context& to) {

@@ -1,13 +1,12 @@
-// Simulates sockets. Their buffers are never full, and of their options, only the two timeouts
-// and SO_LINGER have an effect.
+// Simulates sockets. Their buffers are never full.
 #include <poll.h>
+#include <sys/ioctl.h>
 #include <sys/syscall.h>
 #include <sys/utsname.h>
 
 #include <cstring>
 #include <deque>
-#include <threads/clocks.hpp>
-#include <threads/descriptor.hpp>
+#include <threads/calls/ports.hpp>
 #include <threads/endings.hpp>
 #include <threads/sockets.hpp>
 #include <utility>
@@ -20,13 +19,6 @@ namespace {
 // The two ends of a stream within one server have the peer 0, and numbers that differ in this bit.
 constexpr std::uint64_t other_end = std::uint64_t{1} << 63;
 
-struct Address {
-    in_addr_t host = INADDR_ANY;  // in the order of the host, as is the port
-    std::uint32_t port = 0;
-
-    bool is_loopback() const { return host >> 24 == IN_LOOPBACKNET; }
-};
-
 // The data of WW_STREAM_CONNECT.
 struct Dial {
     Address from, to;
@@ -38,9 +30,7 @@ struct Network {
     ServerId self = 0;
     const Raft* description = nullptr;
     std::map<std::uint64_t, Socket*> streams;
-    std::map<std::uint32_t, Socket*> listeners;  // by port
     std::uint64_t last_stream = 0;
-    std::uint32_t last_port = 32'767;
 };
 
 Network& network() {
@@ -66,54 +56,58 @@ void warn(const char* sentence) {
     scheduler().harness()->warn(scheduler().harness(), sentence);
 }
 
-// Copies a result to the buffer at this position of a call. The next argument has its size.
-template <class Value>
-long give(const Value& value, const SystemCall& call, std::size_t position) {
-    if (call.arguments[position] == 0) return 0;
-    socklen_t& size = *call.pointer<socklen_t>(position + 1);
-    std::memcpy(call.pointer<void>(position), &value, std::min<std::size_t>(size, sizeof value));
-    size = sizeof value;
-    return 0;
-}
-
-long give_address(Address address, const SystemCall& call) {
-    return give(sockaddr_in{AF_INET, htons(address.port), {htonl(address.host)}, {}}, call, 1);
-}
-
-Address address_in(const SystemCall& call) {
-    const auto& given = *call.pointer<const sockaddr_in>(1);
-    return {ntohl(given.sin_addr.s_addr), ntohs(given.sin_port)};
-}
-
-class Socket final : public Descriptor {
+// A socket of AF_UNIX that isn't one of a pair. The C library dials such sockets for syslog() and
+// for its cache of users, and can do without those services. On this machine, none runs.
+class LocalSocket final : public Descriptor {
   public:
-    Socket() = default;
-    Socket(const Connection& stream, const Dial& addresses)
-        : phase_(Phase::open), stream_(stream), local_(addresses.to), remote_(addresses.from) {
+    LocalSocket() { type = S_IFSOCK; }
+
+    std::uint32_t readiness() const override { return POLLOUT | POLLHUP; }
+
+    std::optional<long> answer(const SystemCall& call) override {
+        if (call.number == SYS_connect) return -ENOENT;
+        if (call.number == SYS_setsockopt) return options_.set(call);
+        if (call.number == SYS_fcntl || call.number == SYS_ioctl) return std::nullopt;
+        refuse_call("for a socket of AF_UNIX");
+    }
+
+  private:
+    SocketOptions options_;
+};
+
+class Socket final : public PortHolder {
+  public:
+    Socket() { type = S_IFSOCK; }
+    // Makes an open one. Those of socketpair() have no addresses.
+    Socket(const Connection& stream, const Dial& addresses) : Socket() {
+        phase_ = Phase::open;
+        stream_ = stream;
+        remote_ = addresses.from;
+        is_of_pair_ = addresses.to.port == 0;
+        if (!is_of_pair_) share_port(addresses.to);
         network().streams[stream.id] = this;
     }
-    Socket(const Socket&) = delete;
-    Socket& operator=(const Socket&) = delete;
 
     // A close with unread input resets, so that the peer learns that its data was lost.
     ~Socket() override {
-        if (phase_ == Phase::listening) network().listeners.erase(local_.port);
         if (network().streams.erase(stream_.id) == 0) return;
-        if (phase_ == Phase::dialing || !unread_.empty() || resets_on_close_)
+        const bool is_abrupt = is_in_backlog_ || options.resets_on_close();
+        if (phase_ == Phase::dialing || !unread_.empty() || is_abrupt)
             act_on(stream_, WW_STREAM_RESET);
         else
             shut_down(SHUT_WR);
+        if (is_of_pair_) hang_up_other_end();
     }
 
     std::uint32_t readiness() const override {
-        if (phase_ == Phase::listening) return backlog_.empty() ? 0 : POLLIN;
+        if (is_listening) return backlog_.empty() ? 0 : POLLIN;
         if (phase_ == Phase::dialing) return 0;
-        // The two ends of a pipe have no port. One of them hangs up as soon as the other is closed.
-        const bool is_over =
-            phase_ != Phase::open || (has_input_ended_ && (has_shut_write_ || local_.port == 0));
+        const bool is_over = phase_ != Phase::open || (has_input_ended_ && has_shut_write_);
         return POLLOUT | (unread_.empty() ? 0 : POLLIN) | (error_ != 0 ? POLLERR : 0) |
                (has_input_ended_ ? POLLIN | POLLRDHUP : 0) | (is_over ? POLLHUP : 0);
     }
+
+    long check_read(std::size_t /*size*/) const override { return is_listening ? -ENOTCONN : 0; }
 
     long read(char* bytes, std::size_t size) override {
         if (unread_.empty()) return phase_ == Phase::fresh ? -ENOTCONN : -std::exchange(error_, 0);
@@ -123,10 +117,10 @@ class Socket final : public Descriptor {
     }
 
     long write(std::string_view bytes) override {
+        if (phase_ == Phase::dialing && is_blocking()) await_end_of_dial();
         if (error_ != 0) return -std::exchange(error_, 0);
-        if (phase_ == Phase::dialing) return -EAGAIN;
-        const bool is_broken_pipe = local_.port == 0 && has_input_ended_;
-        if (phase_ != Phase::open || has_shut_write_ || is_broken_pipe) return -EPIPE;
+        if (phase_ == Phase::dialing) return after_retry(-EAGAIN);
+        if (phase_ != Phase::open || has_shut_write_) return -EPIPE;
         if (unsent_.empty()) unsent_since_ = scheduler().now();
         unsent_ += bytes;
         send_whole_messages();
@@ -136,30 +130,35 @@ class Socket final : public Descriptor {
     std::string_view input() const override { return unread_; }
     std::optional<long> answer(const SystemCall& call) override;
     void receive(const ww_event& event);
-    // Returns false if this listener doesn't have the address that was dialed.
-    bool offer(const Connection& stream, const Dial& dial);
+    // Puts a new connection into the backlog of this listener.
+    void offer(const Connection& stream, const Dial& dial);
 
   private:
-    enum class Phase { fresh, listening, dialing, open, ended };
+    enum class Phase { fresh, dialing, open, ended };
 
     void send_whole_messages();
-    long bind(Address address);
+    long bind(const SystemCall& call);
     long listen();
     long accept(const SystemCall& call);
-    long connect(Address remote);
+    long connect(const SystemCall& call);
+    void dial(Address remote, ServerId peer);
+    void await_end_of_dial();
     long shut_down(int how);
-    long set_option(const SystemCall& call);
+    void hang_up_other_end();
+    long tell_address(Address address, const SystemCall& call) const;
+    long tell_option(const SystemCall& call);
 
     Phase phase_ = Phase::fresh;
     Connection stream_;
-    Address local_, remote_;
+    Address remote_;
     std::deque<std::shared_ptr<Socket>> backlog_;
     std::string unread_;
     std::string unsent_;  // the beginning of a message
     Instant unsent_since_ = 0;
-    std::uint64_t longest_dial_ = 0;  // 0: forever
-    int error_ = 0;                   // only one call reports it
-    bool has_input_ended_ = false, has_shut_write_ = false, resets_on_close_ = false;
+    int error_ = 0;  // only one call reports it
+    bool has_input_ended_ = false, has_shut_write_ = false;
+    bool is_in_backlog_ = false, is_of_pair_ = false;
+    bool is_dial_unreported_ = false;  // connect() has returned EINPROGRESS
 };
 
 void Socket::send_whole_messages() {
@@ -181,45 +180,50 @@ void Socket::send_whole_messages() {
             "sent; check how it finds a message's end");
 }
 
-long Socket::bind(Address address) {
-    if (local_.port != 0) return -EINVAL;
+long Socket::bind(const SystemCall& call) {
+    if (is_of_pair_) refuse_call("for a socket of AF_UNIX");
+    Address address;
+    if (const long error = read_address(call, address)) return error;
     const bool is_own = address.host == network_of_servers + network().self;
     if (address.host != INADDR_ANY && !address.is_loopback() && !is_own) return -EADDRNOTAVAIL;
-    if (network().listeners.count(address.port) > 0) return -EADDRINUSE;
-    local_ = {address.host, address.port == 0 ? ++network().last_port : address.port};
-    return 0;
+    return claim_port(address);
 }
 
 long Socket::listen() {
-    if (phase_ != Phase::fresh) return phase_ == Phase::listening ? 0 : -EINVAL;
-    bind({});  // unless it has a port
-    if (!network().listeners.try_emplace(local_.port, this).second) return -EADDRINUSE;
-    phase_ = Phase::listening;
-    return 0;
+    if (phase_ != Phase::fresh) return -EINVAL;
+    claim_port({});  // unless it has one
+    return begin_listening();
 }
 
-bool Socket::offer(const Connection& stream, const Dial& dial) {
-    if (local_.host != INADDR_ANY && local_.host != dial.to.host) return false;
-    backlog_.push_back(std::make_shared<Socket>(stream, dial));
-    backlog_.back()->resets_on_close_ = true;  // until it is accepted
+void Socket::offer(const Connection& stream, const Dial& dial) {
+    const auto offered = std::make_shared<Socket>(stream, dial);
+    offered->is_in_backlog_ = true;
+    offered->options = options;
+    offered->longest_wait = longest_wait;
+    backlog_.push_back(offered);
     note_change();
-    return true;
 }
 
 long Socket::accept(const SystemCall& call) {
-    if (phase_ != Phase::listening) return -EINVAL;
+    const int new_flags = call.number == SYS_accept4 ? call.integer(3) : 0;
+    if (!is_listening || has_unknown_flags(new_flags)) return -EINVAL;
     if (!await_input()) return -EAGAIN;
     if (backlog_.empty()) return -EINVAL;  // another thread has shut it down
     const std::shared_ptr<Socket> accepted = std::move(backlog_.front());
     backlog_.pop_front();
-    accepted->resets_on_close_ = resets_on_close_;
-    give_address(accepted->remote_, call);
-    return install(accepted, call.number == SYS_accept4 ? call.integer(3) : 0);
+    accepted->is_in_backlog_ = false;
+    give_address(accepted->remote_, call);  // if the caller wants it
+    return install(accepted, new_flags);
 }
 
-long Socket::connect(Address remote) {
-    if (phase_ == Phase::dialing) return -EALREADY;
-    if (phase_ == Phase::open || phase_ == Phase::listening) return -EISCONN;
+// A program that doesn't block may call connect() again to learn how its dial has ended.
+long Socket::connect(const SystemCall& call) {
+    Address remote;
+    if (const long error = read_address(call, remote)) return error;
+    if (phase_ == Phase::dialing) return after_retry(-EALREADY);
+    const bool was_unreported = std::exchange(is_dial_unreported_, false);
+    if (phase_ == Phase::open && was_unreported) return 0;
+    if (phase_ == Phase::open || is_listening) return -EISCONN;
     if (error_ != 0) return -std::exchange(error_, 0);
     if (remote.host == INADDR_ANY) remote.host = INADDR_LOOPBACK;
     const ServerId self = network().self;
@@ -228,31 +232,48 @@ long Socket::connect(Address remote) {
     if (peer != self && (self == 0 || (network().description->supports & WW_SUPPORTS_STREAMS) == 0))
         refuse(
             "it dials another server; give ww::Raft a function `decode`, or WW_SUPPORTS_STREAMS");
-    bind({});  // unless it has a port
-    local_.host = remote.is_loopback() ? INADDR_LOOPBACK : network_of_servers + self;
+    dial(remote, peer == self ? 0 : peer);
+    if (is_blocking()) await_end_of_dial();
+    is_dial_unreported_ = !is_blocking() || phase_ == Phase::dialing;
+    if (is_dial_unreported_) return -EINPROGRESS;
+    return phase_ == Phase::open ? 0 : after_retry(-std::exchange(error_, 0));
+}
+
+void Socket::dial(Address remote, ServerId peer) {
+    claim_port({});  // unless it has one
+    if (local.host == INADDR_ANY)
+        local.host = remote.is_loopback() ? INADDR_LOOPBACK : network_of_servers + network().self;
     remote_ = remote;
     phase_ = Phase::dialing;
     has_input_ended_ = has_shut_write_ = false;
-    stream_ = {++network().last_stream, peer == self ? 0 : peer, true};
+    stream_ = {++network().last_stream, peer, true};
     network().streams[stream_.id] = this;
-    const Dial dial{local_, remote_};
-    act_on(stream_, WW_STREAM_CONNECT, {0, {}, internal::text_of({&dial, sizeof dial})});
+    const Dial addresses{local, remote_};
+    act_on(stream_, WW_STREAM_CONNECT, {0, {}, internal::text_of({&addresses, sizeof addresses})});
     if (remote.is_loopback() && error_ != 0)
         warn(
             "it dials a port of its own 127.0.0.1 at which nobody listens; if it means another "
             "server, give it an address such as 10.0.0.2");
-    if (!is_blocking) return -EINPROGRESS;
-    const Instant deadline = longest_dial_ == 0 ? never : scheduler().now() + longest_dial_;
+}
+
+void Socket::await_end_of_dial() {
+    const std::uint64_t longest = options.timeout(SO_SNDTIMEO);
+    const Instant deadline = longest == 0 ? never : scheduler().now() + longest;
     while (phase_ == Phase::dialing && scheduler().now() < deadline) await_change(deadline);
-    if (phase_ == Phase::dialing) return -EINPROGRESS;
-    return phase_ == Phase::open ? 0 : after_retry(-std::exchange(error_, 0));
 }
 
 long Socket::shut_down(int how) {
-    if (phase_ == Phase::listening) {
-        network().listeners.erase(local_.port);
+    if (how != SHUT_RD && how != SHUT_WR && how != SHUT_RDWR) return -EINVAL;
+    if (is_listening) {
+        if (how == SHUT_WR) return 0;
+        is_listening = false;
+        release_port();
         backlog_.clear();
         phase_ = Phase::ended;
+    } else if (phase_ == Phase::dialing) {  // this is how one thread cancels another's connect()
+        act_on(stream_, WW_STREAM_RESET);
+        receive({sizeof(ww_event), WW_STREAM_RESET});
+        error_ = ECONNRESET;
     } else if (phase_ != Phase::open) {
         return -ENOTCONN;
     } else if (how != SHUT_RD && !std::exchange(has_shut_write_, true)) {
@@ -264,41 +285,65 @@ long Socket::shut_down(int how) {
     return 0;
 }
 
-long Socket::set_option(const SystemCall& call) {
-    if (call.integer(1) != SOL_SOCKET) return 0;
-    if (call.integer(2) == SO_RCVTIMEO || call.integer(2) == SO_SNDTIMEO) {
-        const timeval& time = *call.pointer<const timeval>(3);
-        (call.integer(2) == SO_RCVTIMEO ? longest_wait : longest_dial_) =
-            microseconds_in({time.tv_sec, time.tv_usec * 1'000});
+// With TCP, the first write to a closed peer still succeeds. One of a pair knows better at once.
+void Socket::hang_up_other_end() {
+    const auto found = network().streams.find(stream_.id ^ other_end);
+    if (found == network().streams.end()) return;
+    found->second->has_shut_write_ = true;
+    found->second->note_change();
+}
+
+long Socket::tell_address(Address address, const SystemCall& call) const {
+    if (is_of_pair_) return give_bytes(bytes_in(sa_family_t{AF_UNIX}), call, 1);
+    return give_address(address, call);
+}
+
+long Socket::tell_option(const SystemCall& call) {
+    if (call.integer(1) != SOL_SOCKET) return options.tell(call);
+    const auto give = [&call](int value) { return give_option(bytes_in(value), call); };
+    switch (call.integer(2)) {
+        case SO_ERROR:
+            return give(std::exchange(error_, 0));
+        case SO_TYPE:
+            return give(SOCK_STREAM);
+        case SO_DOMAIN:
+            return give(is_of_pair_ ? AF_UNIX : AF_INET);
+        case SO_PROTOCOL:
+            return give(is_of_pair_ ? 0 : int{IPPROTO_TCP});
+        case SO_ACCEPTCONN:
+            return give(is_listening ? 1 : 0);
+        default:
+            return options.tell(call);
     }
-    if (const auto* const value = call.pointer<const linger>(3); call.integer(2) == SO_LINGER)
-        resets_on_close_ = value->l_onoff != 0 && value->l_linger == 0;
-    return 0;
 }
 
 std::optional<long> Socket::answer(const SystemCall& call) {
     switch (call.number) {
         case SYS_bind:
-            return bind(address_in(call));
+            return bind(call);
         case SYS_listen:
             return listen();
         case SYS_accept:
         case SYS_accept4:
             return accept(call);
         case SYS_connect:
-            return connect(address_in(call));
+            return connect(call);
         case SYS_shutdown:
             return shut_down(call.integer(1));
         case SYS_getsockname:
-            return give_address(local_, call);
+            return tell_address(local, call);
         case SYS_getpeername:
-            return phase_ == Phase::open ? give_address(remote_, call) : -ENOTCONN;
-        case SYS_setsockopt:
-            return set_option(call);
+            return phase_ == Phase::open ? tell_address(remote_, call) : -ENOTCONN;
+        case SYS_setsockopt: {
+            const long result = options.set(call);
+            longest_wait = options.timeout(SO_RCVTIMEO);
+            return result;
+        }
         case SYS_getsockopt:
-            if (call.integer(1) != SOL_SOCKET) return give(0, call, 3);
-            if (call.integer(2) == SO_ERROR) return give(std::exchange(error_, 0), call, 3);
-            return give(call.integer(2) == SO_TYPE ? int{SOCK_STREAM} : 0, call, 3);
+            return tell_option(call);
+        case SYS_ioctl:
+            if (call.integer(1) != TIOCOUTQ) return std::nullopt;
+            return *call.pointer<int>(2) = 0;  // no byte waits to be sent
         default:
             return std::nullopt;
     }
@@ -319,11 +364,8 @@ void Socket::receive(const ww_event& event) {
     note_change();
 }
 
-long make_pair_of_sockets(int* numbers, int flags) {
-    const std::uint64_t id = ++network().last_stream;
-    for (const std::uint64_t each : {id, id ^ other_end})
-        *numbers++ = install(std::make_shared<Socket>(Connection{each}, Dial{}), flags);
-    return 0;
+int kind_of_socket(const SystemCall& call) {
+    return call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
 }
 
 }  // namespace
@@ -333,21 +375,37 @@ void join_network(ServerId self, const Raft& description) {
     network().description = &description;
 }
 
-std::optional<long> answer_for_network(const SystemCall& call) {
-    if (call.number == SYS_uname) {
-        utsname& names = *call.pointer<utsname>(0) = {"Linux", "", "6.1.0", "", "x86_64", ""};
-        ("n" + std::to_string(network().self)).copy(names.nodename, sizeof names.nodename - 1);
-        return 0;
-    }
-    const int type = call.integer(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
-    if (call.number == SYS_pipe2)
-        return make_pair_of_sockets(call.pointer<int>(0), call.integer(1));
-    if (call.number != SYS_socket && call.number != SYS_socketpair) return std::nullopt;
-    // Libraries try IPv6 or the C library's local services first, and can do without.
-    if (call.number == SYS_socket && call.integer(0) != AF_INET) return -EAFNOSUPPORT;
-    if (type != SOCK_STREAM) refuse("it opens a socket for datagrams, which isn't simulated");
-    if (call.number == SYS_socket) return install(std::make_shared<Socket>(), call.integer(1));
-    return make_pair_of_sockets(call.pointer<int>(3), call.integer(1));
+ServerId own_server() {
+    return network().self;
+}
+
+long make_socket(const SystemCall& call) {
+    if (call.integer(0) == AF_UNIX)
+        return install(std::make_shared<LocalSocket>(), call.integer(1));
+    // Libraries try IPv6 first, and can do without, as on a kernel that lacks it.
+    if (call.integer(0) == AF_INET6) return -EAFNOSUPPORT;
+    if (call.integer(0) != AF_INET)
+        refuse_call("for the family " + std::to_string(call.integer(0)));
+    if (kind_of_socket(call) != SOCK_STREAM) refuse_call("for datagrams");
+    if (call.integer(2) == IPPROTO_UDP) return -EPROTONOSUPPORT;
+    if (call.integer(2) != 0 && call.integer(2) != IPPROTO_TCP) refuse_call("for another protocol");
+    return install(std::make_shared<Socket>(), call.integer(1));
+}
+
+long make_pair_of_sockets(const SystemCall& call) {
+    if (call.integer(0) != AF_UNIX) return -EOPNOTSUPP;
+    if (kind_of_socket(call) != SOCK_STREAM) refuse_call("for datagrams");
+    const std::uint64_t first = ++network().last_stream;
+    int* number = call.pointer<int>(3);
+    for (const std::uint64_t id : {first, first ^ other_end})
+        *number++ = install(std::make_shared<Socket>(Connection{id}, Dial{}), call.integer(1));
+    return 0;
+}
+
+long tell_name_of_machine(const SystemCall& call) {
+    utsname& names = *call.pointer<utsname>(0) = {"Linux", "", "6.1.0", "", "x86_64", ""};
+    ("n" + std::to_string(network().self)).copy(names.nodename, sizeof names.nodename - 1);
+    return 0;
 }
 
 void receive_from_stream(const ww_event& event) {
@@ -358,10 +416,9 @@ void receive_from_stream(const ww_event& event) {
     if (event.kind != WW_STREAM_CONNECT) return;
     Dial dial;
     std::memcpy(&dial, event.data.data, sizeof dial);
-    const auto listener = network().listeners.find(dial.to.port);
-    const bool is_heard =
-        listener != network().listeners.end() && listener->second->offer(stream, dial);
-    act_on(stream, is_heard ? WW_STREAM_ACCEPT : WW_STREAM_RESET);
+    auto* const listener = static_cast<Socket*>(PortHolder::listener_for(dial.from, dial.to));
+    if (listener != nullptr) listener->offer(stream, dial);
+    act_on(stream, listener != nullptr ? WW_STREAM_ACCEPT : WW_STREAM_RESET);
 }
 
 }  // namespace ww::threads

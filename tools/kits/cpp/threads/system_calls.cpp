@@ -1,19 +1,19 @@
-// Simulates the calls that concern threads, time, and chance. It passes on those that are harmless,
-// and refuses all others by their number. So nothing can reach a real network.
-#include <fcntl.h>
-#include <linux/futex.h>
-#include <malloc.h>
-#include <poll.h>
-#include <sched.h>
-#include <sys/mman.h>
-#include <sys/resource.h>
+// Lists the system calls that the kit answers. It refuses every other by its name, so nothing can
+// reach a real network or change a real file.
+//
+// A call that is listed behaves as on Linux, or refuses the arguments that it doesn't simulate.
+// calls/differences.txt has each exception with its reason.
 #include <sys/syscall.h>
-#include <sys/uio.h>
 
-#include <cerrno>
-#include <cstring>
-#include <string_view>
-#include <threads/clocks.hpp>
+#include <threads/calls/clocks.hpp>
+#include <threads/calls/console.hpp>
+#include <threads/calls/counters.hpp>
+#include <threads/calls/machine.hpp>
+#include <threads/calls/paths.hpp>
+#include <threads/calls/pipes.hpp>
+#include <threads/calls/signals.hpp>
+#include <threads/calls/threading.hpp>
+#include <threads/calls/transfers.hpp>
 #include <threads/descriptor.hpp>
 #include <threads/endings.hpp>
 #include <threads/sockets.hpp>
@@ -24,243 +24,206 @@ namespace ww::threads {
 
 namespace {
 
-// A program may order or hash its objects by their addresses, so those must repeat. Turning off the
-// kernel's randomization needs personality(), which many containers forbid. Instead, the heap and
-// the stacks get addresses from here on, where the kernel puts nothing by itself.
-constexpr long first_address = 0x2000'0000'0000;
-long next_address = first_address;
+using CallAnswer = long (*)(const SystemCall&);
 
-// The line that the server is printing, and the one before. These aren't on the heap, because
-// malloc() itself prints before it aborts.
-std::array<char, 1024> printed_line{}, previous_line{};
-std::size_t printed_size = 0;
-
-long map_memory(SystemCall call) {
-    const int flags = call.integer(3);
-    if ((flags & (MAP_SHARED | MAP_ANONYMOUS)) == MAP_SHARED && (call.integer(2) & PROT_WRITE) != 0)
-        refuse("it maps a file for writing, which isn't simulated");
-    if (call.arguments[0] != 0) return call_kernel(call);
-    constexpr long alignment = 1 << 16;
-    call.arguments[0] = next_address;
-    next_address += (call.arguments[1] / alignment + 1) * alignment;
-    return call_kernel(call);
-}
-
-// Uses up the part of the heap that malloc() got before the trap was set, at a random address.
-void leave_random_heap() {
-    mallopt(M_ARENA_MAX, 1);
-    for (std::size_t size = 4096; size > 0; size -= size > 1024 ? 1024 : 16)
-        for (void* volatile block = nullptr; as_argument(block) < first_address;)
-            block = std::malloc(size);
-}
-
-long print(std::string_view text) {
-    for (const char c : text) {
-        if (c != '\n' && printed_size + 1 < printed_line.size()) printed_line[printed_size++] = c;
-        if (c != '\n') continue;
-        printed_line[printed_size] = '\0';
-        scheduler().harness()->log(scheduler().harness(), printed_line.data());
-        previous_line = printed_line;
-        printed_size = 0;
-    }
-    return static_cast<long>(text.size());
-}
-
-long write_to_real_file(const SystemCall& call) {
-    if (call.integer(0) != STDOUT_FILENO && call.integer(0) != STDERR_FILENO)
-        return call_kernel(call);
-    const auto count = static_cast<std::size_t>(call.arguments[2]);
-    if (call.number == SYS_write) return print({call.pointer<const char>(1), count});
-    long written = 0;
-    for (std::size_t i = 0; i < count; ++i) {
-        const iovec& part = call.pointer<const iovec>(1)[i];
-        written += print({static_cast<const char*>(part.iov_base), part.iov_len});
-    }
-    return written;
-}
-
-long fill_randomly(char* bytes, std::size_t size) {
-    for (std::size_t i = 0; i < size; ++i)
-        bytes[i] = static_cast<char>(scheduler().draw_for_program());
-    return static_cast<long>(size);
-}
-
-class RandomDevice final : public Descriptor {
-    std::uint32_t readiness() const override { return POLLIN; }
-    long read(char* bytes, std::size_t size) override { return fill_randomly(bytes, size); }
+struct CallRow {
+    long number;
+    CallAnswer answer;
 };
 
-long open_real_file(const SystemCall& call) {
-    const std::string_view path = call.pointer<const char>(1);
-    if (path == "/dev/urandom" || path == "/dev/random")
-        return install(std::make_shared<RandomDevice>());
-    // These files describe the real machine, so a run would depend on it.
-    if (path.substr(0, 6) == "/proc/" || path.substr(0, 5) == "/sys/") return -ENOENT;
-    if ((call.integer(2) & O_ACCMODE) != O_RDONLY && path != "/dev/null") {
-        const std::string warning = "the server writes the real file \"" + std::string(path) +
-                                    "\", which no crash touches; if it holds state, use save()";
-        scheduler().harness()->warn(scheduler().harness(), warning.c_str());
-    }
-    return call_kernel(call);
+template <long result>
+long always(const SystemCall& /*call*/) {
+    return result;
 }
 
-long clone_thread(const SystemCall& call, const ucontext_t& trapped) {
-    if ((call.arguments[0] & CLONE_THREAD) == 0) refuse("it starts a child process");
-    const int id = scheduler().add_thread(context_after_clone(call, trapped), call.pointer<int>(3));
-    *call.pointer<int>(2) = id;
-    return id;
+long tell_thread_id(const SystemCall& /*call*/) {
+    return id_of_running_thread();
 }
 
-long use_futex(const SystemCall& call) {
-    const int operation = call.integer(1) & FUTEX_CMD_MASK;
-    int* const word = call.pointer<int>(0);
-    if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
-        const long woken = scheduler().wake(word, call.integer(2));
-        scheduler().interrupt(nullptr);
-        return woken;
-    }
-    // No mutex has priorities (replaced_functions.cpp), so its bytes only look as if it had.
-    if (operation == FUTEX_LOCK_PI || operation == FUTEX_TRYLOCK_PI || operation == FUTEX_UNLOCK_PI)
-        crash("corrupt mutex", "its memory was freed or overwritten");
-    if (operation != FUTEX_WAIT && operation != FUTEX_WAIT_BITSET)
-        refuse("it uses a kind of futex that isn't simulated");
-    // A thread may crash within malloc(), and then need that lock for its report. Nobody else will
-    // run again, so it may just take the lock.
-    if (scheduler().has_ended()) return *word = 0;
-    if (*word != call.integer(2)) return -EAGAIN;
-    const long clock =
-        (call.integer(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
-    const auto* const time = call.pointer<const timespec>(3);
-    const Instant deadline =
-        operation == FUTEX_WAIT ? instant_after(time) : instant_at(clock, time);
-    return scheduler().block(word, deadline) ? 0 : -ETIMEDOUT;
+long end_process(const SystemCall& call) {
+    crash("exit", ("the process exits with " + std::to_string(call.integer(0))).c_str());
 }
 
-long sleep_until(Instant deadline) {
-    scheduler().block(nullptr,
-                      std::max(deadline, scheduler().now() + 1));  // even sleep(0) takes time
-    return 0;
+long refuse_child(const SystemCall& /*call*/) {
+    refuse_call("to start a child process");
 }
 
-std::optional<long> answer_for_thread(const SystemCall& call, const ucontext_t& trapped) {
-    switch (call.number) {
-        case SYS_clone:
-            return clone_thread(call, trapped);
-        case SYS_exit:
-            scheduler().exit_thread();
-        case SYS_futex:
-            return use_futex(call);
-        case SYS_sched_yield:
-            scheduler().interrupt(nullptr, Scheduler::weight_of_retry);
-            return 0;
-        case SYS_nanosleep:
-            return sleep_until(instant_after(call.pointer<const timespec>(0)));
-        case SYS_clock_nanosleep:
-            return sleep_until((call.integer(1) & TIMER_ABSTIME) != 0
-                                   ? instant_at(call.integer(0), call.pointer<const timespec>(2))
-                                   : instant_after(call.pointer<const timespec>(2)));
-        case SYS_gettid:
-            return scheduler().running() == nullptr ? 0 : scheduler().running()->id;
-        case SYS_exit_group:
-            crash("exit", ("the process exits with " + std::to_string(call.integer(0))).c_str());
-        case SYS_tgkill:  // from abort(), which has usually printed the reason
-            crash("abort", previous_line.data());
-        default:
-            return std::nullopt;
-    }
-}
+constexpr CallRow call_table[] = {
+    // Threads
+    {SYS_clone, clone_thread},
+    {SYS_exit, end_thread},
+    {SYS_futex, use_futex},
+    {SYS_set_robust_list, note_robust_list},
+    {SYS_rseq, always<0>},
+    {SYS_sched_yield, yield_thread},
+    {SYS_gettid, tell_thread_id},
+    {SYS_prctl, control_process},
 
-long fill_with_zeros(void* bytes, std::size_t size) {
-    if (bytes != nullptr) std::memset(bytes, 0, size);
-    return 0;
-}
+    // Clocks
+    {SYS_clock_gettime, read_clock},
+    {SYS_gettimeofday, read_time_of_day},
+    {SYS_time, read_seconds},
+    {SYS_nanosleep, sleep_for_duration},
+    {SYS_clock_nanosleep, sleep_on_clock},
 
-// Describes a machine that is the same everywhere: it has two processors, and no signals.
-std::optional<long> answer_for_machine(const SystemCall& call) {
-    constexpr std::size_t size_of_mask = 8, size_of_action = 32;
-    switch (call.number) {
-        case SYS_clock_gettime:
-            *call.pointer<timespec>(1) = reading_of(call.integer(0));
-            return 0;
-        case SYS_getrandom:
-            return fill_randomly(call.pointer<char>(0),
-                                 static_cast<std::size_t>(call.arguments[1]));
-        case SYS_getpid:
-        case SYS_getppid:
-            return 1;
-        case SYS_sched_getaffinity:
-            *call.pointer<std::uint64_t>(2) = 0b11;
-            return size_of_mask;
-        case SYS_getrusage:
-            return fill_with_zeros(call.pointer<void>(1), sizeof(rusage));
-        case SYS_rt_sigaction:
-            return fill_with_zeros(call.pointer<void>(2), size_of_action);
-        case SYS_rt_sigprocmask:
-            return fill_with_zeros(call.pointer<void>(2), size_of_mask);
-        case SYS_brk:  // this fails, so that malloc() asks for a mapping
-        case SYS_set_robust_list:
-        case SYS_rseq:
-        case SYS_sigaltstack:
-        case SYS_prctl:
-        case SYS_fsync:
-        case SYS_fdatasync:
-            return 0;
-        case SYS_clone3:  // libraries have another way for each of these
-        case SYS_mremap:
-        case SYS_statx:
-        case SYS_sysinfo:
-        case SYS_io_uring_setup:
-            return -ENOSYS;
-        default:
-            return std::nullopt;
-    }
-}
+    // Signals
+    {SYS_rt_sigaction, set_signal_action},
+    {SYS_rt_sigprocmask, set_signal_mask},
+    {SYS_sigaltstack, set_signal_stack},
+    {SYS_signalfd4, make_signal_descriptor},
+    {SYS_kill, signal_process},
+    {SYS_tgkill, signal_thread},
 
-bool is_harmless(long number) {
-    for (const long each :
-         {SYS_munmap,     SYS_madvise, SYS_mprotect, SYS_read,       SYS_readv,  SYS_pread64,
-          SYS_pwrite64,   SYS_lseek,   SYS_close,    SYS_fcntl,      SYS_ioctl,  SYS_fstat,
-          SYS_newfstatat, SYS_access,  SYS_readlink, SYS_getdents64, SYS_getcwd, SYS_ftruncate,
-          SYS_mkdir,      SYS_rename,  SYS_unlink,   SYS_prlimit64,  SYS_getuid, SYS_geteuid,
-          SYS_getgid,     SYS_getegid})
-        if (number == each) return true;
-    return false;
-}
+    // All descriptors
+    {SYS_read, read_from_descriptor},
+    {SYS_readv, read_from_descriptor},
+    {SYS_write, write_to_descriptor},
+    {SYS_writev, write_to_descriptor},
+    {SYS_close, close_descriptor},
+    {SYS_dup, duplicate_descriptor},
+    {SYS_fcntl, control_descriptor},
+    {SYS_ioctl, control_device},
+    {SYS_fstat, describe_descriptor},
 
-long answer(const SystemCall& call, const ucontext_t& trapped) {
-    // malloc() makes the first two kinds of calls, so their answers must not allocate.
-    if (call.number == SYS_mmap) return map_memory(call);
-    if (const std::optional<long> result = answer_for_machine(call)) return *result;
-    if (const std::optional<long> result = answer_for_thread(call, trapped)) return *result;
-    for (const auto each : {answer_for_waiting, answer_for_network, answer_for_descriptor})
-        if (const std::optional<long> result = each(call)) return *result;
-    if (call.number == SYS_write || call.number == SYS_writev) return write_to_real_file(call);
-    if (call.number == SYS_openat) return open_real_file(call);
-    if (is_harmless(call.number)) return call_kernel(call);
-    // A program may use a socket that it has closed, or that it failed to open.
-    if ((call.number >= SYS_connect && call.number <= SYS_getsockopt) ||
-        call.number == SYS_accept4 || call.number == SYS_epoll_ctl)
-        return -EBADF;
-    if (call.number == SYS_vfork || call.number == SYS_fork) refuse("it starts a child process");
-    refuse(("it makes the system call " + std::to_string(call.number) + ", which isn't simulated")
-               .c_str());
-}
+    // Waiting, and the descriptors that end a wait
+    {SYS_poll, poll_for_milliseconds},
+    {SYS_ppoll, poll_for_duration},
+    {SYS_pselect6, wait_in_select},
+    {SYS_pause, wait_forever},
+    {SYS_epoll_create, make_epoll},
+    {SYS_epoll_create1, make_epoll},
+    {SYS_epoll_ctl, ask_descriptor<EINVAL>},
+    {SYS_epoll_wait, ask_descriptor<EINVAL>},
+    {SYS_epoll_pwait, ask_descriptor<EINVAL>},
+    {SYS_eventfd2, make_event_counter},
+    {SYS_timerfd_create, make_timer},
+    {SYS_timerfd_settime, ask_descriptor<EINVAL>},
+    {SYS_timerfd_gettime, ask_descriptor<EINVAL>},
+    {SYS_pipe, make_pipe},
+    {SYS_pipe2, make_pipe},
+
+    // Sockets
+    {SYS_socket, make_socket},
+    {SYS_socketpair, make_pair_of_sockets},
+    {SYS_bind, ask_descriptor<ENOTSOCK>},
+    {SYS_listen, ask_descriptor<ENOTSOCK>},
+    {SYS_accept, ask_descriptor<ENOTSOCK>},
+    {SYS_accept4, ask_descriptor<ENOTSOCK>},
+    {SYS_connect, ask_descriptor<ENOTSOCK>},
+    {SYS_shutdown, ask_descriptor<ENOTSOCK>},
+    {SYS_getsockname, ask_descriptor<ENOTSOCK>},
+    {SYS_getpeername, ask_descriptor<ENOTSOCK>},
+    {SYS_setsockopt, ask_descriptor<ENOTSOCK>},
+    {SYS_getsockopt, ask_descriptor<ENOTSOCK>},
+    {SYS_recvfrom, read_from_descriptor},
+    {SYS_recvmsg, read_from_descriptor},
+    {SYS_sendto, write_to_descriptor},
+    {SYS_sendmsg, write_to_descriptor},
+
+    // Files by their paths
+    {SYS_openat, open_path},
+    {SYS_newfstatat, describe_path},
+    {SYS_mkdirat, make_folder},
+    {SYS_unlinkat, remove_path},
+    {SYS_renameat, rename_path},
+    {SYS_access, in_working_folder<check_access, 2>},
+    {SYS_readlink, in_working_folder<read_link, 3>},
+    {SYS_mkdir, in_working_folder<make_folder, 2>},
+    {SYS_unlink, in_working_folder<remove_path, 1>},
+    {SYS_rmdir, in_working_folder<remove_path, 1, AT_REMOVEDIR>},
+    {SYS_rename, rename_in_working_folder},
+    {SYS_getcwd, call_kernel},
+
+    // Open files
+    {SYS_pread64, ask_descriptor<ESPIPE>},
+    {SYS_pwrite64, ask_descriptor<ESPIPE>},
+    {SYS_lseek, ask_descriptor<ESPIPE>},
+    {SYS_ftruncate, ask_descriptor<EINVAL>},
+    {SYS_fsync, ask_descriptor<EINVAL>},
+    {SYS_fdatasync, ask_descriptor<EINVAL>},
+    {SYS_flock, ask_descriptor<EINVAL>},
+    {SYS_getdents64, ask_descriptor<ENOTDIR>},
+
+    // Memory
+    {SYS_mmap, map_memory},
+    {SYS_munmap, call_kernel},
+    {SYS_madvise, call_kernel},
+    {SYS_mprotect, call_kernel},
+    {SYS_brk, always<0>},  // this fails, so that malloc() asks for a mapping
+
+    // The process and its machine
+    {SYS_exit_group, end_process},
+    {SYS_fork, refuse_child},
+    {SYS_vfork, refuse_child},
+    {SYS_getpid, always<process_id>},
+    {SYS_getppid, always<process_id>},
+    {SYS_getuid, call_kernel},
+    {SYS_geteuid, call_kernel},
+    {SYS_getgid, call_kernel},
+    {SYS_getegid, call_kernel},
+    {SYS_prlimit64, use_limit},
+    {SYS_getrusage, tell_usage},
+    {SYS_getrandom, draw_random_bytes},
+    {SYS_sched_getaffinity, tell_processors},
+    {SYS_getcpu, tell_current_processor},
+    {SYS_sysinfo, tell_memory},
+    {SYS_uname, tell_name_of_machine},
+
+    // An older kernel lacks these, so their callers have another way.
+    {SYS_clone3, always<-ENOSYS>},
+    {SYS_mremap, always<-ENOSYS>},
+    {SYS_statx, always<-ENOSYS>},
+    {SYS_io_uring_setup, always<-ENOSYS>},
+};
+
+constexpr auto answers_by_number = [] {
+    std::array<CallAnswer, 512> answers{};
+    for (const CallRow& row : call_table)
+        answers[static_cast<std::size_t>(row.number)] = row.answer;
+    return answers;
+}();
 
 void on_system_call(int /*signal*/, siginfo_t* info, void* context) {
-    auto& trapped = *static_cast<ucontext_t*>(context);
-    greg_t* const registers = trapped.uc_mcontext.gregs;
+    auto* const trapped = static_cast<ucontext_t*>(context);
+    greg_t* const registers = trapped->uc_mcontext.gregs;
     const SystemCall call{info->si_syscall,
                           {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX],
-                           registers[REG_R10], registers[REG_R8], registers[REG_R9]}};
-    registers[REG_RAX] = answer(call, trapped);
+                           registers[REG_R10], registers[REG_R8], registers[REG_R9]},
+                          trapped};
+    registers[REG_RAX] = answer_call(call);
+}
+
+template <long number>
+long on_fast_call(long first, long second) {
+    scheduler().interrupt(nullptr);  // a loop may read the clock until a time has come
+    return answer_call({number, {first, second}});
+}
+
+// replaced_functions.cpp has clock_gettime(), but the C library's own calls pass that by: mkdtemp()
+// would take its letters from the real clock. So would a library that has its own clock_gettime(),
+// and passes the calls on.
+void simulate_fast_calls() {
+    replace_fast_call("__vdso_clock_gettime", on_fast_call<SYS_clock_gettime>);
+    replace_fast_call("__vdso_gettimeofday", on_fast_call<SYS_gettimeofday>);
+    replace_fast_call("__vdso_time", on_fast_call<SYS_time>);
+    replace_fast_call("__vdso_getcpu", on_fast_call<SYS_getcpu>);
 }
 
 }  // namespace
 
+long answer_call(const SystemCall& call) {
+    const CurrentCall current(&call);
+    const auto number = static_cast<std::size_t>(call.number);
+    if (number >= answers_by_number.size() || answers_by_number[number] == nullptr) refuse_call();
+    return answers_by_number[number](call);
+}
+
 bool simulate_system_calls() {
     handle_signal(SIGSYS, on_system_call);
     if (!trap_system_calls()) return false;
+    simulate_fast_calls();
     leave_random_heap();
+    open_console();
     return true;
 }
 

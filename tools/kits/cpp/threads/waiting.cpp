@@ -1,12 +1,9 @@
-// Simulates the calls that wait for descriptors, and the descriptors that only serve to wake them.
+// Simulates the calls that wait for descriptors.
 #include <poll.h>
 #include <sys/epoll.h>
-#include <sys/eventfd.h>
 #include <sys/syscall.h>
-#include <sys/timerfd.h>
 
-#include <cstring>
-#include <threads/clocks.hpp>
+#include <threads/calls/clocks.hpp>
 #include <threads/descriptor.hpp>
 #include <threads/endings.hpp>
 #include <threads/waiting.hpp>
@@ -15,77 +12,16 @@ namespace ww::threads {
 
 namespace {
 
-long give_number(std::uint64_t number, char* bytes) {
-    std::memcpy(bytes, &number, sizeof number);
-    return sizeof number;
-}
-
-class EventCounter final : public Descriptor {
-  public:
-    explicit EventCounter(const SystemCall& call)
-        : count_(static_cast<unsigned>(call.integer(0))),
-          is_semaphore_((call.integer(1) & EFD_SEMAPHORE) != 0) {}
-
-    std::uint32_t readiness() const override { return POLLOUT | (count_ > 0 ? POLLIN : 0); }
-
-    long read(char* bytes, std::size_t size) override {
-        if (size < sizeof count_) return -EINVAL;
-        const std::uint64_t taken = is_semaphore_ ? 1 : count_;
-        count_ -= taken;
-        return give_number(taken, bytes);
-    }
-
-    long write(std::string_view bytes) override {
-        std::uint64_t added = 0;
-        if (bytes.size() < sizeof added) return -EINVAL;
-        std::memcpy(&added, bytes.data(), sizeof added);
-        count_ += added;
-        note_change();
-        return sizeof added;
-    }
-
-  private:
-    std::uint64_t count_;
-    bool is_semaphore_;
-};
-
-class Timer final : public Descriptor {
-  public:
-    explicit Timer(long clock) : clock_(clock) {}
-
-    std::uint32_t readiness() const override { return due_ <= scheduler().now() ? POLLIN : 0; }
-    Instant due() const override { return due_ > scheduler().now() ? due_ : never; }
-
-    long read(char* bytes, std::size_t size) override {
-        if (size < sizeof period_) return -EINVAL;
-        const std::uint64_t count = period_ == 0 ? 1 : 1 + (scheduler().now() - due_) / period_;
-        due_ = period_ == 0 ? never : due_ + count * period_;
-        ++changes;
-        return give_number(count, bytes);
-    }
-
-    std::optional<long> answer(const SystemCall& call) override {
-        if (call.number != SYS_timerfd_settime) return std::nullopt;
-        const auto& wanted = *call.pointer<const itimerspec>(2);
-        if (auto* const old = call.pointer<itimerspec>(3))
-            *old = {timespec_of(period_),
-                    timespec_of(due() == never ? 0 : due_ - scheduler().now())};
-        period_ = microseconds_in(wanted.it_interval);
-        due_ = (call.integer(1) & TFD_TIMER_ABSTIME) != 0 ? instant_at(clock_, &wanted.it_value)
-                                                          : instant_after(&wanted.it_value);
-        if (microseconds_in(wanted.it_value) == 0) due_ = never;
-        note_change();
-        return 0;
-    }
-
-  private:
-    long clock_;
-    Instant due_ = never;
-    std::uint64_t period_ = 0;
-};
-
 Instant after_milliseconds(int count) {
     return count < 0 ? never : scheduler().now() + static_cast<Instant>(count) * 1'000;
+}
+
+// Returns those of the wanted events that have happened. Errors and hang-ups are always wanted.
+std::uint32_t events_of(const Descriptor& descriptor, std::uint32_t wanted) {
+    std::uint32_t bits = descriptor.readiness();
+    if ((bits & POLLIN) != 0) bits |= POLLRDNORM;
+    if ((bits & POLLOUT) != 0) bits |= POLLWRNORM;
+    return bits & (wanted | POLLERR | POLLHUP);
 }
 
 // Calls `look(wake_up)` until it finds something, or the time is over. It returns how many
@@ -105,125 +41,164 @@ long wait_for_any(Instant deadline, const Look& look) {
 
 class Epoll final : public Descriptor {
   public:
-    std::uint32_t readiness() const override { refuse("it nests epoll, which isn't simulated"); }
+    std::uint32_t readiness() const override { refuse_call("to wait for a descriptor of epoll"); }
+    long check_read(std::size_t /*size*/) const override { return -EINVAL; }
 
     std::optional<long> answer(const SystemCall& call) override {
         if (call.number == SYS_epoll_ctl) return change_watch(call);
         if (call.number != SYS_epoll_wait && call.number != SYS_epoll_pwait) return std::nullopt;
+        if (call.integer(2) <= 0) return -EINVAL;
         return wait_for_any(after_milliseconds(call.integer(3)),
                             [&](Instant& wake_up) { return collect(call, wake_up); });
     }
 
   private:
+    // A watch outlasts the close of its number as long as a duplicate keeps the descriptor open.
     struct Watch {
-        std::weak_ptr<Descriptor> descriptor;  // the watch ends when that is closed
+        int number;
+        std::weak_ptr<Descriptor> descriptor;
         epoll_event wanted;
-        std::uint64_t seen_changes;
+        std::uint64_t seen_changes = 0;
+        bool is_armed = true;  // false after the event of EPOLLONESHOT
     };
 
     long change_watch(const SystemCall& call) {
         const int operation = call.integer(1), number = call.integer(2);
+        const auto* const wanted = call.pointer<const epoll_event>(3);
+        if (wanted == nullptr && operation != EPOLL_CTL_DEL) return -EFAULT;
         const std::shared_ptr<Descriptor> watched = descriptor_at(number);
-        if (!watched) return -EPERM;  // as Linux answers for a real file
-        Watch& watch = watches_[number];
-        const bool is_watched = watch.descriptor.lock() == watched;
-        if (is_watched == (operation == EPOLL_CTL_ADD)) return is_watched ? -EEXIST : -ENOENT;
-        watch =
-            operation == EPOLL_CTL_DEL ? Watch{} : Watch{watched, *call.pointer<epoll_event>(3), 0};
+        if (!watched) return -EBADF;
+        if (!watched->can_be_watched()) return -EPERM;
+        if (watched.get() == this) return -EINVAL;
+        if (operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
+        const auto found = std::find_if(watches_.begin(), watches_.end(), [&](const Watch& watch) {
+            return watch.number == number && watch.descriptor.lock() == watched;
+        });
+        const bool is_watched = found != watches_.end();
+        if (operation == EPOLL_CTL_ADD && is_watched) return -EEXIST;
+        if (operation != EPOLL_CTL_ADD && !is_watched) return -ENOENT;
+        if (operation == EPOLL_CTL_ADD) watches_.push_back({number, watched, *wanted});
+        if (operation == EPOLL_CTL_MOD) *found = {number, watched, *wanted};
+        if (operation == EPOLL_CTL_DEL) watches_.erase(found);
         note_change();
         return 0;
     }
 
-    long collect(const SystemCall& call, Instant& wake_up) {
-        long ready = 0;
-        for (auto& [number, watch] : watches_) {
-            const std::shared_ptr<Descriptor> watched = watch.descriptor.lock();
-            const std::uint32_t wanted = watch.wanted.events;
-            if (!watched || wanted == 0) continue;
-            const std::uint32_t bits = watched->readiness() & (wanted | POLLERR | POLLHUP);
-            const bool is_old = (wanted & EPOLLET) != 0 && watch.seen_changes == watched->changes;
-            wake_up = std::min(wake_up, watched->due());
-            if (bits == 0 || is_old || ready == call.integer(2)) continue;
-            call.pointer<epoll_event>(1)[ready++] = {bits, watch.wanted.data};
-            watch.seen_changes = watched->changes;
-            if ((wanted & EPOLLONESHOT) != 0) watch.wanted.events = 0;
-        }
-        return ready;
+    // Returns the events that are due for a watch, and counts them as reported.
+    static std::uint32_t take_events(Watch& watch, Instant& wake_up) {
+        const std::shared_ptr<Descriptor> watched = watch.descriptor.lock();
+        const std::uint32_t wanted = watch.wanted.events;
+        if (!watch.is_armed) return 0;
+        wake_up = std::min(wake_up, watched->due());
+        const std::uint32_t events = events_of(*watched, wanted);
+        const bool is_old = (wanted & EPOLLET) != 0 && watch.seen_changes == watched->changes;
+        if (events == 0 || is_old) return 0;
+        watch.seen_changes = watched->changes;
+        watch.is_armed = (wanted & EPOLLONESHOT) == 0;
+        return events;
     }
 
-    std::map<int, Watch> watches_;
+    // LogCabin asks for one event at a time. If one busy socket always came first, its timers would
+    // starve. So, as on Linux, a reported watch goes to the back of the line.
+    long collect(const SystemCall& call, Instant& wake_up) {
+        watches_.remove_if([](const Watch& watch) { return watch.descriptor.expired(); });
+        std::list<Watch> reported;
+        long count = 0;
+        for (auto next = watches_.begin(); next != watches_.end() && count < call.integer(2);) {
+            const auto watch = next++;
+            const std::uint32_t events = take_events(*watch, wake_up);
+            if (events == 0) continue;
+            call.pointer<epoll_event>(1)[count++] = {events, watch->wanted.data};
+            reported.splice(reported.end(), watches_, watch);
+        }
+        watches_.splice(watches_.end(), reported);
+        return count;
+    }
+
+    std::list<Watch> watches_;
 };
 
-long wait_in_poll(pollfd* first, std::size_t count, Instant deadline) {
+std::uint32_t poll_one(const pollfd& request, Instant& wake_up) {
+    if (request.fd < 0) return 0;
+    const std::shared_ptr<Descriptor> watched = descriptor_at(request.fd);
+    if (!watched) return POLLNVAL;
+    wake_up = std::min(wake_up, watched->due());
+    return events_of(*watched, static_cast<std::uint16_t>(request.events));
+}
+
+long wait_in_poll(const SystemCall& call, Instant deadline) {
+    auto* const requests = call.pointer<pollfd>(0);
     return wait_for_any(deadline, [&](Instant& wake_up) {
         long ready = 0;
-        for (pollfd* each = first; each != first + count; ++each) {
-            const std::shared_ptr<Descriptor> watched = descriptor_at(each->fd);
-            // Nobody types, so standard input is never ready. Other real files always are.
-            const int of_real_file = each->fd <= 0 ? 0 : POLLIN | POLLOUT;
-            const int bits = watched ? static_cast<int>(watched->readiness()) : of_real_file;
-            each->revents = static_cast<short>(bits & (each->events | POLLERR | POLLHUP));
-            if (watched) wake_up = std::min(wake_up, watched->due());
-            if (each->revents != 0) ++ready;
+        for (int i = 0; i < call.integer(1); ++i) {
+            requests[i].revents = static_cast<short>(poll_one(requests[i], wake_up));
+            if (requests[i].revents != 0) ++ready;
         }
         return ready;
     });
 }
 
-long wait_in_select(const SystemCall& call) {
-    const auto in_set = [&call](std::size_t position, int number) {
-        return call.pointer<fd_set>(position) != nullptr &&
-               FD_ISSET(number, call.pointer<fd_set>(position));
-    };
-    std::vector<pollfd> asked;
-    for (int number = 0; number < call.integer(0); ++number) {
-        const int events = (in_set(1, number) ? POLLIN : 0) | (in_set(2, number) ? POLLOUT : 0);
-        if (events != 0) asked.push_back({number, static_cast<short>(events), 0});
+// One bit in one of the three sets of select().
+struct Selected {
+    fd_set* set;
+    pollfd request;  // its events are those that leave the bit set
+};
+
+std::vector<Selected> selected_by(const SystemCall& call) {
+    constexpr std::array<short, 3> events{POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
+    const int limit = std::min(call.integer(0), FD_SETSIZE);
+    std::vector<Selected> selected;
+    for (std::size_t kind = 0; kind < events.size(); ++kind) {
+        auto* const set = call.pointer<fd_set>(1 + kind);
+        for (int number = 0; set != nullptr && number < limit; ++number)
+            if (FD_ISSET(number, set)) selected.push_back({set, {number, events[kind], 0}});
     }
-    auto* const time = call.pointer<timespec>(4);
-    const Instant deadline = instant_after(time);
-    wait_in_poll(asked.data(), asked.size(), deadline);
-    if (time != nullptr) *time = timespec_of(deadline - std::min(deadline, scheduler().now()));
-    long ready = 0;
-    for (const auto& [position, bit] : {std::pair(1U, POLLIN), {2U, POLLOUT}, {3U, 0}}) {
-        auto* const set = call.pointer<fd_set>(position);
-        if (set == nullptr) continue;
-        for (int number = 0; number < call.integer(0); ++number) FD_CLR(number, set);
-        for (const pollfd& each : asked) {
-            if ((each.events & bit) == 0 || (each.revents & (bit | POLLERR | POLLHUP)) == 0)
-                continue;
-            FD_SET(each.fd, set);
-            ++ready;
-        }
-    }
-    return ready;
+    return selected;
 }
 
 }  // namespace
 
-std::optional<long> answer_for_waiting(const SystemCall& call) {
-    const auto count = static_cast<std::size_t>(call.arguments[1]);
-    switch (call.number) {
-        case SYS_eventfd2:
-            return install(std::make_shared<EventCounter>(call), call.integer(1));
-        case SYS_timerfd_create:
-            return install(std::make_shared<Timer>(call.integer(0)), call.integer(1));
-        case SYS_epoll_create:
-        case SYS_epoll_create1:
-            return install(std::make_shared<Epoll>());
-        case SYS_poll:
-            return wait_in_poll(call.pointer<pollfd>(0), count,
-                                after_milliseconds(call.integer(2)));
-        case SYS_ppoll:
-            return wait_in_poll(call.pointer<pollfd>(0), count,
-                                instant_after(call.pointer<const timespec>(2)));
-        case SYS_pselect6:  // select() calls this, too
-            return wait_in_select(call);
-        case SYS_pause:
-            return wait_in_poll(nullptr, 0, never);
-        default:
-            return std::nullopt;
-    }
+long make_epoll(const SystemCall& call) {
+    const int flags = call.number == SYS_epoll_create1 ? call.integer(0) : 0;
+    if (call.number == SYS_epoll_create && call.integer(0) <= 0) return -EINVAL;
+    if ((flags & ~EPOLL_CLOEXEC) != 0) return -EINVAL;
+    return install(std::make_shared<Epoll>(), flags);
+}
+
+long poll_for_milliseconds(const SystemCall& call) {
+    return wait_in_poll(call, after_milliseconds(call.integer(2)));
+}
+
+long poll_for_duration(const SystemCall& call) {
+    const auto* const duration = call.pointer<const timespec>(2);
+    return is_valid(duration) ? wait_in_poll(call, instant_after(duration)) : -EINVAL;
+}
+
+long wait_in_select(const SystemCall& call) {
+    auto* const duration = call.pointer<timespec>(4);
+    if (call.integer(0) < 0 || !is_valid(duration)) return -EINVAL;
+    std::vector<Selected> selected = selected_by(call);
+    for (const Selected& bit : selected)
+        if (!descriptor_at(bit.request.fd)) return -EBADF;
+    const Instant deadline = instant_after(duration);
+    const long ready = wait_for_any(deadline, [&](Instant& wake_up) {
+        long count = 0;
+        for (Selected& bit : selected) {
+            const std::uint32_t events = poll_one(bit.request, wake_up);
+            bit.request.revents = static_cast<short>(events & bit.request.events);
+            if (bit.request.revents != 0) ++count;
+        }
+        return count;
+    });
+    for (const Selected& bit : selected)
+        if (bit.request.revents == 0) FD_CLR(bit.request.fd, bit.set);
+    const Instant left = deadline - std::min(deadline, scheduler().now());
+    if (duration != nullptr) *duration = timespec_of(left);
+    return ready;
+}
+
+long wait_forever(const SystemCall& /*call*/) {
+    for (;;) scheduler().block(nullptr);
 }
 
 }  // namespace ww::threads

@@ -11,8 +11,15 @@ namespace ww::threads {
 // programs take that for "never".
 inline std::uint64_t origin_of(long clock) {
     constexpr std::uint64_t year_2000 = 946'684'800'000'000, uptime = 1'000'000'000;
-    const bool is_of_day = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE;
+    const bool is_of_day = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
+                           clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
     return (is_of_day ? year_2000 : uptime) + scheduler().clock_offset();
+}
+
+// Returns false if Linux rejects this time with EINVAL. Null means "forever", and is valid.
+inline bool is_valid(const timespec* time) {
+    if (time == nullptr) return true;
+    return time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < 1'000'000'000;
 }
 
 // Rounds up, so that a timer is due when its thread wakes.
@@ -39,5 +46,12 @@ inline Instant instant_at(long clock, const timespec* reading) {
     if (reading == nullptr) return never;
     return std::max(microseconds_in(*reading), origin_of(clock)) - origin_of(clock);
 }
+
+// These answer clock_gettime, gettimeofday, time, nanosleep, and clock_nanosleep.
+long read_clock(const SystemCall& call);
+long read_time_of_day(const SystemCall& call);
+long read_seconds(const SystemCall& call);
+long sleep_for_duration(const SystemCall& call);
+long sleep_on_clock(const SystemCall& call);
 
 }  // namespace ww::threads

@@ -1,0 +1,220 @@
+// Keeps the server's changes to files, and reads the real files for all other paths.
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+#include <threads/calls/clocks.hpp>
+#include <threads/calls/file_tree.hpp>
+#include <threads/endings.hpp>
+
+namespace ww::threads {
+
+namespace {
+
+// The changed paths. Null hides a real file that the server has removed. A folder in here hides
+// all real files below it, because it was made where none could be seen.
+using Changes = std::map<std::string, std::shared_ptr<OwnEntry>>;
+
+Changes& changed_paths() {
+    static auto* const changes = new Changes;
+    return *changes;
+}
+
+std::string parent_of(const std::string& path) {
+    const std::size_t last_slash = path.rfind('/');
+    return last_slash == 0 ? "/" : path.substr(0, last_slash);
+}
+
+std::string prefix_below(const std::string& folder) {
+    return folder == "/" ? folder : folder + "/";
+}
+
+// Returns the changes anywhere below a folder, by the rest of their paths.
+Changes changes_below(const std::string& folder) {
+    const std::string prefix = prefix_below(folder);
+    Changes below;
+    for (const auto& [path, entry] : changed_paths())
+        if (path.rfind(prefix, 0) == 0) below[path.substr(prefix.size())] = entry;
+    return below;
+}
+
+void hide(const std::string& path) {
+    for (const auto& [rest, entry] : changes_below(path))
+        changed_paths().erase(prefix_below(path) + rest);
+    changed_paths()[path] = nullptr;
+}
+
+// Returns the error with which nothing can be put at this path, or 0.
+long check_parent(const std::string& path) {
+    const Entry parent = look_up(parent_of(path));
+    if (parent.error != 0) return parent.error;
+    return parent.is_folder() ? 0 : -ENOTDIR;
+}
+
+std::map<std::string, unsigned char> real_names_in(const std::string& folder) {
+    const KernelDescriptor opened(call_kernel({SYS_open, {as_argument(folder.c_str()), O_RDONLY}}));
+    std::map<std::string, unsigned char> names;
+    std::vector<dirent64> room(16);
+    const long address = as_argument(room.data());
+    const auto capacity = static_cast<long>(room.size() * sizeof(dirent64));
+    for (;;) {
+        const long size = call_kernel({SYS_getdents64, {opened.number(), address, capacity}});
+        if (size <= 0) return names;
+        for (long offset = 0; offset < size;) {
+            const auto* const record = reinterpret_cast<const dirent64*>(address + offset);
+            names[record->d_name] = record->d_type;
+            offset += record->d_reclen;
+        }
+    }
+}
+
+long make_memory(mode_t mode) {
+    if (S_ISDIR(mode)) return -1;
+    const long number = call_kernel({SYS_memfd_create, {as_argument("whitewater"), 0}});
+    if (number < 0) refuse_call("with more files than the kit can keep in memory");
+    return number;
+}
+
+ino_t next_inode() {
+    static ino_t last = 0;
+    return ++last;
+}
+
+}  // namespace
+
+OwnEntry::OwnEntry(std::string first_path, mode_t mode)
+    : path(std::move(first_path)), mode_(mode), inode_(next_inode()), memory_(make_memory(mode)) {
+    note_write();
+}
+
+struct stat OwnEntry::status() const {
+    constexpr long block_size = 4096, sector_size = 512;
+    struct stat real {};
+    call_kernel({SYS_fstat, {memory_.number(), as_argument(&real)}});
+    struct stat told {};
+    told.st_ino = inode_;
+    told.st_mode = mode_;
+    told.st_nlink = 1;
+    told.st_uid = static_cast<uid_t>(call_kernel({SYS_geteuid}));
+    told.st_gid = static_cast<gid_t>(call_kernel({SYS_getegid}));
+    told.st_size = real.st_size;
+    told.st_blksize = block_size;
+    told.st_blocks = (real.st_size + sector_size - 1) / sector_size;
+    told.st_atim = told.st_mtim = told.st_ctim = written_at_;
+    return told;
+}
+
+void OwnEntry::note_write() {
+    written_at_ = reading_of(CLOCK_REALTIME);
+}
+
+// A duplicate would share its position and its flags, so this opens the memory again.
+long OwnEntry::open(int flags) const {
+    const std::string link = "/proc/self/fd/" + std::to_string(memory_.number());
+    const int kept_flags = flags & (O_ACCMODE | O_APPEND | O_TRUNC);
+    const long number = call_kernel({SYS_open, {as_argument(link.c_str()), kept_flags}});
+    if (number < 0) refuse_call("with more files than the kit can keep in memory");
+    return number;
+}
+
+long OwnEntry::copy_from(const std::string& real_path) const {
+    const KernelDescriptor real(
+        call_kernel({SYS_open, {as_argument(real_path.c_str()), O_RDONLY}}));
+    if (real.number() < 0) return real.number();
+    for (;;) {
+        const long count =
+            call_kernel({SYS_sendfile, {memory_.number(), real.number(), 0, 1 << 30}});
+        if (count <= 0) return count;
+    }
+}
+
+std::string absolute_path(const std::string& folder, std::string_view path) {
+    std::string result = path.substr(0, 1) == "/" ? "/" : folder;
+    while (!path.empty()) {
+        const std::string_view name = path.substr(0, path.find('/'));
+        path.remove_prefix(std::min(name.size() + 1, path.size()));
+        if (name == "..")
+            result = parent_of(result);
+        else if (!name.empty() && name != ".")
+            result = prefix_below(result).append(name);
+    }
+    return result;
+}
+
+Entry look_up(const std::string& path, int flags) {
+    for (std::string part = path; part != "/"; part = parent_of(part)) {
+        const auto change = changed_paths().find(part);
+        if (change == changed_paths().end()) continue;
+        const std::shared_ptr<OwnEntry>& own = change->second;
+        if (!own) return {-ENOENT, {}, nullptr};
+        if (part == path) return {0, own->status(), own};
+        return {S_ISDIR(own->status().st_mode) ? -ENOENT : -ENOTDIR, {}, nullptr};
+    }
+    Entry real;
+    real.error = call_kernel(
+        {SYS_newfstatat, {AT_FDCWD, as_argument(path.c_str()), as_argument(&real.status), flags}});
+    return real;
+}
+
+std::map<std::string, unsigned char> names_in(const std::string& folder) {
+    std::map<std::string, unsigned char> names{{".", DT_DIR}, {"..", DT_DIR}};
+    if (changed_paths().count(folder) == 0) names.merge(real_names_in(folder));
+    for (const auto& [name, entry] : changes_below(folder)) {
+        if (name.find('/') != std::string::npos) continue;
+        names.erase(name);
+        if (entry) names[name] = IFTODT(entry->status().st_mode);
+    }
+    return names;
+}
+
+Entry make_entry(const std::string& path, mode_t mode) {
+    constexpr mode_t usual_umask = S_IWGRP | S_IWOTH;
+    if (look_up(path, AT_SYMLINK_NOFOLLOW).error == 0) return {-EEXIST, {}, nullptr};
+    if (const long error = check_parent(path)) return {error, {}, nullptr};
+    changed_paths()[path] = std::make_shared<OwnEntry>(path, mode & ~usual_umask);
+    return look_up(path);
+}
+
+Entry make_own(const std::string& path) {
+    Entry found = look_up(path);
+    if (found.own) return found;
+    if (!S_ISREG(found.status.st_mode)) refuse_call("to change the real folder or device " + path);
+    const auto copy = std::make_shared<OwnEntry>(path, found.status.st_mode);
+    if (const long error = copy->copy_from(path)) return {error, {}, nullptr};
+    changed_paths()[path] = copy;
+    return look_up(path);
+}
+
+long remove_entry(const std::string& path, mode_t type) {
+    constexpr std::size_t dots = 2;
+    const Entry found = look_up(path, AT_SYMLINK_NOFOLLOW);
+    if (found.error != 0) return found.error;
+    if (found.is_folder() && type != S_IFDIR) return -EISDIR;
+    if (!found.is_folder() && type == S_IFDIR) return -ENOTDIR;
+    if (found.is_folder() && names_in(path).size() > dots) return -ENOTEMPTY;
+    hide(path);
+    return 0;
+}
+
+long rename_entry(const std::string& from, const std::string& to) {
+    if (const long error = look_up(from).error) return error;
+    if (const long error = check_parent(to)) return error;
+    if (from == to) return 0;
+    if (to.rfind(prefix_below(from), 0) == 0) return -EINVAL;
+    const Entry moved = make_own(from);
+    if (moved.error != 0) return moved.error;
+    const long removal = remove_entry(to, moved.status.st_mode & S_IFMT);
+    if (removal != 0 && removal != -ENOENT) return removal;
+    for (const auto& [rest, entry] : changes_below(from)) {
+        const std::string path = prefix_below(to) + rest;
+        changed_paths()[path] = entry;
+        if (entry) entry->path = path;
+    }
+    hide(from);
+    changed_paths()[to] = moved.own;
+    moved.own->path = to;
+    return 0;
+}
+
+}  // namespace ww::threads

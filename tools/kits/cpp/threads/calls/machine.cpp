@@ -1,0 +1,95 @@
+// Answers the calls that would let a run depend on the real machine: memory, chance, and hardware.
+#include <malloc.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/sysinfo.h>
+
+#include <cstdlib>
+#include <threads/calls/machine.hpp>
+#include <threads/descriptor.hpp>
+#include <threads/endings.hpp>
+
+namespace ww::threads {
+
+namespace {
+
+// A program may order or hash its objects by their addresses, so those must repeat. Turning off the
+// kernel's randomization needs personality(), which many containers forbid. Instead, the heap and
+// the stacks get addresses from here on, where the kernel puts nothing by itself.
+constexpr long first_address = 0x2000'0000'0000;
+long next_address = first_address;
+
+}  // namespace
+
+// Uses up the part of the heap that malloc() got before the trap was set, at a random address.
+void leave_random_heap() {
+    mallopt(M_ARENA_MAX, 1);
+    for (std::size_t size = 4096; size > 0; size -= size > 1024 ? 1024 : 16)
+        for (void* volatile block = nullptr; as_argument(block) < first_address;)
+            block = std::malloc(size);
+}
+
+long fill_randomly(char* bytes, std::size_t size) {
+    for (std::size_t i = 0; i < size; ++i)
+        bytes[i] = static_cast<char>(scheduler().draw_for_program());
+    return static_cast<long>(size);
+}
+
+// malloc() makes this call, so the answer for an anonymous mapping must not allocate.
+long map_memory(const SystemCall& call) {
+    constexpr long alignment = 1 << 16;
+    SystemCall placed = call;
+    if (call.arguments[0] == 0) {
+        placed.arguments[0] = next_address;
+        next_address += (call.arguments[1] / alignment + 1) * alignment;
+    }
+    if ((call.integer(3) & MAP_ANONYMOUS) != 0) return call_kernel(placed);
+    const std::shared_ptr<Descriptor> file = descriptor_at(call.integer(4));
+    if (!file) return -EBADF;
+    if ((call.integer(3) & MAP_SHARED) != 0 && (call.integer(2) & PROT_WRITE) != 0)
+        refuse_call("to map a file for writing");
+    return file->answer(placed).value_or(-ENODEV);
+}
+
+long draw_random_bytes(const SystemCall& call) {
+    return fill_randomly(call.pointer<char>(0), static_cast<std::size_t>(call.arguments[1]));
+}
+
+long tell_processors(const SystemCall& call) {
+    constexpr std::uint64_t first_two = 0b11;
+    if (static_cast<std::size_t>(call.arguments[1]) < sizeof first_two) return -EINVAL;
+    *call.pointer<std::uint64_t>(2) = first_two;
+    return sizeof first_two;
+}
+
+long tell_current_processor(const SystemCall& call) {
+    if (auto* const processor = call.pointer<unsigned>(0)) *processor = 0;
+    if (auto* const node = call.pointer<unsigned>(1)) *node = 0;
+    return 0;
+}
+
+long tell_usage(const SystemCall& call) {
+    const int whose = call.integer(0);
+    if (whose != RUSAGE_SELF && whose != RUSAGE_THREAD && whose != RUSAGE_CHILDREN) return -EINVAL;
+    *call.pointer<rusage>(1) = {};
+    return 0;
+}
+
+long tell_memory(const SystemCall& call) {
+    struct sysinfo told {};
+    told.mem_unit = 1;
+    told.totalram = 8UL << 30;
+    told.freeram = told.totalram / 2;
+    told.procs = 1;
+    *call.pointer<struct sysinfo>(0) = told;
+    return 0;
+}
+
+long use_limit(const SystemCall& call) {
+    if (call.integer(0) != 0 && call.integer(0) != process_id) return -ESRCH;
+    SystemCall for_caller = call;
+    for_caller.arguments[0] = 0;  // to the real kernel, process 1 is somebody else
+    return call_kernel(for_caller);
+}
+
+}  // namespace ww::threads
