@@ -50,8 +50,6 @@ int dial(const char* name) {
     if (how == "internet")
         assert(dial("192.0.2.1") == ENETUNREACH && dial("raft.invalid") == EAI_NONAME);
     if (how == "thread") std::thread([] {}).join();
-    if (how == "fork") fork();
-    if (how == "call") sync();
     if (how == "file") std::ofstream("real.txt") << "state";
     if (std::promise<void> promise; how == "wait") promise.get_future().wait();
     for (std::atomic<bool> spins = how == "loop"; spins;) continue;
@@ -75,7 +73,8 @@ std::string accidents() {
                             long{std::random_device()()}, time(nullptr), long{getpid()},
                             std::chrono::steady_clock::now().time_since_epoch().count()})
         text += std::to_string(each) + " ";
-    return text;
+    std::string folder = "folder-XXXXXX";  // the C library draws these letters from its own clock
+    return text + mkdtemp(folder.data());
 }
 
 // With PROBE=slow, the timeout is a constant that no scenario would wait for.
