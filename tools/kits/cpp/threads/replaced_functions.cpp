@@ -52,9 +52,9 @@ int after_attempt(int result, const void* place) {
 }
 
 // Such a mutex tells its owner EDEADLK instead of waiting forever.
-bool checks_for_errors(const pthread_mutex_t& mutex) {
+bool checks_for_errors(const pthread_mutex_t* mutex) {
     constexpr int bits_of_type = 3;
-    return (mutex.__data.__kind & bits_of_type) == PTHREAD_MUTEX_ERRORCHECK;
+    return (mutex->__data.__kind & bits_of_type) == PTHREAD_MUTEX_ERRORCHECK;
 }
 
 // Answers a call as the C library would return it.
@@ -89,7 +89,7 @@ extern "C" {
     Thread* const caller = scheduler().running();
     if (caller == nullptr) return call_original(original, __func__, mutex);
     if (const int result = try_mutex(mutex); result != EBUSY) return result;
-    if (mutex->__data.__owner == caller->id && checks_for_errors(*mutex)) return EDEADLK;
+    if (mutex->__data.__owner == caller->id && checks_for_errors(mutex)) return EDEADLK;
     check_for_deadlock(mutex);
     caller->wanted_mutex = mutex;
     const int result = call_original(original, __func__, mutex);

@@ -144,7 +144,7 @@ class Socket final : public PortHolder {
     void dial(Address remote, ServerId peer);
     void await_end_of_dial();
     long shut_down(int how);
-    void hang_up_other_end();
+    void hang_up_other_end() const;
     long tell_address(Address address, const SystemCall& call) const;
     long tell_option(const SystemCall& call);
 
@@ -286,7 +286,7 @@ long Socket::shut_down(int how) {
 }
 
 // With TCP, the first write to a closed peer still succeeds. One of a pair knows better at once.
-void Socket::hang_up_other_end() {
+void Socket::hang_up_other_end() const {
     const auto found = network().streams.find(stream_.id ^ other_end);
     if (found == network().streams.end()) return;
     found->second->has_shut_write_ = true;

@@ -63,6 +63,16 @@ struct FoundInterface : ifaddrs {
     std::string name;
 };
 
+// A global constructor runs before the server has its own address.
+ifaddrs* list_interfaces() {
+    auto* const loopback = new FoundInterface("lo", INADDR_LOOPBACK, IN_CLASSA_NET);
+    loopback->ifa_flags |= IFF_LOOPBACK;
+    if (own_server() == 0) return loopback;
+    const in_addr_t own_host = network_of_servers + own_server();
+    loopback->ifa_next = new FoundInterface("eth0", own_host, IN_CLASSC_NET);
+    return loopback;
+}
+
 }  // namespace
 
 #pragma GCC visibility push(default)
@@ -114,12 +124,7 @@ extern "C" {
 }
 
 [[gnu::weak]] int getifaddrs(ifaddrs** result) noexcept {
-    auto* const loopback = new FoundInterface("lo", INADDR_LOOPBACK, IN_CLASSA_NET);
-    loopback->ifa_flags |= IFF_LOOPBACK;
-    if (own_server() != 0)
-        loopback->ifa_next =
-            new FoundInterface("eth0", network_of_servers + own_server(), IN_CLASSC_NET);
-    *result = loopback;
+    *result = list_interfaces();
     return 0;
 }
 
