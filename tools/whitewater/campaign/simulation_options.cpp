@@ -13,6 +13,7 @@
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/totals/tally.hpp"
+#include "tools/whitewater/adapters/libraries/build_jobs.hpp"
 #include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -110,6 +111,7 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
             if (*jobs == 0 || *jobs > max_jobs)
                 errors.push_back(about("--jobs", fmt::format("must be 1 to {}", max_jobs)));
             options.jobs = static_cast<unsigned>(*jobs);
+            jobs_of_builds = options.jobs;
         }
     if (parsed.has("max-events")) {
         options.max_events = count_of(parsed, "max-events", errors);

@@ -8,6 +8,7 @@
 
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/adapters/libraries/build_cache.hpp"
+#include "tools/whitewater/adapters/libraries/build_jobs.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -96,16 +97,17 @@ std::string build_environment() {
 // Standard output may be JSON, so the build prints to standard error. system() would keep Ctrl-C
 // from this process, and a tool such as Maven answers it with an ordinary exit code.
 bool run_build(const std::string& script, const fs::path& folder) {
-    return command_output_in(
-               folder, fmt::format("(export {}; set -e\n{}\n) >&2", build_environment(), script))
-        .has_value();
+    const std::string variables = limit_of_builds() + build_environment();
+    const std::string command = fmt::format("(export {}; set -e\n{}\n) >&2", variables, script);
+    return command_output_in(folder, command).has_value();
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
     std::error_code none;
     const fs::path program = fs::read_symlink("/proc/self/exe", none);
-    std::string command = fmt::format("{} WHITEWATER={} {}", build_environment(),
-                                      shell_word(program), shell_word(manifest.builder));
+    const std::string variables = limit_of_builds() + build_environment();
+    std::string command = fmt::format("{} WHITEWATER={} {}", variables, shell_word(program),
+                                      shell_word(manifest.builder));
     for (const std::string& argument : arguments) command += " " + shell_word(argument);
     return command_output_in(manifest.folder, command);
 }
