@@ -93,7 +93,9 @@ template <class Act>
 void Harness::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
     Context& context = *ours.owner.context_;
-    if (!ours.is_in_call && std::string_view(function) != "crashed")  // status() may crash, too
+    // status() may crash, too, or make a call that isn't simulated.
+    const std::string_view name = function;
+    if (!ours.is_in_call && name != "crashed" && name != "unobservable")
         return context.fail("adapter", "outside_of_call",
                             fmt::format("{}() was called outside of start() and step()", function));
     if (!admit(demand, context) || context.failure) return;

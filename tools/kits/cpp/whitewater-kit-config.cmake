@@ -5,33 +5,47 @@
 # That adds the target NAME, to which you link your library. It is the shared object NAME.so, or with
 # THREADS, the program NAME.
 get_filename_component(whitewater_kit ${CMAKE_CURRENT_LIST_DIR} REALPATH)
-# whitewater.h lies in the first folder in an installation, and in the second in a checkout.
-find_path(whitewater_include whitewater.h NO_CACHE REQUIRED
-  HINTS ${whitewater_kit}/../../../../include ${whitewater_kit}/../../../raft/guest
-    ENV WHITEWATER_INCLUDE)
+# The kit needs the whitewater.h that came with it. find_path() would prefer an older one in
+# CMAKE_PREFIX_PATH, so that is only for a kit that was copied elsewhere.
+unset(whitewater_include)
+if(EXISTS ${whitewater_kit}/../../../raft/guest/whitewater.h)  # in a checkout
+  get_filename_component(whitewater_include ${whitewater_kit}/../../../raft/guest ABSOLUTE)
+elseif(EXISTS ${whitewater_kit}/../../../../include/whitewater.h)  # in an installation
+  get_filename_component(whitewater_include ${whitewater_kit}/../../../../include ABSOLUTE)
+elseif(EXISTS "$ENV{WHITEWATER_INCLUDE}/whitewater.h")
+  set(whitewater_include $ENV{WHITEWATER_INCLUDE})
+else()
+  find_path(whitewater_include whitewater.h NO_CACHE REQUIRED)
+endif()
 set_property(GLOBAL PROPERTY whitewater_kit_folders ${whitewater_kit} ${whitewater_include})
 
 function(whitewater_add_adapter name)
   cmake_parse_arguments(ARG "THREADS" "" "" ${ARGN})
   get_property(folders GLOBAL PROPERTY whitewater_kit_folders)
   list(GET folders 0 kit)
+  list(GET folders 1 include)
+  # The project may also include /opt/include for another library, with an older whitewater.h. So
+  # the compiler first searches a folder that leads to ours, and hides no other header.
+  set(first_folder ${CMAKE_BINARY_DIR}/whitewater-include)
+  file(CONFIGURE OUTPUT ${first_folder}/whitewater.h
+    CONTENT "#pragma GCC system_header\n#include \"${include}/whitewater.h\"\n")
   if(NOT ARG_THREADS)
     add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS} ${kit}/without_threads.cpp
-      ${kit}/whitewater/stacks.cpp)
+      ${kit}/whitewater/guard.cpp ${kit}/whitewater/stacks.cpp)
     target_link_libraries(${name} PRIVATE ${CMAKE_DL_LIBS})
     # A change and its base run in one process, and would share each inline variable that they export.
     set(exports ${CMAKE_BINARY_DIR}/whitewater.exports)
     file(CONFIGURE OUTPUT ${exports}
       CONTENT "{ global: whitewater_raft; whitewater_save_coverage; local: *; };")
     target_link_options(${name} PRIVATE LINKER:--version-script=${exports}
-      LINKER:--wrap=socket,--wrap=pthread_create
+      LINKER:--wrap=socket,--wrap=pthread_create,--wrap=exit
       LINKER:--wrap=_ZNSt6thread15_M_start_threadESt10unique_ptrINS_6_StateESt14default_deleteIS1_EEPFvvE)
     set_target_properties(${name} PROPERTIES PREFIX "")
   else()
     if(NOT TARGET whitewater_threads)
       file(GLOB_RECURSE sources ${kit}/threads/*.cpp)
       add_library(whitewater_threads OBJECT ${sources} ${kit}/whitewater/stacks.cpp)
-      target_include_directories(whitewater_threads PRIVATE ${folders})
+      target_include_directories(whitewater_threads BEFORE PRIVATE ${first_folder} ${kit})
       target_compile_features(whitewater_threads PRIVATE cxx_std_17)
       target_compile_options(whitewater_threads PRIVATE -O2)
       set_target_properties(whitewater_threads PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
@@ -42,6 +56,7 @@ function(whitewater_add_adapter name)
     # The program's own addresses must be the same in each process.
     target_link_options(${name} PRIVATE -no-pie -pthread)
   endif()
+  target_include_directories(${name} BEFORE PRIVATE ${first_folder})
   target_include_directories(${name} SYSTEM PRIVATE ${folders})
   target_compile_features(${name} PRIVATE cxx_std_17)
   # These two are for whitewater-cpp.

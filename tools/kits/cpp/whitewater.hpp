@@ -89,8 +89,20 @@ class Instance {
   public:
     Instance(ww_harness* harness, const ww_start& from, const Raft& raft)
         : host_(harness, Time(from.now_us)), initial_members_(from.member_count) {
+#ifndef WHITEWATER_THREADS
+        if (prepare_to_watch != nullptr) prepare_to_watch();
+#endif
         guarded([&] { server_.emplace(host_, start_of(from, raft.options)); });
     }
+
+#ifndef WHITEWATER_THREADS
+    // A destructor must not reach the network either. It has no harness, so such a call only fails.
+    ~Instance() {
+        Stack unused;
+        const auto destroy = [this] { server_.reset(); };
+        if (watch_call != nullptr) watch_call(nullptr, destroy, unused);
+    }
+#endif
 
     void step(const ww_event& event) {
         host_.now_ = Time(event.now_us);
@@ -172,7 +184,8 @@ template <class Mine>
 const ww_raft* describe(const Raft& description) {
     using Instance = internal::Instance<Mine>;
     static Raft kept = description;
-    if (kept.decode != nullptr) kept.supports |= WW_SUPPORTS_STREAMS;
+    if (kept.decode != nullptr || kept.decode_with_inbox != nullptr)
+        kept.supports |= WW_SUPPORTS_STREAMS;
 #ifdef WHITEWATER_THREADS
     internal::description = &kept;
 #endif
@@ -194,6 +207,13 @@ const ww_raft* describe(const Raft& description) {
     };
     raft.status = [](void* self, ww_status* out) { static_cast<Instance*>(self)->report(*out); };
     raft.crash = [](void* self) { delete static_cast<Instance*>(self); };
+    if (kept.bootstrap_entry != nullptr)
+        raft.bootstrap_entry = [](const ww_member* members, std::uint32_t count) {
+            static Entry entry;  // Whitewater reads its bytes after this call
+            entry = kept.bootstrap_entry({members, members + count});
+            entry.term = 1;
+            return internal::entry_of(entry);
+        };
     return &raft;
 }
 

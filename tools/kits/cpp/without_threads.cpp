@@ -1,5 +1,5 @@
 // The part of an adapter without THREADS that lies outside of its headers. It takes the stacks of
-// exceptions, and keeps the adapter from starting a real thread, or opening a real socket.
+// exceptions, and refuses real threads, sockets, and child processes.
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -7,26 +7,20 @@
 
 #include <cerrno>
 #include <system_error>
+#include <whitewater/guard.hpp>
 #include <whitewater/stacks.hpp>
 
 namespace ww::internal {
 
 namespace {
 
-ww_harness* harness_in_call = nullptr;
 Stack stack_of_throw;
-
-void refuse(const std::string& act) {
-    const std::string sentence = act + "; add THREADS to whitewater_add_adapter in CMakeLists.txt";
-    if (harness_in_call != nullptr)
-        harness_in_call->unobservable(harness_in_call, sentence.c_str());
-}
 
 }  // namespace
 
 OwnFile map_own_file() {
     Dl_info own{};
-    dladdr(&harness_in_call, &own);
+    dladdr(&stack_of_throw, &own);
     const int file = open(own.dli_fname, O_RDONLY);
     const auto size = static_cast<std::size_t>(lseek(file, 0, SEEK_END));
     const void* const bytes = mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file, 0);
@@ -58,10 +52,13 @@ struct StackTaker : std::type_info {
 struct NeverThrown {};
 #endif
 
+void prepare_to_watch() {
+    prepare_guard();
+}
+
 void watch_call(ww_harness* harness, const std::function<void()>& call, Stack& stack) {
-    harness_in_call = harness;
     try {
-        call();
+        call_guarded(harness, call);
     } catch (const NeverThrown&) {
     } catch (...) {
         stack = stack_of_throw;
@@ -71,18 +68,19 @@ void watch_call(ww_harness* harness, const std::function<void()>& call, Stack& s
 
 }  // namespace ww::internal
 
-// The linker sends these calls of the adapter and its static libraries here.
+// The linker sends these calls of the adapter and its static libraries here. That works even
+// where the kernel traps nothing.
 
 int open_socket() asm("__wrap_socket");
 int open_socket() {
-    ww::internal::refuse("it opens a socket");
+    ww::internal::refuse_call(ww::internal::Act::socket, "socket");
     errno = EACCES;
     return -1;
 }
 
 int create_thread() asm("__wrap_pthread_create");
 int create_thread() {
-    ww::internal::refuse("it starts a thread");
+    ww::internal::refuse_call(ww::internal::Act::thread, "pthread_create");
     return EPERM;
 }
 
@@ -91,4 +89,12 @@ void start_thread() asm(
     "__wrap__ZNSt6thread15_M_start_threadESt10unique_ptrINS_6_StateESt14default_deleteIS1_EEPFvvE");
 void start_thread() {
     throw std::system_error(create_thread(), std::generic_category(), "a thread needs THREADS");
+}
+
+// The trap would see an exit only after the destructors of Whitewater's own global variables.
+[[noreturn]] void exit_really(int code) asm("__real_exit");
+[[noreturn]] void exit_unless_refused(int code) asm("__wrap_exit");
+void exit_unless_refused(int code) {
+    ww::internal::abandon_refused_call();
+    exit_really(code);
 }

@@ -3,6 +3,7 @@
 #include <cstring>
 #include <threads/actions.hpp>
 #include <threads/endings.hpp>
+#include <threads/inboxes.hpp>
 #include <threads/pipe.hpp>
 #include <threads/sockets.hpp>
 #include <threads/system_calls.hpp>
@@ -17,7 +18,8 @@ namespace ww::threads {
 namespace {
 
 void write_hello(const ww_raft& raft) {
-    constexpr std::uint64_t pipe_version = 1, has_initial_entry = 0;
+    constexpr std::uint64_t pipe_version = 1;
+    const std::uint64_t has_initial_entry = raft.bootstrap_entry == nullptr ? 0 : 1;
     FrameWriter frame('H');
     frame << pipe_version << raft.name << (raft.version == nullptr ? "" : raft.version)
           << (raft.supports | WW_SUPPORTS_THREADS) << (raft.needs | WW_NEEDS_NEW_PROCESS)
@@ -27,10 +29,24 @@ void write_hello(const ww_raft& raft) {
         frame << raft.options[i].name << raft.options[i].values;
 }
 
+// Answers each request for the initial entry, and returns the first other frame. A process that
+// gets such requests never boots a server.
+FrameReader await_boot(const ww_raft& raft) {
+    for (;;) {
+        FrameReader frame;
+        if (frame.letter() != 'I') return frame;
+        std::vector<ww_member> members(frame.number());
+        for (ww_member& member : members) frame.read(member.id, member.voter);
+        const auto count = static_cast<std::uint32_t>(members.size());
+        const ww_entry entry = raft.bootstrap_entry(members.data(), count);
+        FrameWriter('I') << entry.term << entry.kind << entry.tag << entry.data;
+    }
+}
+
 // The frame that boots a server, and the lists to which its ww_start points.
 class Boot {
   public:
-    Boot() {
+    explicit Boot(FrameReader frame) : frame_(std::move(frame)) {
         frame_.number();  // the handle; this process has only one server
         start_.struct_size = sizeof start_;
         frame_.read(start_.id, start_.incarnation, start_.seed, start_.now_us);
@@ -90,6 +106,7 @@ void handle_event(FrameReader& frame, ThreadedServer& server) {
         event.data = {narrow.data(), narrow.size() * sizeof narrow[0]};
     }
     note_progress();
+    if (event.kind == WW_STREAM_WRITE) add_to_inbox(event);
     server.step(event);
     write_status('D', server.status());
 }
@@ -124,17 +141,16 @@ Pace pace_for(const Raft& description, const ww_start& start) {
 }
 
 [[noreturn]] void serve(const ww_raft& raft) {
-    if (raft.bootstrap_entry != nullptr || raft.quorum_count != 0 ||
-        (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
-        exit_program("with threads, the kit has no files, own state, quorums, or bootstrap entry");
+    if (raft.quorum_count != 0 || (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
+        exit_program("with threads, the kit has no files, own state, or quorums");
     const FrameReader hello;
     write_hello(raft);
-    const Boot boot;
+    const Boot boot(await_boot(raft));
     ww_harness harness = harness_for(boot.start());
     static const Raft plain_c{raft.name, raft.version, raft.supports};
     const Raft& description = internal::description == nullptr ? plain_c : *internal::description;
     scheduler().begin(&harness, boot.start(), pace_for(description, boot.start()));
-    join_network(boot.start().id, description);
+    join_network(boot.start().id, connect_inboxes(description));
     watch_for_crashes();
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // each line then joins the trace at its own event
     ww_start start = boot.start();

@@ -111,6 +111,8 @@ bool Scheduler::block(const void* object, Instant deadline) {
     caller.waits_for = object;
     caller.runs_at = std::min(deadline, never);
     caller.blocked_at = now_;
+    // A loop that polls under a mutex waits for that mutex now and then, but it still polls.
+    if (caller.wanted_mutex == nullptr) caller.busy_places = 0;
     switch_to_driver();
     caller.runs_at = 0;
     return std::exchange(caller.waits_for, nullptr) != object;
@@ -130,9 +132,38 @@ long Scheduler::wake(const void* object, long most) {
 // Computing takes no simulated time, so a loop that polls would never let time advance.
 bool Scheduler::count_place(unsigned weight) {
     constexpr std::uint64_t busy_places = 4'000, busy_sleep = 1'000;
-    if (!may_interrupt() || (places_in_event_ += weight) < busy_places) return false;
-    block(nullptr, now_ + busy_sleep);
+    // A thread that replays a long log is busy for a few events, too, and one that takes a lock
+    // after a loop has used up the event must sleep as well. So only this much without a wait is
+    // polling.
+    constexpr std::uint64_t polling_places = 20 * busy_places;
+    if (!may_interrupt()) return false;
+    running_->busy_places += weight;
+    places_in_event_ += weight;
+    if (places_in_event_ < busy_places) return false;
+    if (running_->busy_places >= polling_places) name_busy_thread();
+    force_sleep(busy_sleep);
     return true;
+}
+
+void Scheduler::force_sleep(Instant duration) {
+    Thread& caller = *running_;
+    const std::uint64_t busy_places = caller.busy_places;
+    block(nullptr, now_ + duration);
+    caller.busy_places = busy_places;
+}
+
+// Such a loop costs thousands of calls in each simulated millisecond.
+void Scheduler::name_busy_thread() {
+    if (std::exchange(running_->was_named_as_busy, true)) return;
+    const Uninterrupted whole;
+    // The innermost function is often a wrapper, such as a library's own clock or lock.
+    constexpr std::size_t most_frames = 4;
+    std::string place = internal::joined(internal::functions_on_stack(most_frames));
+    if (place.empty()) place = internal::inlined_function_of_thread();
+    if (place.empty()) place = "a function that was inlined (try -fno-inline in CXXFLAGS)";
+    const std::string warning = "a thread polls without sleeping in " + place +
+                                "; let that loop sleep or block, and runs will be much faster";
+    harness_->warn(harness_, warning.c_str());
 }
 
 void Scheduler::interrupt(const void* place, unsigned weight) {
@@ -162,7 +193,7 @@ void Scheduler::stall(const void* place) {
     }();
     harness_->stall(harness_, pace_.to_outside(duration),
                     names.empty() ? "" : names.front().c_str());
-    block(nullptr, now_ + duration);
+    force_sleep(duration);
 }
 
 int Scheduler::add_thread(const Context& context, int* cleared_at_exit) {

@@ -45,6 +45,9 @@ struct Thread {
     const void* waits_for = nullptr;
     const pthread_mutex_t* wanted_mutex = nullptr;
     bool has_exited = false;
+
+    std::uint64_t busy_places = 0;  // the weight of the places since it last chose to wait
+    bool was_named_as_busy = false;
 };
 
 class Scheduler {
@@ -104,6 +107,9 @@ class Scheduler {
     Thread* choose(const Fits& fits);
     bool may_interrupt() const { return running_ != nullptr && !has_ended_ && uninterrupted_ == 0; }
     void switch_to_driver();
+    // Blocks like block(), but the thread hasn't asked for that.
+    void force_sleep(Instant duration);
+    void name_busy_thread();
     void stall(const void* place);
 
     ww_harness* harness_ = nullptr;

@@ -11,18 +11,20 @@ namespace ww::threads {
 
 ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
                                const ww_start& start)
-    : raft_(raft), outer_(harness), inner_{harness, this} {
+    : raft_(raft), outer_(harness), inner_{harness, this}, starting_(harness, start) {
     inner_.save = [](ww_harness* self, const ww_save* save) {
         static_cast<Harness*>(self)->server->save(*save);
     };
     inner_.send = [](ww_harness* self, const ww_message* message) {
         static_cast<Harness*>(self)->server->send(*message);
     };
+    inner_.apply = [](ww_harness* self, std::uint64_t index, ww_bytes command) {
+        static_cast<Harness*>(self)->server->apply(index, command);
+    };
     inner_.report = [](ww_harness*) {};  // the status is read at each switch of threads
-    status_.role = WW_FOLLOWER;
-    status_.term = start.term;
-    status_.commit_index = start.snapshot.index;
+    status_ = starting_.status();
     run_in_thread([this, &start] {
+        starting_.begin_constructor();
         server_ = raft_.start(&inner_, &start);
         scheduler().wake(&server_);
     });
@@ -31,6 +33,7 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
 
 void ThreadedServer::step(const ww_event& event) {
     scheduler().advance_to(scheduler().pace().to_inside(event.now_us));
+    if (event.kind == WW_STREAM_WRITE) starting_.hears_from_peer();
     if (event.kind == WW_SAVED)
         on_saved(event.id);
     else if (event.kind >= WW_STREAM_CONNECT)
@@ -47,7 +50,7 @@ void ThreadedServer::step(const ww_event& event) {
 }
 
 ww_status ThreadedServer::status() const {
-    ww_status told = status_;
+    ww_status told = server_ == nullptr ? starting_.status() : status_;
     const Instant own_tick =
         is_handling_tick_ || status_.next_tick_us == 0 ? never : status_.next_tick_us;
     const Instant next = std::min(own_tick, scheduler().next_wake_up());
@@ -116,6 +119,7 @@ bool ThreadedServer::observe() {
 }
 
 void ThreadedServer::save(ww_save save) {
+    if (server_ == nullptr) starting_.saves(save);
     // A starting server has no status to report yet, so it can't wait in the background.
     if (server_ == nullptr && save.id == 0) return outer_.save(&outer_, &save);
     const PendingSave pending{++last_save_, save.id};
@@ -131,7 +135,13 @@ void ThreadedServer::send(ww_message message) {
     const std::uint64_t own_number = std::exchange(message.after_save, 0);
     for (const PendingSave& each : pending_saves_)
         if (own_number != 0 && each.own_number == own_number) message.after_save = each.number;
+    if (server_ == nullptr) starting_.sends(message);
     outer_.send(&outer_, &message);
+}
+
+void ThreadedServer::apply(std::uint64_t index, ww_bytes command) {
+    if (server_ == nullptr) starting_.applies(index);
+    outer_.apply(&outer_, index, command);
 }
 
 void ThreadedServer::on_saved(std::uint64_t number) {

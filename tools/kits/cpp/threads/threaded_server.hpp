@@ -7,6 +7,7 @@
 #include <functional>
 #include <string>
 #include <threads/scheduler.hpp>
+#include <threads/starting_status.hpp>
 
 namespace ww::threads {
 
@@ -44,12 +45,14 @@ class ThreadedServer {
     bool observe();
     void save(ww_save save);
     void send(ww_message message);
+    void apply(std::uint64_t index, ww_bytes command);
     void on_saved(std::uint64_t number);
 
     const ww_raft& raft_;
     ww_harness outer_;
     Harness inner_;
-    void* server_ = nullptr;  // null until start() has returned
+    void* server_ = nullptr;   // null until start() has returned
+    StartingStatus starting_;  // stands in for status_ until then
     ww_status status_{};
     bool is_handling_tick_ = false;
 

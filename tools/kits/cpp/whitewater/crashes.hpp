@@ -60,4 +60,7 @@ struct Thrown {
 // the throw. The function is null in an adapter that wasn't built with whitewater_add_adapter().
 [[gnu::weak]] void watch_call(ww_harness* harness, const std::function<void()>& call, Stack& stack);
 
+// Lets watch_call() see system calls, too. It is null in the same case.
+[[gnu::weak]] void prepare_to_watch();
+
 }  // namespace ww::internal

@@ -21,6 +21,11 @@ inline std::string text_of(ww_bytes bytes) {
     return bytes.size == 0 ? "" : std::string(static_cast<const char*>(bytes.data), bytes.size);
 }
 
+// The result refers to the data of `entry`.
+inline ww_entry entry_of(const Entry& entry) {
+    return {entry.term, static_cast<std::uint32_t>(entry.kind), entry.tag, bytes_of(entry.data)};
+}
+
 // The result refers to the data of `message`.
 inline ww_message message_of(const Message& message) {
     ww_message sent{};
@@ -103,9 +108,7 @@ class Host {
     void write(const Save& save, SaveId id) {
         using internal::bytes_of;
         std::vector<ww_entry> entries;
-        for (const Entry& each : save.entries)
-            entries.push_back(
-                {each.term, static_cast<std::uint32_t>(each.kind), each.tag, bytes_of(each.data)});
+        for (const Entry& entry : save.entries) entries.push_back(internal::entry_of(entry));
         std::vector<ww_key> keys;
         for (const auto& [key, value] : save.keys) keys.push_back({bytes_of(key), bytes_of(value)});
         ww_save written{};

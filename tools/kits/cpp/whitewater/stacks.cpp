@@ -77,4 +77,23 @@ Stack functions_on_stack(std::size_t most) {
     return walk.names;
 }
 
+// The symbol is like "std::thread::_State_impl<…<std::tuple<Raft::start()::{lambda()#1}> > >::…".
+std::string inlined_function_of_thread() {
+    const auto visit = [](_Unwind_Context* frame, void* result) {
+        const char* const symbol = symbol_at(_Unwind_GetIP(frame) - 1);
+        const std::string signature = symbol == nullptr ? "" : demangled(symbol);
+        const std::string opening = "std::thread::_Invoker<std::tuple<";
+        const std::size_t invoker = signature.find(opening);
+        if (invoker == std::string::npos) return _URC_NO_REASON;
+        const std::string arguments = signature.substr(invoker + opening.size());
+        const std::size_t end_of_lambda = arguments.find('}');
+        if (end_of_lambda == std::string::npos) return _URC_NO_REASON;
+        *static_cast<std::string*>(result) = plain_name(arguments.substr(0, end_of_lambda + 1));
+        return _URC_END_OF_STACK;
+    };
+    std::string name;
+    _Unwind_Backtrace(visit, &name);
+    return name;
+}
+
 }  // namespace ww::internal

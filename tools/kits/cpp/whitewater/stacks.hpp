@@ -10,6 +10,10 @@ namespace ww::internal {
 // library, and all other files, whose names wouldn't tell the place.
 Stack functions_on_stack(std::size_t most = 32);
 
+// Returns the lambda with which the caller's std::thread was started, or an empty string. The
+// compiler usually inlines that lambda into the standard library, so functions_on_stack() lacks it.
+std::string inlined_function_of_thread();
+
 // The adapter's program or shared object.
 struct OwnFile {
     const char* bytes = nullptr;  // null: it can't be read

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -136,6 +137,10 @@ struct Connection {
     bool is_dialed = false;  // by this server
 };
 
+// The messages that have arrived from one peer, by Connection::id, the oldest first. Each is the
+// `data` that the peer's decoder has returned.
+using Inbox = std::map<std::uint64_t, std::deque<std::string>>;
+
 // Describes the library under test.
 struct Raft {
     const char* name = "";
@@ -145,7 +150,7 @@ struct Raft {
     std::vector<ww_option> options{};
     std::uint64_t obeys = 0;  // WW_OBEYS_KEEP and WW_OBEYS_BATCH, if it uses those of Start
 
-    // These two need threads.
+    // These three need threads.
 
     // For a library with its own sockets. It gets the bytes that were written to a connection, and
     // returns the first message in them, with exactly its bytes as `data`. It returns nullopt until
@@ -155,6 +160,15 @@ struct Raft {
     // For a library whose timeouts are constants: its shortest election timeout. Its clock then
     // runs faster or slower, so that this becomes the scenario's.
     Time fixed_election_timeout{};
+    // Takes the place of `decode` if a reply lacks something that its request has, such as the
+    // index. Find the request in the inbox, and remove it when you return the reply.
+    std::optional<Message> (*decode_with_inbox)(const Connection& connection,
+                                                std::string_view bytes, Inbox& inbox) = nullptr;
+
+    // For a library that expects to find a first entry, such as the initial members. Returns that
+    // entry, which each disk then holds at index 1 and in term 1 before the first start. It is
+    // called outside of any server, and must not block.
+    Entry (*bootstrap_entry)(const std::vector<Member>& members) = nullptr;
 };
 
 }  // namespace ww
