@@ -113,7 +113,7 @@ foreach(file ${kinds})
 endforeach()
 
 # The kit for C++
-foreach(part core example project)
+foreach(part builder core example host project)
   whitewater_script(cpp/${part} kits TIER ci
     COMMAND ${tests}/tools/cpp/${part} ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/cpp/${part})
 endforeach()

@@ -1,0 +1,11 @@
+# The adapters of `host`.
+cmake_minimum_required(VERSION 3.25)
+project(host_probes LANGUAGES CXX)
+set(CMAKE_CXX_STANDARD 17)  # the oldest that the kit supports
+find_package(whitewater-kit REQUIRED)
+
+whitewater_add_adapter(threaded THREADS solo.cpp)
+whitewater_add_adapter(talking THREADS talking.cpp)
+whitewater_add_adapter(stepwise solo.cpp escapes.cpp)
+add_library(installed SHARED installed.cpp)
+target_link_libraries(stepwise PRIVATE installed)
