@@ -6,6 +6,7 @@ find_package(whitewater-kit REQUIRED)
 
 whitewater_add_adapter(threaded THREADS solo.cpp)
 whitewater_add_adapter(talking THREADS talking.cpp)
+target_compile_options(whitewater_threads PRIVATE -O0)  # these runs are shorter than their build
 whitewater_add_adapter(stepwise solo.cpp escapes.cpp)
 add_library(installed SHARED installed.cpp)
 target_link_libraries(stepwise PRIVATE installed)

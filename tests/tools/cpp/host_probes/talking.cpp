@@ -31,7 +31,7 @@ std::optional<ww::Message> decode(const ww::Connection& connection, std::string_
 void answer_requests(int listener) {
     const int connection = accept(listener, nullptr, nullptr);
     usleep(100'000);  // so both requests have arrived
-    for (char byte = 0; read(connection, &byte, 1) == 1 && read(connection, &byte, 1) == 1;) {
+    for (char request[size_of_message]; read(connection, request, sizeof request) > 0;) {
         assert(write(connection, "o", 1) == 1);
         assert(write(connection, "k", 1) == 1);
     }

@@ -77,7 +77,7 @@ Stack functions_on_stack(std::size_t most) {
     return walk.names;
 }
 
-// The symbol is like "std::thread::_State_impl<…<std::tuple<Raft::start()::{lambda()#1}> > >::…".
+// Looks for a name that holds "std::thread::_Invoker<std::tuple<Raft::start()::{lambda()#1}".
 std::string inlined_function_of_thread() {
     const auto visit = [](_Unwind_Context* frame, void* result) {
         const char* const symbol = symbol_at(_Unwind_GetIP(frame) - 1);

@@ -1,6 +1,8 @@
 // Lets --jobs limit the builds that a command starts, too.
 #pragma once
 
+#include <fmt/format.h>
+
 #include <string>
 
 namespace whitewater::tools {
@@ -13,12 +15,10 @@ inline unsigned jobs_of_builds = 0;
 inline std::string limit_of_builds() {
     if (jobs_of_builds == 0) return "";
     std::string assignments;
-    for (const std::string variable :
-         {"CMAKE_BUILD_PARALLEL_LEVEL", "CARGO_BUILD_JOBS", "GOMAXPROCS"}) {
+    for (const char* variable : {"CMAKE_BUILD_PARALLEL_LEVEL", "CARGO_BUILD_JOBS", "GOMAXPROCS"}) {
         // A user who has set the variable keeps it, because --jobs 32 may be right for the runs,
         // although 32 compilers would need too much memory.
-        assignments += variable + "=\"${" + variable + ":-";
-        assignments += std::to_string(jobs_of_builds) + "}\" ";
+        assignments += fmt::format("{0}=\"${{{0}:-{1}}}\" ", variable, jobs_of_builds);
     }
     return assignments;
 }
