@@ -74,7 +74,8 @@ std::string accidents() {
                             std::chrono::steady_clock::now().time_since_epoch().count()})
         text += std::to_string(each) + " ";
     std::string folder = "folder-XXXXXX";  // the C library draws these letters from its own clock
-    return text + mkdtemp(folder.data());
+    rmdir(mkdtemp(folder.data()));         // or the next run would need another name
+    return text + folder;
 }
 
 // With PROBE=slow, the timeout is a constant that no scenario would wait for.

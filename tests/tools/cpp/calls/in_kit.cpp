@@ -1,4 +1,5 @@
 // A server that runs probes when it starts, and then leads.
+#include <cstdlib>
 #include <whitewater.hpp>
 
 #include "tests/tools/cpp/calls/probes.hpp"
@@ -19,5 +20,7 @@ class Prober : public ww::Server {
 }  // namespace probes
 
 const ww_raft* whitewater_raft() {
-    return ww::describe<probes::Prober>({"prober"});
+    ww::Raft raft{"prober"};
+    raft.has_files_in_memory = std::getenv("REAL_FILES") == nullptr;
+    return ww::describe<probes::Prober>(raft);
 }

@@ -2,6 +2,7 @@
 #include <cstdio>
 #include <cstring>
 #include <threads/actions.hpp>
+#include <threads/calls/file_tree.hpp>
 #include <threads/endings.hpp>
 #include <threads/inboxes.hpp>
 #include <threads/pipe.hpp>
@@ -151,6 +152,7 @@ Pace pace_for(const Raft& description, const ww_start& start) {
     const Raft& description = internal::description == nullptr ? plain_c : *internal::description;
     scheduler().begin(&harness, boot.start(), pace_for(description, boot.start()));
     join_network(boot.start().id, connect_inboxes(description));
+    if (description.has_files_in_memory) keep_files_in_memory();
     watch_for_crashes();
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // each line then joins the trace at its own event
     ww_start start = boot.start();

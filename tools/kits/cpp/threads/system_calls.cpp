@@ -1,5 +1,5 @@
 // Lists the system calls that the kit answers. It refuses every other by its name, so nothing can
-// reach a real network or change a real file.
+// reach a real network.
 //
 // A call that is listed behaves as on Linux, or refuses the arguments that it doesn't simulate.
 // calls/differences.txt has each exception with its reason.

@@ -169,6 +169,10 @@ struct Raft {
     // entry, which each disk then holds at index 1 and in term 1 before the first start. It is
     // called outside of any server, and must not block.
     Entry (*bootstrap_entry)(const std::vector<Member>& members) = nullptr;
+
+    // With threads, for a library that needs files beside its store, such as a lock. Each start of
+    // a server then sees the real files, but keeps its changes in its own memory until it stops.
+    bool has_files_in_memory = false;
 };
 
 }  // namespace ww

@@ -1,8 +1,9 @@
-// Keeps the server's changes to files, and reads the real files for all other paths.
+// Changes real files, or keeps the changes in memory and reads the real files for all other paths.
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/syscall.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <threads/calls/clocks.hpp>
 #include <threads/calls/file_tree.hpp>
@@ -11,6 +12,8 @@
 namespace ww::threads {
 
 namespace {
+
+bool keeps_changes_in_memory = false;
 
 // The changed paths. Null hides a real file that the server has removed. A folder in here hides
 // all real files below it, because it was made where none could be seen.
@@ -81,7 +84,22 @@ ino_t next_inode() {
     return ++last;
 }
 
+long make_real_entry(const std::string& path, mode_t mode) {
+    const long name = as_argument(path.c_str());
+    if (S_ISDIR(mode)) return call_kernel({SYS_mkdir, {name, mode & ALLPERMS}});
+    const KernelDescriptor made(call_kernel({SYS_open, {name, O_CREAT, mode & ALLPERMS}}));
+    return std::min(made.number(), 0L);
+}
+
 }  // namespace
+
+void keep_files_in_memory() {
+    keeps_changes_in_memory = true;
+}
+
+bool are_files_in_memory() {
+    return keeps_changes_in_memory;
+}
 
 OwnEntry::OwnEntry(std::string first_path, mode_t mode)
     : path(std::move(first_path)), mode_(mode), inode_(next_inode()), memory_(make_memory(mode)) {
@@ -172,13 +190,16 @@ Entry make_entry(const std::string& path, mode_t mode) {
     constexpr mode_t usual_umask = S_IWGRP | S_IWOTH;
     if (look_up(path, AT_SYMLINK_NOFOLLOW).error == 0) return {-EEXIST, {}, nullptr};
     if (const long error = check_parent(path)) return {error, {}, nullptr};
-    changed_paths()[path] = std::make_shared<OwnEntry>(path, mode & ~usual_umask);
+    if (are_files_in_memory())
+        changed_paths()[path] = std::make_shared<OwnEntry>(path, mode & ~usual_umask);
+    else if (const long error = make_real_entry(path, mode))
+        return {error, {}, nullptr};
     return look_up(path);
 }
 
-Entry make_own(const std::string& path) {
+Entry make_writable(const std::string& path) {
     Entry found = look_up(path);
-    if (found.own) return found;
+    if (found.own || !are_files_in_memory()) return found;
     if (!S_ISREG(found.status.st_mode)) refuse_call("to change the real folder or device " + path);
     const auto copy = std::make_shared<OwnEntry>(path, found.status.st_mode);
     if (const long error = copy->copy_from(path)) return {error, {}, nullptr};
@@ -187,6 +208,8 @@ Entry make_own(const std::string& path) {
 }
 
 long remove_entry(const std::string& path, mode_t type) {
+    if (!are_files_in_memory())
+        return call_kernel({type == S_IFDIR ? SYS_rmdir : SYS_unlink, {as_argument(path.c_str())}});
     constexpr std::size_t dots = 2;
     const Entry found = look_up(path, AT_SYMLINK_NOFOLLOW);
     if (found.error != 0) return found.error;
@@ -198,11 +221,13 @@ long remove_entry(const std::string& path, mode_t type) {
 }
 
 long rename_entry(const std::string& from, const std::string& to) {
+    if (!are_files_in_memory())
+        return call_kernel({SYS_rename, {as_argument(from.c_str()), as_argument(to.c_str())}});
     if (const long error = look_up(from).error) return error;
     if (const long error = check_parent(to)) return error;
     if (from == to) return 0;
     if (to.rfind(prefix_below(from), 0) == 0) return -EINVAL;
-    const Entry moved = make_own(from);
+    const Entry moved = make_writable(from);
     if (moved.error != 0) return moved.error;
     const long removal = remove_entry(to, moved.status.st_mode & S_IFMT);
     if (removal != 0 && removal != -ENOENT) return removal;

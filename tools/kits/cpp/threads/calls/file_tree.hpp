@@ -1,8 +1,8 @@
-// The files that a server sees: the real ones, and over those, its own changes in memory.
+// The files that a server sees. By default, these are the real ones, which it can change.
 //
-// Runs go on in parallel, and each must begin alike. If the changes were real, n1 of one run would
-// find the lock and the snapshot that n1 of another has left. A scratch folder would stay behind,
-// because Whitewater kills the process. Memory ends with it.
+// Runs go on in parallel, and each must begin alike. With real changes, n1 of one run would find
+// the snapshot that n1 of another has left. So an adapter may ask to keep them in memory, over the
+// real files. A scratch folder would stay behind, because Whitewater kills the process.
 //
 // Paths are absolute, and have no "." or "..". An error is a negative result.
 #pragma once
@@ -16,7 +16,11 @@
 
 namespace ww::threads {
 
-// A file or a folder that the server has made or written.
+// From now on, no change reaches a real file.
+void keep_files_in_memory();
+bool are_files_in_memory();
+
+// A file or a folder that the server has made or written in memory.
 class OwnEntry {
   public:
     // `mode` has S_IFREG or S_IFDIR, and the permissions.
@@ -58,8 +62,9 @@ std::map<std::string, unsigned char> names_in(const std::string& folder);
 // Makes an empty file or folder.
 Entry make_entry(const std::string& path, mode_t mode);
 
-// Returns the server's own copy of a file, so that it can write. REQUIRES: the file exists.
-Entry make_own(const std::string& path);
+// Returns the file that takes the server's writes: its copy in memory, or the real one.
+// REQUIRES: the file exists.
+Entry make_writable(const std::string& path);
 
 // `type` is S_IFDIR to remove an empty folder, and S_IFREG for anything else.
 long remove_entry(const std::string& path, mode_t type);

@@ -6,6 +6,7 @@
 #include <sys/syscall.h>
 
 #include <algorithm>
+#include <climits>
 #include <cstring>
 #include <threads/calls/open_files.hpp>
 #include <threads/descriptor.hpp>
@@ -104,13 +105,18 @@ class OpenFile final : public OpenEntry {
     // Returns an error, or 0.
     long open_in_kernel(int open_flags) {
         const std::string name = path();
-        // Only /dev/null and its like are real and open for writing.
-        const long access = open_flags & O_ACCMODE;
+        const long access = open_flags & (O_ACCMODE | O_APPEND | O_TRUNC);
         const long number = own() != nullptr
                                 ? own()->open(open_flags)
                                 : call_kernel({SYS_open, {as_argument(name.c_str()), access}});
         real_.emplace(number);
         return std::min(number, 0L);
+    }
+
+    struct stat status() const override {
+        struct stat found = OpenEntry::status();
+        if (own() == nullptr) pass_on({SYS_fstat, {0, as_argument(&found)}}, 0);
+        return found;
     }
 
     std::optional<long> answer(const SystemCall& call) override {
@@ -151,8 +157,21 @@ class OpenFile final : public OpenEntry {
 
 class OpenFolder final : public OpenEntry {
   public:
-    using OpenEntry::OpenEntry;
-    using OpenEntry::path;
+    OpenFolder(const std::string& first_path, const Entry& entry, int open_flags)
+        : OpenEntry(first_path, entry, open_flags) {
+        if (!are_files_in_memory())
+            real_.emplace(call_kernel({SYS_open, {as_argument(first_path.c_str()), O_PATH}}));
+    }
+
+    // The server may have renamed a real folder since it opened it, so this asks the kernel.
+    std::string path() const {
+        if (!real_) return OpenEntry::path();
+        const std::string link = "/proc/self/fd/" + std::to_string(real_->number());
+        std::string target(PATH_MAX, '\0');
+        const long size = call_kernel(
+            {SYS_readlink, {as_argument(link.c_str()), as_argument(target.data()), PATH_MAX}});
+        return size < 0 ? OpenEntry::path() : target.substr(0, static_cast<std::size_t>(size));
+    }
 
     long check_read(std::size_t /*size*/) const override { return -EISDIR; }
 
@@ -199,6 +218,7 @@ class OpenFolder final : public OpenEntry {
 
     std::vector<std::pair<std::string, unsigned char>> names_;
     long position_ = 0;
+    std::optional<KernelDescriptor> real_;
 };
 
 }  // namespace

@@ -61,9 +61,13 @@ std::optional<long> open_special(const std::string& path, int flags) {
 }
 
 void warn_of_write(const char* name) {
-    const std::string warning =
-        "the server writes the file \"" + std::string(name) +
-        "\", which lasts only until it stops; if it holds state, use save()";
+    const std::string quoted = "\"" + std::string(name) + "\"";
+    std::string warning = "the server writes the real file " + quoted +
+                          ", which no crash touches; if it holds state, use save(), and otherwise "
+                          "set has_files_in_memory";
+    if (are_files_in_memory())
+        warning = "the server writes the file " + quoted +
+                  ", which lasts only until it stops; if it holds state, use save()";
     scheduler().harness()->warn(scheduler().harness(), warning.c_str());
 }
 
@@ -96,7 +100,7 @@ long open_path(const SystemCall& call) {
         entry = make_entry(path, S_IFREG | (call.integer(3) & ALLPERMS));
     else if (entry.error == 0)
         entry.error = check_open(entry, flags);
-    if (entry.error == 0 && is_writing(flags)) entry = make_own(path);
+    if (entry.error == 0 && is_writing(flags)) entry = make_writable(path);
     if (entry.error != 0) return entry.error;
     if (is_writing(flags)) warn_of_write(call.pointer<const char>(1));
     return open_entry(path, entry, flags);
@@ -119,7 +123,8 @@ long check_access(const SystemCall& call) {
     if (error != 0) return error;
     const Entry entry = look_up(path);
     if (entry.error != 0) return entry.error;
-    const int wanted = call.integer(2) & ~W_OK;  // the server can write its own copy of anything
+    int wanted = call.integer(2);
+    if (are_files_in_memory()) wanted &= ~W_OK;  // the server can write its own copy of anything
     if (!entry.own) return call_kernel({SYS_access, {as_argument(path.c_str()), wanted}});
     const bool is_executable = (entry.status.st_mode & S_IXUSR) != 0;
     return (wanted & X_OK) != 0 && !is_executable ? -EACCES : 0;
