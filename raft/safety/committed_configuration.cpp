@@ -11,6 +11,14 @@ Facts facts_of_pending_change(const ObservedServer& s, const ConfigurationEntry&
             {Fact::is_sole_voter, is_majority(NodeSet::of(s.self), waiting.configuration)}};
 }
 
+// The initial members need no commit, unless the log begins with an entry that holds them, as in
+// LogCabin. A spare with such a log knows no more than a server whose removal is still pending.
+bool knows_to_be_committed(const ObservedServer& s, const ConfigurationEntry& latest) {
+    if (s.commit > Index{0}) return latest.id.index <= s.commit;
+    const bool is_learner = latest.configuration.members().contains(s.self);
+    return latest.id.index == Index{0} && (is_learner || s.log.last().index == Index{0});
+}
+
 }  // namespace
 
 // Returns the last configuration that the server has committed but not yet applied, or nullptr.
@@ -38,7 +46,7 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     count_comparison(Check::committed_configuration);
     const ConfigurationEntry& latest = configuration_at(s.log, s.log.last().index);
     const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
-    if (!voters.contains(s.self) && !s.began_term_as_voter && latest.id.index <= s.commit) {
+    if (!voters.contains(s.self) && !s.began_term_as_voter && knows_to_be_committed(s, latest)) {
         const Facts facts{{Fact::refused_a_candidate, s.refused_in >= s.followed_in}};
         return report_with(Check::committed_configuration, facts, [&] {
             return details({"no_vote", {s.self}},

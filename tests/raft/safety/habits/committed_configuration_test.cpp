@@ -57,6 +57,22 @@ TEST(CommittedConfiguration, ALearnerMayStandOnlyUntilItKnowsThatItsDemotionIsCo
     }
 }
 
+TEST(CommittedConfiguration, ASpareMayStandOnlyWhileItsFirstEntryIsNotKnownToBeCommitted) {
+    const auto failures_of_spare = [](bool has_entry, std::uint64_t commit) {
+        CheckerHarness h;
+        h.elect(n1, 1, n2);
+        h.replicate(n1, n2);
+        h.commit(n1, 1);
+        if (has_entry) h.catch_up(n1, n4);
+        if (commit > 0) h.commit(n4, commit);
+        stand(h, n4);
+        return h.failures();
+    };
+    EXPECT_EQ(failures_of_spare(true, 0), "");
+    EXPECT_EQ(failures_of_spare(true, 1), "committed_configuration.no_vote ");
+    EXPECT_EQ(failures_of_spare(false, 0), "committed_configuration.no_vote ");
+}
+
 TEST(CommittedConfiguration, ACandidateThatLosesItsVoteMayFinishOnlyThatElection) {
     CheckerHarness h = after_change(n3_learns);
     h.commit(n3, 2);
