@@ -177,6 +177,16 @@ PROBE(reset_by_unread_bytes) {
     seen.text(read_text(ends.client));
 }
 
+PROBE(read_after_a_write_to_a_closed_peer) {
+    const Connected ends;
+    close(ends.server);
+    poll_for(ends.client, POLLIN, 5'000);
+    write(ends.client, "x", 1);
+    poll_for(ends.client, 0, 5'000);
+    seen.text(read_text(ends.client));
+    seen.result(send(ends.client, "y", 1, MSG_NOSIGNAL));
+}
+
 PROBE(reset_by_linger_after_some_bytes) {
     const Connected ends;
     const linger at_once{1, 0};

@@ -110,7 +110,10 @@ class Socket final : public PortHolder {
     long check_read(std::size_t /*size*/) const override { return is_listening ? -ENOTCONN : 0; }
 
     long read(char* bytes, std::size_t size) override {
-        if (unread_.empty()) return phase_ == Phase::fresh ? -ENOTCONN : -std::exchange(error_, 0);
+        if (phase_ == Phase::fresh) return -ENOTCONN;
+        // The input had ended before the reset came, so only a write or SO_ERROR tells of it.
+        if (unread_.empty() && error_ == EPIPE) return 0;
+        if (unread_.empty()) return -std::exchange(error_, 0);
         const std::size_t count = unread_.copy(bytes, size);
         unread_.erase(0, count);
         return static_cast<long>(count);
