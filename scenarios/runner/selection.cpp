@@ -29,12 +29,15 @@ NodeSet Selection::followers_of(NodeSet leaders, NodeSet among) const {
     const std::optional<NodeId> leader = cluster_.leader(leaders & cluster_.servers());
     if (!set.is_empty() || !leader) return set;
     // n1 has just won, but its voters already ask for pre-votes again, because a vote doesn't reset
-    // the timer of MicroRaft. They will follow at its first message.
+    // the timer of MicroRaft. Or they still name the leader of the last term, as in cornerstone.
+    // They will follow at its first message.
+    const raft::Term term = cluster_.view(*leader).term;
     for (const NodeId id : (among - leaders) & cluster_.up()) {
         const kv::ServerView& view = cluster_.view(id);
         const bool stands =
             view.role == raft::Role::pre_candidate || view.role == raft::Role::candidate;
-        if (stands && view.term <= cluster_.view(*leader).term) set.insert(id);
+        const bool follows = view.role == raft::Role::follower && view.term == term;
+        if (follows || (stands && view.term <= term)) set.insert(id);
     }
     return set;
 }

@@ -1,22 +1,23 @@
 /* A Raft as in Figure 2 of the Raft paper, with bugs that can be combined. The variable BUGS names
- * those that it has, separated by spaces. tests/tools/project/two_bugs finds them by BUG("name"). */
+ * those that it has, separated by spaces. tests/tools/project/two_bugs finds them by BUG("name").
+ */
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <whitewater.h>
 
 #define BUG(name) (bugs != NULL && strstr(bugs, name) != NULL)
-static const char *bugs;
+static const char* bugs;
 
 enum { MOST_SERVERS = 32, BATCH = 8 };
 
 typedef struct {
-    ww_harness *harness;
+    ww_harness* harness;
     ww_start settings;
     uint32_t peers[MOST_SERVERS], peer_count; /* including itself */
     uint32_t role, leader, voted_for;
     uint64_t term, commit, last, now, deadline, random, saves;
-    ww_entry *log; /* log[0] has the term 0 */
+    ww_entry* log; /* log[0] has the term 0 */
     uint64_t next[MOST_SERVERS], match[MOST_SERVERS];
     uint8_t votes[MOST_SERVERS];
 } server;
@@ -29,27 +30,27 @@ typedef struct {
     uint64_t term, kind, size;
 } packed;
 
-static void restart_timer(server *s) {
+static void restart_timer(server* s) {
     const uint64_t least = s->settings.election_timeout_min_ms;
     const uint64_t spread = s->settings.election_timeout_max_ms - least + 1;
     s->random = s->random * 6364136223846793005U + 1442695040888963407U;
     s->deadline = s->now + 1000 * least + (s->random >> 33) % (1000 * spread);
 }
 
-static void push(server *s, ww_entry entry) {
-    void *copy = malloc(entry.data.size + 1);
+static void push(server* s, ww_entry entry) {
+    void* copy = malloc(entry.data.size + 1);
     if (entry.data.size > 0) memcpy(copy, entry.data.data, entry.data.size);
     entry.data.data = copy;
     s->log = realloc(s->log, (++s->last + 1) * sizeof entry);
     s->log[s->last] = entry;
 }
 
-static void cut_after(server *s, uint64_t index) {
-    for (; s->last > index; --s->last) free((void *)s->log[s->last].data.data);
+static void cut_after(server* s, uint64_t index) {
+    for (; s->last > index; --s->last) free((void*)s->log[s->last].data.data);
 }
 
 /* Saves the term, the vote, and the entries from `first` on. A save with an ID ends later. */
-static void save_from(server *s, uint64_t first, bool waits) {
+static void save_from(server* s, uint64_t first, bool waits) {
     ww_save save = {sizeof save, BUG("forgets_vote") ? 0 : s->voted_for, s->term};
     save.id = waits ? 0 : ++s->saves;
     save.first_index = first;
@@ -58,21 +59,27 @@ static void save_from(server *s, uint64_t first, bool waits) {
     s->harness->save(s->harness, &save);
 }
 
-static void send_rpc(server *s, uint32_t to, rpc says) {
+static void send_rpc(server* s, uint32_t to, rpc says) {
     says.term = s->term;
-    ww_message message = {sizeof message, to, (uint32_t)says.kind, .data = {&says, sizeof says},
-                          .term = s->term, .index = says.index, .last_term = says.index_term};
-    if (says.kind != WW_REQUEST_VOTE) message.accepted = says.is_granted ? WW_ACCEPTED : WW_REJECTED;
+    ww_message message = {sizeof message,
+                          to,
+                          (uint32_t)says.kind,
+                          .data = {&says, sizeof says},
+                          .term = s->term,
+                          .index = says.index,
+                          .last_term = says.index_term};
+    if (says.kind != WW_REQUEST_VOTE)
+        message.accepted = says.is_granted ? WW_ACCEPTED : WW_REJECTED;
     if (message.accepted == WW_REJECTED) message.index = 0;
     s->harness->send(s->harness, &message);
 }
 
-static void send_entries(server *s, uint32_t to) {
+static void send_entries(server* s, uint32_t to) {
     const uint64_t before = s->next[to] - 1;
     const uint64_t end = before + BATCH < s->last ? before + BATCH : s->last;
     const rpc head = {WW_APPEND_ENTRIES, s->term, before, s->log[before].term, s->commit};
     size_t size = sizeof head;
-    char *bytes = memcpy(malloc(size), &head, size);
+    char* bytes = memcpy(malloc(size), &head, size);
     for (uint64_t i = before + 1; i <= end; ++i) {
         const packed entry = {s->log[i].term, s->log[i].kind, s->log[i].data.size};
         bytes = realloc(bytes, size + sizeof entry + entry.size);
@@ -80,27 +87,33 @@ static void send_entries(server *s, uint32_t to) {
         memcpy(bytes + size + sizeof entry, s->log[i].data.data, entry.size);
         size += sizeof entry + entry.size;
     }
-    ww_message message = {sizeof message, to, WW_APPEND_ENTRIES, .data = {bytes, size},
-                          .term = s->term, .index = end, .last_term = s->log[end].term,
-                          .prev_index = before, .prev_term = head.index_term,
+    ww_message message = {sizeof message,
+                          to,
+                          WW_APPEND_ENTRIES,
+                          .data = {bytes, size},
+                          .term = s->term,
+                          .index = end,
+                          .last_term = s->log[end].term,
+                          .prev_index = before,
+                          .prev_term = head.index_term,
                           .commit_index = s->commit};
     s->harness->send(s->harness, &message);
     free(bytes);
 }
 
-static void broadcast(server *s) {
+static void broadcast(server* s) {
     for (uint32_t i = 0; i < s->peer_count; ++i)
         if (s->peers[i] != s->settings.id) send_entries(s, s->peers[i]);
     s->deadline = s->now + 1000 * (uint64_t)s->settings.heartbeat_interval_ms;
 }
 
-static void commit_up_to(server *s, uint64_t index) {
+static void commit_up_to(server* s, uint64_t index) {
     while (s->commit < index)
         if (s->log[++s->commit].kind == WW_COMMAND)
             s->harness->apply(s->harness, s->commit, s->log[s->commit].data);
 }
 
-static void advance_commit(server *s) {
+static void advance_commit(server* s) {
     s->match[s->settings.id] = s->last;
     for (uint64_t index = s->last; index > s->commit; --index) {
         if (s->log[index].term != s->term && !BUG("commits_old_terms")) return;
@@ -110,14 +123,14 @@ static void advance_commit(server *s) {
     }
 }
 
-static void append(server *s, uint32_t kind, ww_bytes data) {
+static void append(server* s, uint32_t kind, ww_bytes data) {
     push(s, (ww_entry){.term = s->term, .kind = kind, .data = data});
     save_from(s, s->last, true);
     advance_commit(s);
     broadcast(s);
 }
 
-static void count_vote(server *s, uint32_t voter) {
+static void count_vote(server* s, uint32_t voter) {
     s->votes[voter] = 1;
     uint32_t votes = 0;
     for (uint32_t i = 0; i < s->peer_count; ++i) votes += s->votes[s->peers[i]];
@@ -131,7 +144,7 @@ static void count_vote(server *s, uint32_t voter) {
     append(s, WW_NOOP, (ww_bytes){NULL, 0});
 }
 
-static void stand(server *s) {
+static void stand(server* s) {
     restart_timer(s);
     if (BUG("stands_only_once") && s->role == WW_CANDIDATE) return;
     s->role = WW_CANDIDATE;
@@ -146,12 +159,12 @@ static void stand(server *s) {
     count_vote(s, s->settings.id);
 }
 
-static void handle_request_vote(server *s, uint32_t from, rpc asks) {
+static void handle_request_vote(server* s, uint32_t from, rpc asks) {
     const uint64_t own_term = s->log[s->last].term;
     const bool is_behind =
         asks.index_term < own_term || (asks.index_term == own_term && asks.index < s->last);
-    const bool is_free = s->voted_for == 0 || s->voted_for == from ||
-                         (BUG("votes_twice") && s->role == WW_FOLLOWER);
+    const bool is_free =
+        s->voted_for == 0 || s->voted_for == from || (BUG("votes_twice") && s->role == WW_FOLLOWER);
     const bool grants = asks.term == s->term && is_free && (!is_behind || BUG("elects_any_log"));
     if (grants) {
         s->voted_for = from;
@@ -161,7 +174,7 @@ static void handle_request_vote(server *s, uint32_t from, rpc asks) {
     send_rpc(s, from, (rpc){WW_REQUEST_VOTE_REPLY, .is_granted = grants});
 }
 
-static void handle_append(server *s, uint32_t from, rpc head, ww_bytes all) {
+static void handle_append(server* s, uint32_t from, rpc head, ww_bytes all) {
     if (head.term == s->term) {
         s->role = WW_FOLLOWER;
         s->leader = from;
@@ -177,8 +190,8 @@ static void handle_append(server *s, uint32_t from, rpc head, ww_bytes all) {
     uint64_t first_new = 0;
     for (size_t at = sizeof head; at < all.size;) {
         packed entry;
-        memcpy(&entry, (const char *)all.data + at, sizeof entry);
-        const ww_bytes data = {(const char *)all.data + at + sizeof entry, entry.size};
+        memcpy(&entry, (const char*)all.data + at, sizeof entry);
+        const ww_bytes data = {(const char*)all.data + at + sizeof entry, entry.size};
         at += sizeof entry + entry.size;
         const bool is_there = ++index <= s->last;
         const bool may_stay = !BUG("truncates_eagerly") || index <= s->commit;
@@ -196,7 +209,7 @@ static void handle_append(server *s, uint32_t from, rpc head, ww_bytes all) {
     send_rpc(s, from, (rpc){WW_APPEND_ENTRIES_REPLY, .index = index, .is_granted = true});
 }
 
-static void handle_reply(server *s, uint32_t from, rpc reply) {
+static void handle_reply(server* s, uint32_t from, rpc reply) {
     if (reply.is_granted && reply.index > s->match[from]) s->match[from] = reply.index;
     const bool goes_back = !reply.is_granted && reply.index + 1 < s->next[from];
     if (goes_back ? BUG("never_goes_back") : !reply.is_granted) return;
@@ -207,7 +220,7 @@ static void handle_reply(server *s, uint32_t from, rpc reply) {
     if (s->next[from] <= s->last) send_entries(s, from);
 }
 
-static void receive(server *s, uint32_t from, ww_bytes data) {
+static void receive(server* s, uint32_t from, ww_bytes data) {
     rpc head;
     memcpy(&head, data.data, sizeof head);
     if (head.term > s->term) {
@@ -216,7 +229,10 @@ static void receive(server *s, uint32_t from, ww_bytes data) {
         if (s->role == WW_LEADER) restart_timer(s);
         s->term = head.term;
         s->role = WW_FOLLOWER;
-        s->leader = s->voted_for = 0;
+        s->voted_for = 0;
+#ifndef NAMES_OLD_LEADER /* a habit that harms nobody */
+        s->leader = 0;
+#endif
         save_from(s, 0, true);
     }
     const bool is_current = head.term == s->term;
@@ -229,8 +245,8 @@ static void receive(server *s, uint32_t from, ww_bytes data) {
         count_vote(s, from);
 }
 
-static void step(void *self, const ww_event *event) {
-    server *s = self;
+static void step(void* self, const ww_event* event) {
+    server* s = self;
     s->now = event->now_us;
     if (event->kind == WW_MESSAGE) receive(s, event->peer, event->data);
     if (event->kind == WW_TICK && s->now >= s->deadline)
@@ -244,34 +260,40 @@ static void step(void *self, const ww_event *event) {
         append(s, WW_COMMAND, event->data);
 }
 
-static void *start(ww_harness *harness, const ww_start *from) {
-    server *s = malloc(sizeof *s);
-    *s = (server){harness, *from, .role = WW_FOLLOWER, .voted_for = from->voted_for,
-                  .term = from->term, .now = from->now_us, .random = from->seed,
+static void* start(ww_harness* harness, const ww_start* from) {
+    server* s = malloc(sizeof *s);
+    *s = (server){harness,
+                  *from,
+                  .role = WW_FOLLOWER,
+                  .voted_for = from->voted_for,
+                  .term = from->term,
+                  .now = from->now_us,
+                  .random = from->seed,
                   .log = calloc(1, sizeof(ww_entry))};
-    for (uint32_t i = 0; i < from->member_count; ++i) s->peers[s->peer_count++] = from->members[i].id;
+    for (uint32_t i = 0; i < from->member_count; ++i)
+        s->peers[s->peer_count++] = from->members[i].id;
     for (size_t i = 0; i < from->entry_count; ++i) push(s, from->entries[i]);
     if (BUG("loses_the_last_entry") && s->last > 0) cut_after(s, s->last - 1);
     restart_timer(s);
     return s;
 }
 
-static void status(void *self, ww_status *out) {
-    server *s = self;
-    *out = (ww_status){out->struct_size, s->role,     s->leader, s->term, s->commit,
+static void status(void* self, ww_status* out) {
+    server* s = self;
+    *out = (ww_status){out->struct_size, s->role,     s->leader,    s->term,     s->commit,
                        s->commit,        s->deadline, s->match + 1, s->votes + 1}; /* from n1 on */
 }
 
-static void crash(void *self) {
-    server *s = self;
+static void crash(void* self) {
+    server* s = self;
     cut_after(s, 0);
     free(s->log);
     free(s);
 }
 
-const ww_raft *whitewater_raft(void) {
-    static ww_raft raft = {sizeof raft,  WW_HEADER_VERSION, "faulty",       "1", .start = start,
-                           .step = step, .status = status,  .crash = crash};
+const ww_raft* whitewater_raft(void) {
+    static ww_raft raft = {sizeof raft,    WW_HEADER_VERSION, "faulty",         "1",
+                           .start = start, .step = step,      .status = status, .crash = crash};
     bugs = getenv("BUGS");
     if (BUG("reads_alone")) raft.supports = WW_SUPPORTS_READS;
     return &raft;
