@@ -145,6 +145,15 @@ TEST(IdleFault, IsAWarningWithItsLineAndIsNotListed) {
     }
 }
 
+TEST(IdleFault, IsNotListedBecauseOfTheStepThatEndsIt) {
+    for (const std::string steps : {"pause n2\nresume n2", "clock n2 drift 5%\nclock n2 mends",
+                                    "apply n2 slow by 5ms\napply n2 mends"}) {
+        const RunResult result = play(settled + steps + "\nwait 1s\n");
+        EXPECT_EQ(result.verdict, Verdict::passed) << steps << complaint(result);
+        EXPECT_TRUE(result.figures.faults.empty()) << steps;
+    }
+}
+
 TEST(IdleFault, IsVacuousOnRequest) {
     RunOptions options;
     options.fail_idle = true;

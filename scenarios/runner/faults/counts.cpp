@@ -50,7 +50,7 @@ void FaultCounts::withheld(FaultKind kind, const std::string& step, Spot at) {
 std::uint64_t FaultCounts::fired(FaultKind kind) const {
     std::uint64_t total = 0;
     for (const Injected& fault : steps_)
-        if (fault.kind == kind && fault.ordinal != 0)
+        if (fault.kind == kind && fault.ordinal != 0 && !fault.ends_its_kind)
             total += cluster_.world().fired(fault.ordinal);
     return total;
 }

@@ -33,6 +33,7 @@ class FaultCounts {
         std::string reason;          // why it had no effect, if it turns out to have none
         bool is_precaution = false;  // "just in case": then it may have none
         FaultRow::IfIdle if_idle = FaultRow::IfIdle::vacuous;
+        bool ends_its_kind = false;  // such as `resume`, which is no pause that took effect
     };
     void injected(Injected fault) { steps_.push_back(std::move(fault)); }
     // Records a step that did nothing because its kind of fault is inert.

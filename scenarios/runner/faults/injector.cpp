@@ -187,9 +187,12 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
         std::string reason = reason_if_idle(planned, world);
         const FaultRow::IfIdle if_idle = result_if_idle(planned, world);
         const std::uint64_t ordinal = world.inject(planned, fault.lasting);
+        // `restart` repairs, too, but is a kind of its own.
+        const bool ends_its_kind =
+            sim::row_of(planned).course == FaultRow::Course::repairs && kind != FaultKind::restart;
         if (kind)
-            counts_.injected(
-                {*kind, ordinal, step.text, step.at, std::move(reason), is_precaution, if_idle});
+            counts_.injected({*kind, ordinal, step.text, step.at, std::move(reason), is_precaution,
+                              if_idle, ends_its_kind});
         is_needless = is_needless && world.fired(ordinal) == 0;
     }
     if (is_needless && !is_precaution)
