@@ -75,6 +75,18 @@ void stretch_deadlines(std::int64_t factor, Scenario& scenario) {
     label(scenario);
 }
 
+// Returns the reason from the table of features, unless this adapter has a more exact one.
+std::string reason_for_lacking(Feature feature, const raft::guest::Adapter& adapter) {
+    const ww_raft& raft = adapter.functions();
+    if (feature == Feature::replacement && adapter.supports(WW_HIDDEN_LOG))
+        return "this is a whole server, whose hidden log doesn't show when a wiped server may "
+               "return";
+    std::string reason(row_of(feature).if_lacking);
+    if (feature == Feature::files && raft.files_option != nullptr)
+        reason += ", unless you set its option '" + std::string(raft.files_option) + "'";
+    return reason;
+}
+
 }  // namespace
 
 bool GuestRaft::has(Feature feature) const {
@@ -86,6 +98,8 @@ bool GuestRaft::has(Feature feature) const {
     // that added a removed server again only with its disk: `wipe n1`, `remove n1`, and `add n1`
     // wasn't applicable. etcd's raft panics in that scenario, and rightly so.
     if (feature == Feature::replacement && raft.header_version == 1) return false;
+    // Only the logs show when the old vote of a wiped server can no longer count.
+    if (feature == Feature::replacement && adapter_.supports(WW_HIDDEN_LOG)) return false;
     for (const Declaration& each : declarations) {
         const std::uint64_t flags = raft.*each.field;
         if (each.feature == feature)
@@ -145,8 +159,11 @@ kv::ConsensusFactory GuestRaft::factory() {
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     const std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
-        if (lacking.contains(feature)) return std::string(row_of(feature).if_lacking);
+        if (lacking.contains(feature)) return reason_for_lacking(feature, adapter_);
     std::optional<UnmetLine> line = first_obstacle(scenario, lacking);
+    for (const Feature feature : lacking)
+        if (line && line->reason == row_of(feature).if_lacking)
+            line->reason = reason_for_lacking(feature, adapter_);
     if (!line) line = first_unknown_request(scenario, *this);
     return line ? to_text(*line) : "";
 }

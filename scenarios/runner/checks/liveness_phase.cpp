@@ -167,7 +167,9 @@ NodeSet LivenessPhase::choose_core() {
     // the old configuration, in which our chosen servers may be no majority. So all servers run.
     if (applies_changes_late(cluster_)) {
         allow("late_configuration", "recovery with only a majority",
-              "this Raft switches configurations when it applies them, so all servers ran");
+              cluster_.settings().traits.hides_log
+                  ? "this server doesn't show when it switches configurations, so all servers ran"
+                  : "this Raft switches configurations when it applies them, so all servers ran");
         return cluster_.servers();
     }
     has_core_ = true;

@@ -196,6 +196,25 @@ TEST(AFaultThatTheRaftCannotMeet, IsNoObstacleIfItMayDoNothing) {
     EXPECT_FALSE(runs(declaring(WW_HIDDEN_LOG), "lenient on\ndrop request_vote from n1 to n2"));
 }
 
+TEST(AWholeServer, CannotTakeAWipedServerBack) {
+    const ww_raft raft = declaring(WW_HIDDEN_LOG | WW_SUPPORTS_MEMBERSHIP);
+    const std::string steps = "nodes 3\nwipe n3\nremove n3\nadd n3\n";
+    EXPECT_TRUE(GuestRaft(raft)
+                    .obstacle(scenario_of(steps))
+                    .starts_with("line 4, 'add n3': this is a whole server"));
+    EXPECT_TRUE(runs(raft, "nodes 3\nremove n3\nadd n3\n"));
+}
+
+TEST(AFaultThatNeedsFiles, NamesTheOptionThatGivesThem) {
+    ww_raft raft = declaring(WW_SUPPORTS_FILES);
+    const ww_option store{"store", "memory wal"};
+    raft.options = &store;
+    raft.option_count = 1;
+    raft.files_option = "store";
+    const std::string reason = GuestRaft(raft).obstacle(scenario_of("disk n1 fails read\n"));
+    EXPECT_NE(reason.find("unless you set its option 'store'"), std::string::npos) << reason;
+}
+
 TEST(OurRaft, LeavesOutAStepThatIsJustWithFiles) {
     const RunResult result = play("nodes 3\ndisk n1 fails read just with files\nwait 1s\n");
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
