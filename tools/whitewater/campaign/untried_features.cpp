@@ -31,7 +31,7 @@ constexpr DeclarableFeature declarable_features[] = {
      .noun = "snapshots",
      .fact = "no snapshot was taken",
      .scenario = "with 'raft snapshot-every 10' and a load",
-     .if_asked = "let your Raft take one when it is asked to, or after about 10 entries"},
+     .if_asked = "let your Raft take one when it is asked to, or lower its threshold"},
     {.name = used::snapshot_installs,
      .flag = WW_SUPPORTS_SNAPSHOTS,
      .noun = "installing a snapshot",
@@ -143,6 +143,7 @@ class UntriedList {
 
     std::vector<UntriedFeature> build() {
         if (hides_snapshots()) add_hidden_snapshots();
+        if (declared_.is_whole) add_if_no_states_were_compared();
         if (declared_.is_whole) add_undeclared();
         for (const DeclarableFeature& feature : declarable_features) add_if_untried(feature);
         add_named("requests", used::request_prefix);
@@ -168,6 +169,15 @@ class UntriedList {
         list_.push_back({"snapshots", "snapshots",
                          "Whitewater can't tell whether your server took or restored a snapshot; "
                          "let your adapter report them with m.ReportSnapshots()"});
+    }
+
+    // Clients read few keys, so without observations a server can restore a wrong state unnoticed.
+    void add_if_no_states_were_compared() {
+        const auto check = static_cast<std::size_t>(raft::Check::agreed_observations);
+        if (evidence_.tally.checked && evidence_.tally.checked->test(check)) return;
+        list_.push_back({"observations", "comparing the servers' states",
+                         "the servers' states were never compared; let your adapter report a "
+                         "checksum with m.Observe()"});
     }
 
     // The adapter for a library has no code for a feature that it doesn't declare. But a whole
@@ -235,7 +245,8 @@ class UntriedList {
             return "run again with --raft-option " + declared_.files_option;
         // A whole server counts the entries itself, so we can't tell if a snapshot was due.
         if (feature.name == "snapshots" && declared_.is_whole)
-            return "pass m.SnapshotEvery on to your server, or else " +
+            return "pass m.SnapshotEvery on to your server and shorten its timer for snapshots, or "
+                   "else " +
                    advice_to_add(feature.scenario);
         if (was_asked_for(feature) && !feature.if_asked.empty())
             return std::string(feature.if_asked);

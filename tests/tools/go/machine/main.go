@@ -24,6 +24,7 @@ var activities = map[string]func(*whole.Machine){
 	"exit":   giveUp,
 	"return": func(m *whole.Machine) { m.Run(func() {}) },
 	"signal": func(m *whole.Machine) { m.Run(exitOnSignal) },
+	"agree":  func(m *whole.Machine) { m.Observe("name", 1, []byte("same")) },
 	"differ": func(m *whole.Machine) { m.Observe("name", 1, fmt.Append(nil, m.ID)) },
 	"skip":   func(m *whole.Machine) { watch(m).Observe(7, nil) },
 	"hurry":  func(m *whole.Machine) { watch(m).Progress(6) },
