@@ -38,9 +38,11 @@ std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns&
     std::vector<ListedFailure> entries = listed_causes(found, pipeline.summary());
     for (std::size_t i = 0; i < found.size(); ++i) {
         const scenarios::FailurePattern& pattern = found[i].example->pattern;
+        Words reasons;  // why it is new, which comes first
         for (const std::string& note : {runs.new_failures().evidence_that_new(pattern.symptom),
                                         runs.known().difference_from_kept(pattern)})
-            if (!note.empty()) entries[i].notes.push_back(note);
+            if (!note.empty()) reasons.push_back(note);
+        entries[i].notes.insert(entries[i].notes.begin(), reasons.begin(), reasons.end());
     }
     for (const ListedFailure& each : runs.known().listed()) entries.push_back(each);
     return entries;

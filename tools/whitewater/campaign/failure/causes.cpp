@@ -98,10 +98,17 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         if (found.shrunk) entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
         std::set<std::string> ids;
         std::set<std::size_t> scenarios;
+        scenarios::RunList same_id;
         for (const FailedRun* each : found.runs) {
-            ids.merge(ids_of(*each));
+            std::set<std::string> own_ids = ids_of(*each);
+            if (own_ids.contains(entry.finding.id)) same_id.push_back(each);
+            ids.merge(own_ids);
             if (each->run.scenario != run.scenario) scenarios.insert(each->run.scenario);
         }
+        // The example is the most harmful run, so the others may have ended before that harm.
+        if (count_of(same_id) < entry.runs)
+            entry.notes.push_back(fmt::format("{} of these runs went as far as {}",
+                                              count_of(same_id), entry.finding.id));
         add_other_ids_and_scenarios(ids, scenarios, summary.plan(), entry);
         entries.push_back(std::move(entry));
     }
