@@ -54,7 +54,9 @@ std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Ap
                                                     at.value, expected.value)};
     if (at > log.last().index)
         return Mismatch{"beyond_log",
-                        fmt::format("it applied a command at index {}, but its log ends at {}",
+                        fmt::format("it applied a command at index {}, but its log ends at {}. If "
+                                    "the library holds that entry in memory, begin its save when "
+                                    "it is appended",
                                     at.value, log.last().index.value)};
     if (at <= log.base().index)
         return Mismatch{"not_restored", "it applied a command without restoring its snapshot"};
