@@ -1,4 +1,4 @@
-"""The Python example as a cluster that elects a leader and commits an entry before the first step."""
+"""The Python example as a cluster that commits an entry before the first step."""
 from unittest import mock
 
 import pipe

@@ -1,5 +1,6 @@
-// Replaces sim/disk/own_files.cpp and sim/world_streams.cpp by empty functions, to keep them out of
-// each page. Only an external Raft has its own files or streams, and none runs in a page.
+// Replaces sim/disk/own_files.cpp, sim/world_streams.cpp, and raft/guest by empty functions, to
+// keep them out of each page. They serve only an external Raft, and none runs in a page.
+#include "raft/guest/adapter.hpp"
 #include "sim/world_state.hpp"
 
 namespace whitewater::sim {
@@ -36,3 +37,15 @@ bool World::State::admit_write(const Host& /*receiver*/, std::uint32_t /*packet*
 }
 
 }  // namespace whitewater::sim
+
+namespace whitewater::raft::guest {
+
+std::vector<Option> Adapter::options() const {
+    return {};
+}
+
+bool Adapter::has_files(const std::vector<std::string>& /*values*/) const {
+    return false;
+}
+
+}  // namespace whitewater::raft::guest
