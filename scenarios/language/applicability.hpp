@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/language/step_rows.hpp"
+#include "scenarios/language/step_table.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/language/step_rows.hpp"
+#include "scenarios/language/step_table.hpp"
 #include "scenarios/language/vocabulary.hpp"
 
 namespace whitewater::scenarios {

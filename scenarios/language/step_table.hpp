@@ -6,9 +6,12 @@
 
 #include <array>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "scenarios/language/feature_table.hpp"
+#include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
 
@@ -97,5 +100,24 @@ inline constexpr auto step_rows = [] {
 
 // Returns the row with this name. REQUIRES: there is one.
 const StepRow& step_row(std::string_view name);
+
+using StepRows = std::vector<const StepRow*>;
+
+// These return the rows of one line, the most basic one first. The clauses of a chaos block are
+// lines of their own.
+StepRows rows_of(const Action& action);
+StepRows rows_of(const ChaosAction& action);
+
+// A line of a scenario that has a row with a need.
+struct RowUse {
+    const StepRow* row = nullptr;
+    Spot place;                  // line 0: no file has the line
+    std::string text;            // empty for a line of the setup
+    const Step* step = nullptr;  // null for a line of the setup
+};
+
+// Returns all such uses by steps in their order, and then those by the setup. Leaves out the
+// clauses of chaos blocks.
+std::vector<RowUse> needs_of_lines(const Scenario& scenario);
 
 }  // namespace whitewater::scenarios

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "raft/safety/known/follows.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/runner/adapters/fitted_scenario.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
@@ -19,6 +18,7 @@
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/audit_order.hpp"
 #include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/runner/observers/failed_checks.hpp"
 #include "scenarios/runner/observers/feature_watch.hpp"
 #include "scenarios/runner/observers/figures.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
@@ -336,7 +336,7 @@ class Run {
                 cluster_.first_property() ? result_.findings.end() : result_.findings.begin(),
                 options_.abort->finding);
         if (has_waited_in_vain()) result_.stacks = stacks_of(cluster_);
-        add_failed_check();
+        for (Finding& finding : failed_checks(cluster_)) add(std::move(finding));
         add_history();
         for (const Finding& each : steps_.missed_qualities())
             add_of_step(each, raft::Fact::quality);
@@ -344,7 +344,8 @@ class Run {
             add_of_step(make_finding(Verdict::expectation, "members.unknown",
                                      "no votes or copies were counted after the first change"));
         check_vacuity();
-        add_unobserved_violations();
+        if (auto finding = unobserved_violation(cluster_.operations(), result_.findings))
+            add(std::move(*finding));
         collect_exemptions();
         note_forgetful_starts(cluster_.world(), result_);
         judge_own_files(cluster_, judge_, result_);
@@ -388,23 +389,6 @@ class Run {
         result_.warnings.insert(result_.warnings.end(), warnings.begin(), warnings.end());
     }
 
-    // A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
-    // unless Raft has already violated a property that the other code relies on.
-    void add_failed_check() {
-        const auto add_with_time = [this](Finding finding) {
-            finding.sentence.insert(0, fmt::format("at {}: ", to_text(cluster_.world().now())));
-            add(std::move(finding));
-        };
-        if (const auto& broken = cluster_.failed_consensus()) add_with_time(finding_of(*broken));
-        const std::optional<CheckFailure>& failure = cluster_.failed_check();
-        if (!failure.has_value()) return;
-        const bool is_raft_bug = failure->file().starts_with("raft/") ||
-                                 cluster_.first_property() != nullptr ||
-                                 divergence_in(cluster_.safety().findings().excused()) != nullptr;
-        add_with_time(
-            finding_of(*failure, is_raft_bug ? Verdict::safety : Verdict::internal_error));
-    }
-
     void add_history() {
         JudgedHistory judged = check_history(cluster_.operations(), options_.budget);
         result_.figures.linearizability = std::move(judged.path);
@@ -413,20 +397,6 @@ class Run {
         if (recovered_ != 0 && judged.finding->event > recovered_)
             judged.finding->sentence += after_recovery_suffix;
         judge_.admit(std::move(*judged.finding), result_);
-    }
-
-    // Reports that the store broke real-time order without any client noticing. If the run has
-    // another finding, this one would add nothing.
-    void add_unobserved_violations() {
-        const std::string sentence = unobserved_violations(cluster_.operations());
-        const auto is_early = [](const Finding& each) { return raft::is_early_warning(each.name); };
-        if (sentence.empty() ||
-            !std::all_of(result_.findings.begin(), result_.findings.end(), is_early))
-            return;
-        Finding finding =
-            make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
-        finding.gravity = raft::Gravity::hazard;
-        add(std::move(finding));
     }
 
     void collect_exemptions() {

@@ -59,4 +59,16 @@ std::string unobserved_violations(const kv::OperationTracker& operations) {
            (watch.count() > 1 ? fmt::format(" (and {} more)", watch.count() - 1) : "");
 }
 
+std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
+                                            const std::vector<Finding>& others) {
+    const std::string sentence = unobserved_violations(operations);
+    const auto is_early = [](const Finding& other) { return raft::is_early_warning(other.name); };
+    if (sentence.empty() || !std::all_of(others.begin(), others.end(), is_early))
+        return std::nullopt;
+    Finding finding =
+        make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
+    finding.gravity = raft::Gravity::hazard;
+    return finding;
+}
+
 }  // namespace whitewater::scenarios

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/observe/operation_tracker.hpp"
@@ -19,5 +20,9 @@ JudgedHistory check_history(const kv::OperationTracker& operations,
 
 // Describes where the store broke real-time order without any client noticing; empty if it didn't.
 std::string unobserved_violations(const kv::OperationTracker& operations);
+
+// Returns that as a finding. If the run has `others` beyond early warnings, it would add nothing.
+std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
+                                            const std::vector<Finding>& others);
 
 }  // namespace whitewater::scenarios

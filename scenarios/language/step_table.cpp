@@ -1,5 +1,5 @@
 // Names the rows of each kind of line. A new kind doesn't compile until it has some.
-#include "scenarios/language/step_rows.hpp"
+#include "scenarios/language/step_table.hpp"
 
 #include <algorithm>
 
