@@ -157,9 +157,12 @@ kv::ConsensusFactory GuestRaft::factory() {
 }
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
-    const std::set<Feature> lacking = unsupported_features(scenario.setup);
+    std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
         if (lacking.contains(feature)) return reason_for_lacking(feature, adapter_);
+    // A whole server always has threads. Its adapter may report their stalls, even if it doesn't
+    // interrupt them at random.
+    if (adapter_.supports(WW_HIDDEN_LOG)) lacking.erase(Feature::threads);
     std::optional<UnmetLine> line = first_obstacle(scenario, lacking);
     for (const Feature feature : lacking)
         if (line && line->reason == row_of(feature).if_lacking)
