@@ -11,6 +11,9 @@
 #include <vector>
 
 #include "scenarios/bugs/planted.hpp"
+#include "scenarios/language/applicability.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/testing/scenario_test.hpp"
 #include "sim/base/hash.hpp"
 #include "tests/dialects/exceptions.hpp"
 #include "tests/dialects/runs.hpp"
@@ -64,6 +67,9 @@ std::vector<Scenario> planted(const std::string& bug) {
         if (!std::filesystem::exists(path)) continue;
         std::optional<Scenario> scenario = adapted(testing::read_file(path), bug);
         if (!scenario) continue;
+        // Its chaos would run without the changes of members in which the bug shows.
+        const auto lacking = testing::run_options().guest->unsupported_features();
+        if (!scenarios::unmet_clauses(*scenario, lacking).empty()) continue;
         scenario->setup.mutation = bug;
         all.push_back(std::move(*scenario));
     }

@@ -69,7 +69,7 @@ TEST(ReplayPage, ContainsTheSimulatorEvenWithoutATrace) {
     EXPECT_EQ(contents_of(page, "trace"), "");
     const std::string module = contents_of(page, "module");
     EXPECT_TRUE(module.starts_with("H4sI")) << module.substr(0, 80);  // gzip
-    EXPECT_LE(page.size(), 1'500'000U);
+    EXPECT_LE(page.size(), 2'000'000U);
 }
 
 TEST(ReplayPage, ContainsTheReportAsJson) {

@@ -47,6 +47,8 @@ TEST(Explain, KnowsEveryExemption) {
              std::filesystem::recursive_directory_iterator(testing::project_file(folder))) {
             // That code names packages of Go and Java.
             if (file.is_directory() || file.path().stem().string().starts_with("crash")) continue;
+            // Those files name features, such as "request.get".
+            if (file.path().stem() == "feature_watch") continue;
             std::ifstream source(file.path());
             for (std::string line; std::getline(source, line);) {
                 if (line.find('"') == std::string::npos || line.find("ww_") != std::string::npos)
