@@ -16,6 +16,7 @@ static void report(server *s, const char *sequence, uint64_t index) {
 }
 
 static void *start(ww_harness *harness, const ww_start *from) {
+    (void)from;
     server *s = malloc(sizeof *s);
     *s = (server){harness, 1};
     if (does("promises")) report(s, "whitewater.reports_snapshots", 0);
