@@ -294,6 +294,11 @@ constexpr JudgeRow all[] = {
      "a step selects a kind of message, and this Raft gives no message that kind",
      "AFaultForOneKindOfMessage.ProvesNothingIfTheRaftNamesNoKinds", "step.failed"},
 
+    // `crash n1 during stall #1`, but the adapter neither declares threads nor calls stall().
+    {"", never_stalled, not_applicable,
+     "this Raft has no thread that stalls; write 'after write' in place of 'during stall'",
+     "AimedCrashes.AreNotApplicableIfNoThreadEverStalls", "step.failed"},
+
     // `c1 put x 1 -> ok` reaches a leader that is cut off. Our client would repeat it at the next
     // one, but without sessions, it could then take effect twice.
     {"", write_interrupted, not_applicable,

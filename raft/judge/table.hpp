@@ -79,8 +79,9 @@ enum class Fact : std::uint8_t {
     is_sole_voter,          // the server is the only voter of the committed configuration
     refused_a_candidate,    // the server has refused a vote, and followed no later term's leader
     elected_while_forming,  // the step denies an election that ended before the first step
+    never_stalled,          // a crash waits for a stall of a Raft that declares no threads, in vain
 };
-static_assert(static_cast<int>(Fact::elected_while_forming) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(Fact::never_stalled) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -11,14 +11,20 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// Returns true if it is certain before any run that the Raft can't meet the row.
+bool is_ruled_out(const StepRow& row, const std::set<Feature>& lacking) {
+    const bool has_adapter = lacking.contains(Feature::own_raft);
+    return !can_meet(row, lacking) && !(has_adapter && row.needs_no_declaration);
+}
+
 const StepRow* unmet_row(const ChaosClause& clause, const std::set<Feature>& lacking) {
     for (const StepRow* row : rows_of(clause.action))
-        if (!can_meet(*row, lacking)) return row;
+        if (is_ruled_out(*row, lacking)) return row;
     return nullptr;
 }
 
 UnmetLine unmet_line(const StepRow& row, Spot place, const std::string& text) {
-    return {place, text, std::string(row_of(*row.need).if_lacking), row.instead};
+    return {place, text, std::string(row_of(*row.need).if_lacking), row.instead, row.need};
 }
 
 // Returns true if the scenario makes sense although this fault does nothing.
@@ -31,8 +37,8 @@ bool may_do_nothing(const StepRow& row, const Scenario& scenario) {
            row.need != Feature::visible_log;
 }
 
-bool is_obstacle(const RowUse& use, const Scenario& scenario, const std::set<Feature>& lacking) {
-    if (can_meet(*use.row, lacking)) return false;
+// Returns true if the scenario would test something else without this line.
+bool is_essential(const RowUse& use, const Scenario& scenario, const std::set<Feature>& lacking) {
     if (use.step == nullptr) return true;
     const std::optional<Feature> only_with = just_with(use.step->action);
     if (only_with && lacking.contains(*only_with)) return false;
@@ -75,11 +81,20 @@ std::string to_text(const UnmetLine& line) {
 std::optional<UnmetLine> first_obstacle(const Scenario& scenario,
                                         const std::set<Feature>& lacking) {
     for (const RowUse& use : needs_of_lines(scenario))
-        if (is_obstacle(use, scenario, lacking)) return unmet_line(*use.row, use.place, use.text);
+        if (is_ruled_out(*use.row, lacking) && is_essential(use, scenario, lacking))
+            return unmet_line(*use.row, use.place, use.text);
     for (const Step& step : scenario.steps)
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
             if (auto line = obstacle_in(*chaos, scenario, lacking)) return line;
     return std::nullopt;
+}
+
+bool relies_on_lacking(Feature feature, const Scenario& scenario,
+                       const std::set<Feature>& lacking) {
+    if (!lacking.contains(feature)) return false;
+    for (const RowUse& use : needs_of_lines(scenario))
+        if (use.row->need == feature && is_essential(use, scenario, lacking)) return true;
+    return false;
 }
 
 std::string obstacle_for_our_raft(const Scenario& scenario) {

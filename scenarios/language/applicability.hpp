@@ -23,8 +23,9 @@ struct UnmetLine {
     Spot place;
     std::string text;  // empty for a line of the setup
     std::string reason;
-    std::string_view instead;  // what to write
-    bool is_optional = false;  // the scenario allows that the line has no effect
+    std::string_view instead;       // what to write
+    std::optional<Feature> need{};  // none: it needs a request that the adapter doesn't know
+    bool is_optional = false;       // the scenario allows that the line has no effect
 };
 
 // Returns "line 2, 'elect n1': this is a whole server, ...; write 'await leader ...'".
@@ -34,6 +35,10 @@ std::string to_text(const UnmetLine& line);
 // no fault that may have no effect, and no line of a chaos block that has other lines to run.
 // Ignores `requires`.
 std::optional<UnmetLine> first_obstacle(const Scenario& scenario, const std::set<Feature>& lacking);
+
+// Returns true if the Raft lacks the feature, and a step that must have an effect needs it. Such a
+// scenario still runs if the step's row needs no declaration.
+bool relies_on_lacking(Feature feature, const Scenario& scenario, const std::set<Feature>& lacking);
 
 // Returns first_obstacle() for Whitewater's own Raft as text, or "". That Raft ignores `requires`,
 // so that it can be the control for a scenario that was written for another one.

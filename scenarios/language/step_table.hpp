@@ -21,6 +21,8 @@ struct StepRow {
     std::string_view name;          // for a fault, the label of its row in sim/base/fault.hpp
     std::optional<Feature> need{};  // none: every Raft can meet it
     std::string_view instead{};     // what to write for a Raft that lacks `need`
+    // An adapter may meet the row without declaring `need`, so only a run shows whether it does.
+    bool needs_no_declaration = false;
 };
 
 inline constexpr auto step_rows = [] {
@@ -44,7 +46,8 @@ inline constexpr auto step_rows = [] {
         // Faults of machines
         {"crash"}, {"crash_at"}, {"kill"}, {"kill_at"}, {"stop"}, {"restart"},
         {"at a rename", files, "write 'write' in place of 'rename'"},
-        {"during a stall", threads, "write 'after write' in place of 'during stall'"},
+        {.name = "during a stall", .need = threads,
+         .instead = "write 'after write' in place of 'during stall'", .needs_no_declaration = true},
         {"pause"}, {"resume"}, {"wipe"}, {"backup"}, {"restore"},
         {"clock_step"}, {"clock_drift"}, {"clock_freezes"}, {"clock_mends"},
         {"apply_slow"}, {"apply_mends"},

@@ -157,16 +157,11 @@ kv::ConsensusFactory GuestRaft::factory() {
 }
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
-    std::set<Feature> lacking = unsupported_features(scenario.setup);
+    const std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
         if (lacking.contains(feature)) return reason_for_lacking(feature, adapter_);
-    // A whole server always has threads. Its adapter may report their stalls, even if it doesn't
-    // interrupt them at random.
-    if (adapter_.supports(WW_HIDDEN_LOG)) lacking.erase(Feature::threads);
     std::optional<UnmetLine> line = first_obstacle(scenario, lacking);
-    for (const Feature feature : lacking)
-        if (line && line->reason == row_of(feature).if_lacking)
-            line->reason = reason_for_lacking(feature, adapter_);
+    if (line) line->reason = reason_for_lacking(*line->need, adapter_);
     if (!line) line = first_unknown_request(scenario, *this);
     return line ? to_text(*line) : "";
 }

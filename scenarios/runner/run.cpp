@@ -316,6 +316,8 @@ class Run {
     void add_of_step(Finding finding, raft::Facts facts = {}) {
         if (finding.at == formed_at_ && steps_.has_failed_on_election())
             facts.add(raft::Fact::elected_while_forming);
+        if (!features_.has_seen_stall() && fitted_.relies_on_undeclared_stall())
+            facts.add(raft::Fact::never_stalled);
         finding.facts.add(facts | fitted_.differences(steps_.administrator(), cluster_));
         judge_.admit(std::move(finding), result_);
     }

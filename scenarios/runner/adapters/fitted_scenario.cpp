@@ -175,6 +175,10 @@ raft::Facts FittedScenario::differences(const Administrator& administrator,
     return facts;
 }
 
+bool FittedScenario::relies_on_undeclared_stall() const {
+    return relies_on_lacking(Feature::threads, scenario(), lacking());
+}
+
 void FittedScenario::exempt(const Administrator& administrator,
                             std::vector<Exemption>& list) const {
     list.insert(list.end(), exemptions_.begin(), exemptions_.end());

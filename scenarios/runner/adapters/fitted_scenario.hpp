@@ -32,6 +32,8 @@ class FittedScenario {
     // Returns how the run differed from the written scenario, such as by a refused request or an
     // ignored setting. These facts help to decide whether a finding counts.
     raft::Facts differences(const Administrator& administrator, const kv::Cluster& cluster) const;
+    // Returns true if a crash must come during a stall, although the adapter declares no threads.
+    bool relies_on_undeclared_stall() const;
     // Appends a note to `list` for each setting, step, or request that this Raft didn't get.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
     // Returns a warning for each line of a chaos block that was left out, unless it was optional.

@@ -117,6 +117,7 @@ class FeatureWatch::Server final : public raft::Consensus {
     void note(const raft::Effects& effects, const raft::Input* input = nullptr) {
         watch_.timers_[settings_.self.value].note(settings_, now_, input, effects);
         if (effects.lease_end) watch_.worked_.set(leases);
+        if (!effects.stalls.empty()) watch_.has_seen_stall_ = true;
         if (!effects.file_changes.empty()) watch_.note_further(feature_names::files);
         // n1 keeps its whole log beside its snapshot, so the checkers don't hear that it starts
         // from that snapshot. But no other server can have sent it one yet.

@@ -76,6 +76,7 @@ class FeatureWatch {
     std::set<std::string> asked() const;
     std::set<std::string> worked() const;
     const TimerWatches& timers() const { return timers_; }
+    bool has_seen_stall() const { return has_seen_stall_; }
 
   private:
     class Server;
@@ -97,6 +98,7 @@ class FeatureWatch {
     Features worked_;
     std::set<std::string, std::less<>> further_;  // what else has worked; see `feature_names`
     bool has_offered_snapshot_ = false;
+    bool has_seen_stall_ = false;           // of a thread
     std::map<NodeId, Handover> handovers_;  // the latest request for each successor
 };
 

@@ -245,6 +245,18 @@ TEST(AimedCrashes, ComeAtTheEndOfAStall) {
               "passed");
 }
 
+TEST(AimedCrashes, AreNotApplicableIfNoThreadEverStalls) {
+    const std::string steps = "kill n2 during stall #2\ndo compact on n2\nwait 20ms\n";
+    EXPECT_EQ(served(steps), "not_applicable.step");
+    EXPECT_EQ(served(steps + "expect n2 is down\n"), "not_applicable.step");
+
+    // One stall shows that the scenario suits this Raft, so its mistake counts.
+    const auto stalls = [](ToyServer& server, const ww_event& event) {
+        if (event.kind == WW_OPERATION) server.harness->stall(server.harness, 10'000, "here");
+    };
+    EXPECT_TRUE(served(steps, {.other = stalls}).starts_with("vacuity_check.no_effect"));
+}
+
 TEST(AimedCrashes, ReserveNoWord) {
     const Result<Scenario> scenario = parse(
         "let do = n1\n"
