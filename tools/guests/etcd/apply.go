@@ -42,6 +42,9 @@ func (s *server) applyNextBatch() {
 
 func (s *server) apply(e entry) {
 	index := get(e.Index)
+	if index <= s.disk.initialIndex { // without Config.Applied, the whole log comes again
+		return
+	}
 	switch kindOf(e) {
 	case ww.Command:
 		s.Apply(index, e.Data)

@@ -19,10 +19,12 @@ type disk struct {
 	*raft.MemoryStorage
 	harness        *ww.Harness
 	initialMembers confState // those of the snapshot, or the first ones, which need no entry
+	initialIndex   uint64    // of the snapshot from which the server has started
 	membersIndex   uint64    // of the latest change that is applied
 	keep           uint64
 	keepsOnDisk    bool
 	blocks         bool
+	sendsLatest    bool // the transport replaces each snapshot by the applied state
 
 	// As of the latest write that has begun.
 	term, vote, commit, snapshotIndex uint64
@@ -116,9 +118,10 @@ func (d *disk) compact(index uint64, state []byte, members confState) {
 }
 
 // Snapshot returns the snapshot for a follower. A new member would refuse one that doesn't name it,
-// so after a change of members, the library has to wait for the next one.
+// so after a change of members, the library has to wait for the next one, unless the transport
+// replaces it anyway.
 func (d *disk) Snapshot() (none snapshot, err error) {
-	if d.snapshotIndex < d.membersIndex {
+	if d.snapshotIndex < d.membersIndex && !d.sendsLatest {
 		d.harness.TakeSnapshot(d.membersIndex)
 		return none, raft.ErrSnapshotTemporarilyUnavailable
 	}

@@ -18,6 +18,8 @@ func load(harness *ww.Harness, from *ww.Start) *disk {
 		keep:          from.Keep,
 		keepsOnDisk:   from.Options["keep-in"] == "disk",
 		blocks:        from.Options["storage"] == "blocking",
+		sendsLatest:   from.Options["sent-snapshot"] == "latest",
+		initialIndex:  from.Snapshot.Index,
 		term:          from.Term,
 		vote:          from.VotedFor,
 		snapshotIndex: from.Snapshot.Index,

@@ -6,6 +6,7 @@
 package main
 
 import (
+	"cmp"
 	cryptorand "crypto/rand"
 	"encoding/binary"
 	"fmt"
@@ -26,6 +27,7 @@ type server struct {
 	*ww.Harness
 	settings
 	node   node
+	raw    *raft.RawNode // the node itself, or the one inside a Node
 	inner  innerState
 	random *rand.ChaCha8
 	disk   *disk
@@ -34,9 +36,10 @@ type server struct {
 	peers                [maxID + 1]peer
 	encoded              []byte // the latest message, whose memory the next one uses
 
-	ready         raft.Ready // the latest one, which Advance needs before version 3.6
-	awaitsAdvance bool       // the library returns no Ready until the previous one is done
-	batches       []batch    // that wait for the state machine
+	ready         raft.Ready    // the latest one, which Advance needs before version 3.6
+	awaitsAdvance bool          // the library returns no Ready until the previous one is done
+	batches       []batch       // that wait for the state machine
+	busyUntil     time.Duration // before then, the loop around Ready does nothing
 	proposals     proposals
 	members       confState     // as applied
 	nextLeave     time.Duration // the earliest time to propose the end of a joint configuration
@@ -44,9 +47,10 @@ type server struct {
 	soft          raft.SoftState // of the latest Ready
 	retries       []retry        // the earliest is first
 
-	handedOut  uint64 // the index of the last committed entry or snapshot in a Ready
-	idleReadys int    // since the latest event, durable write, or committed entry
-	hasFailed  bool
+	handedOut     uint64 // the index of the last committed entry or snapshot in a Ready
+	idleReadys    int    // since the latest event, durable write, or committed entry
+	applyingBytes uint64 // the limit for the committed entries of one Ready
+	hasFailed     bool
 }
 
 func main() {
@@ -62,9 +66,10 @@ func main() {
 			ww.SupportsCheckQuorum | ww.SupportsSnapshots | ww.SupportsTransfer |
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsJointConsensus |
 			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying | ww.LimitsBytes,
-		Needs:   ww.NeedsNewIDs | ww.NeedsRetirement,
-		Obeys:   ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
-		Options: options,
+		Needs:      ww.NeedsNewIDs | ww.NeedsRetirement,
+		Obeys:      ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
+		Options:    options,
+		Operations: operationNames(),
 	}, start)
 }
 
@@ -75,12 +80,15 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	s.beginEvent(from.Now)
 	s.nextTick = from.Now + s.tickInterval
 	s.disk = load(harness, from)
-	s.status.AppliedIndex, s.handedOut = from.Snapshot.Index, from.Snapshot.Index
+	s.status.AppliedIndex = from.Snapshot.Index
+	s.checkInitialMembers()
 	s.setMembers(s.disk.initialMembers, 0)
 
 	config := configOf(from)
 	config.Storage = s.disk
 	config.Logger = s.logger()
+	s.handedOut = max(config.Applied, must(s.disk.FirstIndex())-1)
+	s.applyingBytes = cmp.Or(config.MaxCommittedSizePerReady, config.MaxSizePerMsg)
 	s.startNode(config)
 	s.work()
 	s.setAlarm()
@@ -113,15 +121,22 @@ func (s *server) Step(e ww.Event) {
 		s.node.TransferLeader(e.Peer)
 	case ww.SnapshotTaken:
 		s.compact(e.ID, e.Data)
+	case ww.Operation:
+		s.operate(string(e.Data), e.ID)
 	}
 	if s.callsNeedlessly && e.Kind != ww.Tick && e.Kind != ww.Received && e.Kind != ww.Saved {
 		s.callNeedlessly()
 	}
 	s.work()
-	if e.Kind == ww.Tick && !s.awaitsAdvance {
+	if e.Kind == ww.Tick && !s.isAheadOfReady() {
 		s.checkAnnounced()
 	}
 	s.setAlarm()
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
 }
 
 func check(err error) {

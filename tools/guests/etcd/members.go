@@ -55,9 +55,13 @@ func (s *server) leaveJointConfiguration() {
 func (s *server) proposeChange(change pb.ConfChangeI) {
 	// It may have stepped down since its latest Ready. It would then forward the change, which
 	// could arrive after other changes, and remove the last voter.
-	if *s.inner.state != raft.StateLeader {
-		return
+	if *s.inner.state == raft.StateLeader {
+		s.submitChange(change)
 	}
+}
+
+// submitChange passes a change to the library, behind the proposals that wait.
+func (s *server) submitChange(change pb.ConfChangeI) {
 	if len(s.proposals.entries) == 0 {
 		s.node.ProposeConfChange(change) // if it is dropped, it comes again
 		return
@@ -70,8 +74,11 @@ func (s *server) proposeChange(change pb.ConfChangeI) {
 
 func (s *server) applyChange(e entry) {
 	s.Report(s.Status()) // the old members have committed the entry
-	index := get(e.Index)
-	s.setMembers(field(s.node.ApplyConfChange(changeIn(e))), index)
+	index, change := get(e.Index), changeIn(e)
+	if s.rejects(change) {
+		return
+	}
+	s.setMembers(field(s.node.ApplyConfChange(change)), index)
 	s.disk.membersIndex = index
 	if s.snapshotsAtOnce {
 		s.TakeSnapshot(index)

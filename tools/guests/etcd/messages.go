@@ -16,6 +16,9 @@ func (s *server) send(messages []message) {
 			s.node.Step(m)
 			continue
 		}
+		if get(m.Type) == pb.MsgSnap && s.disk.sendsLatest {
+			m = s.withLatestState(m)
+		}
 		s.encoded = encode(s.encoded[:0], m)
 		sent := ww.Message{Data: s.encoded}
 		label(&sent, m)
@@ -24,7 +27,27 @@ func (s *server) send(messages []message) {
 		}
 		s.Send(to, sent)
 		s.awaitAnswer(to, sent.Kind)
+		if get(m.Type) == pb.MsgApp && len(m.Entries) > 0 {
+			s.peers[to].lent = lentEntries{m.Entries, sent.Index, sent.LastTerm}
+		}
 	}
+}
+
+// withLatestState returns a MsgSnap with the applied state in place of the stored snapshot, as the
+// etcd server sends it. So the follower may get a later index than the leader expects.
+func (s *server) withLatestState(original message) message {
+	index := s.status.AppliedIndex
+	term := must(s.disk.Term(index))
+	// One Ready may have a MsgSnap of term 2, and a snapshot from the leader of term 3. A follower
+	// in term 2 must not get the latter.
+	if term > get(original.Term) {
+		return original
+	}
+	metadata := &pb.SnapshotMetadata{Index: set(index), Term: set(term), ConfState: s.members}
+	replaced := &pb.Message{}
+	unmarshal(marshal(pointerTo(original)), replaced)
+	setSnapshot(replaced, &pb.Snapshot{Data: s.State(index), Metadata: field(metadata)})
+	return field(replaced)
 }
 
 // receive takes a message of the library, or an empty one, which is the receipt for a snapshot.

@@ -41,6 +41,8 @@ func (s *server) dispatch(messages []message) {
 	}
 }
 
+func setSnapshot(m *pb.Message, snapshot *pb.Snapshot) { m.Snapshot = snapshot }
+
 func (s *server) forgetLeader() { check(s.node.(interface{ ForgetLeader() error }).ForgetLeader()) }
 
 func (n *steppedNode) ForgetLeader() error {

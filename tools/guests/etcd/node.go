@@ -24,6 +24,7 @@ type node interface {
 	ReportUnreachable(uint64)
 	ReportSnapshot(uint64, raft.SnapshotStatus)
 	BasicStatus() raft.BasicStatus
+	Status() raft.Status
 	HasReady() bool
 	Ready() raft.Ready
 	Advance(raft.Ready)
@@ -34,13 +35,13 @@ func (s *server) startNode(config *raft.Config) {
 		running := raft.RestartNode(config)
 		n := &steppedNode{node: running, raw: rawNodeOf(running), ticks: ticksOf(running)}
 		n.wait()
-		s.node, s.inner = n, innerStateOf(n.raw)
+		s.node, s.raw, s.inner = n, n.raw, innerStateOf(n.raw)
 		n.tracker = s.inner.tracker
 		return
 	}
 	raw, err := raft.NewRawNode(config)
 	check(err)
-	s.node, s.inner = raw, innerStateOf(raw)
+	s.node, s.raw, s.inner = raw, raw, innerStateOf(raw)
 }
 
 // Crash stops the goroutine of the library's Node. A RawNode has none.
@@ -133,6 +134,8 @@ func (n *steppedNode) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
 }
 
 func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.status.BasicStatus }
+
+func (n *steppedNode) Status() raft.Status { return n.node.Status() }
 
 // HasReady asks the RawNode. Polling the Ready channel wouldn't be repeatable, because the
 // goroutine may not have reached its select yet.

@@ -52,8 +52,13 @@ var options = []ww.Option{
 	// Whether a snapshot follows each change of members at once, or only when one is needed.
 	{Name: "snapshot-after-change", Values: "on-demand at-once"},
 	// Where the entries stay that the setting `raft keep` retains behind a snapshot. If they
-	// survive a restart, the library needs Config.Applied.
+	// survive a restart, the log begins before the applied index.
 	{Name: "keep-in", Values: "memory disk"},
+	// Whether a restart sets Config.Applied, or the application skips the entries that it has
+	// applied already, as the etcd server does.
+	{Name: "config-applied", Values: "set unset"},
+	// Whether a follower gets the snapshot that the library chose, or the leader's applied state.
+	{Name: "sent-snapshot", Values: "stored latest"},
 }
 
 // settings holds the options that change the adapter's behavior. Those for the library go into
@@ -107,8 +112,7 @@ func configOf(from *ww.Start) *raft.Config {
 	tick := from.HeartbeatInterval / ticksPerHeartbeat
 	fullMessage := from.Batch * smallestEntry // the library counts bytes, not entries
 	config := &raft.Config{
-		ID:      from.ID,
-		Applied: from.Snapshot.Index,
+		ID: from.ID,
 
 		// Only the shortest election timeout can be set. The library takes twice that as the
 		// longest.
@@ -122,6 +126,9 @@ func configOf(from *ww.Start) *raft.Config {
 		MaxUncommittedEntriesSize: number("uncommitted-bytes"),
 		MaxCommittedSizePerReady:  number("applying-bytes"),
 		DisableProposalForwarding: from.Options["forwarding"] == "off",
+	}
+	if from.Options["config-applied"] == "set" {
+		config.Applied = from.Snapshot.Index
 	}
 	configureNewerFeatures(config, from, number("inflight-size")*fullMessage)
 	return config

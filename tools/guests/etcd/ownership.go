@@ -1,6 +1,6 @@
-// Checks that MemoryStorage shares no memory with its caller. After each call, the adapter
-// overwrites the arguments or results that it owns. If the storage still uses them, its log or its
-// snapshot is corrupted, which other checks notice.
+// Checks that the library shares no memory with its caller. After each call of MemoryStorage, the
+// adapter overwrites the arguments or results that it owns. If the storage still uses them, its log
+// or its snapshot is corrupted, which other checks notice.
 
 package main
 
@@ -46,4 +46,24 @@ func (d *disk) storedSnapshot() (snapshot, error) {
 	check(err)
 	first.Metadata.Reset()
 	return d.MemoryStorage.Snapshot()
+}
+
+// lentEntries are the entries of a message, with the index and term that the last one had when it
+// was sent.
+type lentEntries struct {
+	entries     []entry
+	index, term uint64
+}
+
+// checkLentEntries checks that the library hasn't overwritten the entries of a sent message, as it
+// might when a new leader replaces its log. The adapter encodes a message at once, but a real
+// transport queues it, and would send the wrong entries.
+func (s *server) checkLentEntries() {
+	for _, member := range s.status.Members {
+		if lent := &s.peers[member.ID].lent; len(lent.entries) > 0 {
+			last := lent.entries[len(lent.entries)-1]
+			s.require(get(last.Index) == lent.index && get(last.Term) == lent.term,
+				"the entries of a sent message have changed")
+		}
+	}
 }

@@ -19,6 +19,7 @@ type peer struct {
 	receiptDeadline time.Duration // by which the peer must confirm that a snapshot has arrived
 	match           uint64
 	hasVoted        bool
+	lent            lentEntries // of the latest MsgApp with entries
 }
 
 func (s *server) heardFrom(id uint64) {

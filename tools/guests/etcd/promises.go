@@ -38,15 +38,50 @@ func (s *server) checkReady(ready *raft.Ready) {
 	for i, e := range ready.Entries {
 		s.require(get(e.Index) == get(ready.Entries[0].Index)+uint64(i), "Entries have a gap")
 	}
+	s.checkCommittedSize(ready.CommittedEntries)
+	s.checkRecipients(ready.Messages)
+	if len(ready.Entries) > 0 {
+		s.checkLentEntries()
+	}
+}
+
+// checkCommittedSize counts only the commands' bytes, which are fewer than the library counts.
+func (s *server) checkCommittedSize(committed []entry) {
+	size := 0
+	for _, e := range committed {
+		size += len(e.Data)
+	}
+	s.require(len(committed) <= 1 || uint64(size) <= s.applyingBytes,
+		"CommittedEntries exceed MaxCommittedSizePerReady")
+}
+
+// checkRecipients checks that a Ready has no message for this server. The function send would
+// deliver one, but a real transport would drop it.
+func (s *server) checkRecipients(messages []message) {
+	for _, m := range messages {
+		s.require(get(m.To) != s.id, "a Ready has a message to its own server")
+	}
+}
+
+// checkInitialMembers checks the members that MemoryStorage returns for a restart. The library
+// doesn't get those, because they are empty until there is a snapshot.
+func (s *server) checkInitialMembers() {
+	_, members, err := s.disk.MemoryStorage.InitialState()
+	check(err)
+	s.require(s.disk.initialIndex == 0 || members.Equivalent(s.disk.initialMembers) == nil,
+		"InitialState lacks the members of the snapshot")
 }
 
 // checkAnnounced checks that earlier Readys have reported the library's current SoftState and
-// HardState. Call it only when no Ready is pending.
+// HardState, and that it knows what is applied. Call it only when no Ready is pending.
 func (s *server) checkAnnounced() {
 	status := s.node.BasicStatus()
 	s.require(status.SoftState == s.soft, "no Ready has the latest SoftState")
 	s.require(get(status.Term) == s.disk.term && get(status.Vote) == s.disk.vote &&
 		get(status.Commit) == s.disk.commit, "no Ready has the latest HardState")
+	if len(s.batches) == 0 && len(s.disk.writes) == 0 {
+		s.require(status.Applied == s.handedOut, "Applied differs from what was applied")
+	}
 }
 
 // checkInvalidChanges checks that a confchange.Changer refuses invalid changes of members. An

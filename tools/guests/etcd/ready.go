@@ -6,7 +6,7 @@ import "slices"
 
 // work handles Readys, finished writes, and batches that are due, until none is left.
 func (s *server) work() {
-	for !s.hasFailed {
+	for !s.hasFailed && !s.isBusy() {
 		switch {
 		case !s.awaitsAdvance && s.node.HasReady():
 			s.handleReady()
@@ -20,6 +20,9 @@ func (s *server) work() {
 		}
 	}
 }
+
+// isAheadOfReady returns true if the library may have changed since the latest Ready.
+func (s *server) isAheadOfReady() bool { return s.awaitsAdvance || s.isBusy() }
 
 func takeFirst[T any](queue *[]T) T {
 	first := (*queue)[0]

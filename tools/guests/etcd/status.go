@@ -30,14 +30,16 @@ func (s *server) Status() ww.Status {
 	}
 	status.Term, status.CommitIndex = s.disk.term, s.disk.commit
 	status.NextTick = s.alarm
-	if len(s.batches) > 0 {
+	if s.isBusy() {
+		status.NextTick = min(status.NextTick, s.busyUntil)
+	} else if len(s.batches) > 0 {
 		status.NextTick = min(status.NextTick, s.batches[0].due)
 	}
 	if len(s.retries) > 0 {
 		status.NextTick = min(status.NextTick, s.retries[0].due)
 	}
 
-	if !s.awaitsAdvance {
+	if !s.isAheadOfReady() {
 		s.noteProgress()
 	}
 	status.MatchIndex, status.VotesReceived = status.MatchIndex[:0], status.VotesReceived[:0]

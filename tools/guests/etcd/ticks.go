@@ -24,7 +24,7 @@ func (s *server) catchUp() {
 	s.nextTick = max(s.nextTick, s.now)
 }
 
-// wakeUp handles the event Tick, which also comes when a batch or the retry of a read is due.
+// wakeUp handles the event Tick, which also comes when other work is due, such as a batch.
 func (s *server) wakeUp() {
 	s.retryReads()
 	if s.now >= s.alarm {

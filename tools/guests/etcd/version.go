@@ -43,6 +43,8 @@ func confChange(kind pb.ConfChangeType, id uint64) *pb.ConfChange {
 	return &pb.ConfChange{Type: &kind, NodeId: &id}
 }
 
+func nodeOf(change *pb.ConfChangeSingle) uint64 { return change.GetNodeId() }
+
 func marshal(from proto.Message) []byte {
 	data, err := proto.Marshal(from)
 	check(err)

@@ -15,6 +15,7 @@ import (
 	_ "unsafe" // for go:linkname
 
 	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 
 	"whitewater/ww"
 )
@@ -22,8 +23,8 @@ import (
 // This version doesn't promise that a caller may append to the result of MemoryStorage.Entries.
 const trackerField, mayAppendToEntries = "prs", false
 
-// fewerValues leaves out the values of options that need a later version. So nothing depends on the
-// empty functions below.
+// fewerValues leaves out the values of options that need a later version. So only the operation
+// forget-leader reaches an empty function below.
 var fewerValues = map[string]string{
 	"storage": "blocking background", "inflight-size": "0",
 	"failure-detector": "off", "step-down": "off",
@@ -32,6 +33,8 @@ var fewerValues = map[string]string{
 func configureNewerFeatures(*raft.Config, *ww.Start, uint64) {}
 func (s *server) dispatch([]message)                         {}
 func (s *server) forgetLeader()                              {}
+
+func setSnapshot(m *pb.Message, snapshot *pb.Snapshot) { m.Snapshot = *snapshot }
 
 // The library draws election timeouts from this private generator, which it seeds from the clock.
 //

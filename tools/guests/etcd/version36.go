@@ -25,6 +25,8 @@ func confChange(kind pb.ConfChangeType, id uint64) *pb.ConfChange {
 	return &pb.ConfChange{Type: kind, NodeID: id}
 }
 
+func nodeOf(change pb.ConfChangeSingle) uint64 { return change.NodeID }
+
 func marshal(from interface{ Marshal() ([]byte, error) }) []byte {
 	data, err := from.Marshal()
 	check(err)
