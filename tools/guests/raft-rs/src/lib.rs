@@ -11,7 +11,9 @@ mod logging;
 mod members;
 mod operations;
 mod options;
+mod promises;
 mod ready;
+mod rejections;
 mod requests;
 mod status;
 mod store;
@@ -30,6 +32,7 @@ use store::Store;
 
 struct Adapter {
     node: RawNode<Store>,
+    announced: promises::Announced,
     settings: Settings,
     now: Instant,
     ticks: ticks::Ticks,
@@ -37,7 +40,9 @@ struct Adapter {
     /// The Ready whose save the adapter waits for, unless the option `ready` is `async`. The
     /// library must get no input meanwhile.
     unfinished: Option<Ready>,
-    /// The events that have arrived while `unfinished` is being saved.
+    /// The time until which the application does nothing, because of the operation `delay-ready`.
+    busy_until: Option<Instant>,
+    /// The events that have arrived while `unfinished` is being saved, or the application is busy.
     mailbox: VecDeque<Event>,
     writes: VecDeque<ready::Write>,
     batches: VecDeque<apply::Batch>,
@@ -46,6 +51,8 @@ struct Adapter {
     /// The ID of the latest read, while the library hasn't answered it.
     open_read: Option<RequestId>,
     group_commit_end: Option<Instant>,
+    /// The follower that gets no entries, and the time at which it gets them again.
+    paused: Option<(u64, Instant)>,
 }
 
 impl Server for Adapter {
@@ -75,20 +82,25 @@ impl Server for Adapter {
     fn start(start: &Start) -> Self {
         let store = Store::load(start);
         let config = options::config(start, store.snapshot_index);
+        let node =
+            RawNode::new(&config, store, &logging::logger()).expect("the settings are valid");
         let mut adapter = Self {
-            members: members::listed(&store.members),
-            node: RawNode::new(&config, store, &logging::logger()).expect("the settings are valid"),
+            members: members::listed(&node.store().members),
+            announced: promises::Announced::new(&node),
+            node,
             settings: Settings::new(start),
             now: Instant::now(),
             ticks: ticks::Ticks::new(start),
             deadlines: transport::Deadlines::default(),
             unfinished: None,
+            busy_until: None,
             mailbox: VecDeque::new(),
             writes: VecDeque::new(),
             batches: VecDeque::new(),
             applied: config.applied,
             open_read: None,
             group_commit_end: None,
+            paused: None,
         };
         adapter.work();
         adapter.set_alarm();
@@ -97,10 +109,16 @@ impl Server for Adapter {
 
     fn step(&mut self, event: Event) {
         self.now = Instant::now();
-        match event {
-            Event::Saved(_) => self.finish_writes(),
-            Event::Tick => {}
-            _ => self.mailbox.push_back(event),
+        let has_saved = matches!(event, Event::Saved(_));
+        if !matches!(event, Event::Saved(_) | Event::Tick) {
+            self.mailbox.push_back(event);
+        }
+        let was_busy = self.busy_until.take_if(|end| *end <= self.now).is_some();
+        if self.busy_until.is_some() {
+            return;
+        }
+        if has_saved || was_busy {
+            self.finish_writes();
         }
         if self.unfinished.is_some() {
             return;

@@ -33,14 +33,19 @@ impl Adapter {
     /// Proposes the empty change that ends a joint configuration, unless the library has done so.
     /// The library drops it during a transfer of the leadership, so each later Ready tries again.
     pub fn leave_joint_configuration(&mut self) {
-        let is_joint = !self.node.store().members.voters_outgoing.is_empty();
-        if is_joint && self.leads() && !self.node.raft.has_pending_conf() {
+        let members = &self.node.store().members;
+        let is_left_to_library = members.auto_leave && self.settings.trusts_auto_leave;
+        let must_leave = !members.voters_outgoing.is_empty() && !is_left_to_library;
+        if must_leave && self.leads() && !self.node.raft.has_pending_conf() {
             let _ = self.node.propose_conf_change(Vec::new(), ConfChangeV2::default());
         }
     }
 
     pub fn apply_change(&mut self, entry: &Entry) {
         whitewater::report(&self.status()); // so the checks judge this commit by the old members
+        if self.rejects(entry) {
+            return;
+        }
         let outcome = if entry.entry_type == EntryType::EntryConfChange {
             ConfChange::parse_from_bytes(&entry.data).map(|v1| self.node.apply_conf_change(&v1))
         } else {

@@ -15,6 +15,10 @@ const OPERATIONS: &[(&str, Operation)] = &[
     ("set-priority", Adapter::change_priority),
     ("resize-inflight", Adapter::resize_inflight),
     ("group-commit", Adapter::begin_group_commit),
+    ("pause-follower", Adapter::pause_follower),
+    ("reconfigure", Adapter::reconfigure),
+    ("reject-change", Adapter::propose_rejected_change),
+    ("delay-ready", Adapter::delay_ready),
 ];
 
 pub fn names() -> Vec<&'static str> {
@@ -58,6 +62,38 @@ impl Adapter {
             raft.adjust_max_inflight_msgs(member.id, size);
         }
         raft.maybe_free_inflight_buffers();
+    }
+
+    /// Closes the window of a random member for an election timeout, as TiKV does if that server's
+    /// disk is full.
+    fn pause_follower(&mut self, random: u64) {
+        let member = self.members[random as usize % self.members.len()].id;
+        if self.paused.is_none() && member != self.node.raft.id {
+            self.node.raft.adjust_max_inflight_msgs(member, 0);
+            self.paused = Some((member, self.now + self.settings.election_timeout));
+        }
+    }
+
+    pub fn resume_follower(&mut self) {
+        if let Some((member, _)) = self.paused.take_if(|(_, end)| *end <= self.now) {
+            let size = self.node.raft.max_inflight;
+            self.node.raft.adjust_max_inflight_msgs(member, size);
+        }
+    }
+
+    /// Changes the settings that have setters. It leaves `batch_append` off unless the options
+    /// allow it.
+    fn reconfigure(&mut self, random: u64) {
+        self.node.skip_bcast_commit(random & 1 == 1);
+        self.node.set_batch_append(self.settings.batches_appends && random & 2 == 2);
+        let applying_bytes = [0, 100, raft::NO_LIMIT][(random >> 2) as usize % 3];
+        self.node.raft.set_max_committed_size_per_ready(applying_bytes);
+    }
+
+    /// Keeps the application busy for up to an election timeout. The library then gets all events
+    /// that have arrived meanwhile, and sums them up in one Ready.
+    fn delay_ready(&mut self, random: u64) {
+        self.busy_until = Some(self.now + self.settings.election_timeout / (1 << (random % 6)));
     }
 
     /// Splits the members into two random groups, both of which must have an entry to commit it.

@@ -13,6 +13,8 @@ use crate::{ticks, version};
 pub const OPTIONS: &[Switch] = &[
     // Whether the application waits for a Ready's save, and takes a Ready after each event.
     Switch { name: "ready", values: &["sync", "sync-each", "async"] },
+    // Whether `ready async` reports each durable Ready, or only the last of several, as TiKV does.
+    Switch { name: "persist-reports", values: &["each", "last"] },
     // Whether the store reads committed entries in the background (`on_entries_fetched`).
     Switch { name: "async-fetch", values: &["off", "on"] },
     // Whether a follower passes commands on to its leader.
@@ -23,6 +25,8 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "snapshot-requests", values: &["off", "on"] },
     // `ConfChangeV2` with one of its three transitions, or `ConfChange` where that is possible.
     Switch { name: "changes", values: &["auto", "joint-implicit", "joint-explicit", "v1"] },
+    // Whether the application also ends a joint configuration that the library is to end by itself.
+    Switch { name: "auto-leave", values: &["helped", "trusted"] },
     // Whether the application calls `become_follower` on a leader that has lost its vote.
     Switch { name: "step-down", values: &["on", "off"] },
     // With mixed, n1 has the priority 0, n2 has 1, n3 has -1, n4 has 0 again, and so on.
@@ -53,6 +57,9 @@ pub struct Settings {
     pub ready: Loop,
     /// This server's election priority, or `None` if all priorities are equal.
     pub priority: Option<i64>,
+    pub reports_each_ready: bool,
+    pub trusts_auto_leave: bool,
+    pub batches_appends: bool,
     pub forwards: bool,
     pub reports_losses: bool,
     pub requests_snapshots: bool,
@@ -73,6 +80,9 @@ impl Settings {
                 _ => Loop::Async,
             },
             priority: (start.option("priorities") == "mixed").then(|| priority(start.id)),
+            reports_each_ready: start.option("persist-reports") == "each",
+            trusts_auto_leave: start.option("auto-leave") == "trusted",
+            batches_appends: start.option("batch-append") == "on",
             forwards: start.option("forwarding") == "on",
             reports_losses: start.option("loss-reports") == "on",
             requests_snapshots: start.option("snapshot-requests") == "on",

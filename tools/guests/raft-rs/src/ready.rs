@@ -27,13 +27,14 @@ impl Adapter {
                 self.apply_due_batches();
                 self.advance_apply();
             } else {
-                return;
+                return self.check_announced();
             }
         }
     }
 
     fn begin_ready(&mut self) {
         let mut ready = self.node.ready();
+        self.announced.follow(&ready);
         if ready.ss().is_some() && self.leads() {
             self.settings.newer.set_on_leader(&mut self.node.raft);
         }
@@ -67,7 +68,7 @@ impl Adapter {
 
     /// Ends each Ready whose save is durable.
     pub fn finish_writes(&mut self) {
-        while self.writes.front().is_some_and(|write| write.save.is_durable()) {
+        while self.has_durable_write() {
             let write = self.writes.pop_front().expect("it has a front");
             if let Some(snapshot) = write.snapshot {
                 self.applied = snapshot.get_metadata().index;
@@ -76,20 +77,28 @@ impl Adapter {
             self.send(write.messages);
             match self.unfinished.take() {
                 Some(ready) => self.advance(ready),
+                None if !self.settings.reports_each_ready && self.has_durable_write() => continue,
                 None => self.node.on_persist_ready(write.number),
             }
             self.advance_apply();
         }
     }
 
+    fn has_durable_write(&self) -> bool {
+        self.writes.front().is_some_and(|write| write.save.is_durable())
+    }
+
     fn advance(&mut self, ready: Ready) {
         let mut light = if self.batches.is_empty() {
-            self.node.advance(ready)
+            let light = self.node.advance(ready);
+            self.check_applied();
+            light
         } else {
             self.node.advance_append(ready)
         };
         if let Some(index) = light.commit_index() {
             self.node.mut_store().commit = index;
+            self.announced.hard.commit = index;
         }
         self.send(light.take_messages());
         self.apply_soon(light.take_committed_entries());
@@ -98,7 +107,13 @@ impl Adapter {
 
     fn advance_apply(&mut self) {
         if self.applied > self.node.raft.raft_log.applied() {
-            self.node.advance_apply_to(self.applied);
+            // Both calls mean the same if all that the library has handed out is applied.
+            if self.batches.is_empty() && self.writes.is_empty() {
+                self.node.advance_apply();
+            } else {
+                self.node.advance_apply_to(self.applied);
+            }
+            self.check_applied();
         }
         self.leave_joint_configuration();
     }

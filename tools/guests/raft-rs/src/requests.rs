@@ -3,6 +3,7 @@
 use raft::ReadState;
 use whitewater::RequestId;
 
+use crate::promises::require;
 use crate::{Adapter, version};
 
 impl Adapter {
@@ -13,15 +14,26 @@ impl Adapter {
         }
     }
 
-    /// Asks the library for a read index. Refuses the read if there is no leader, or if this leader
-    /// hasn't committed in its term, because the library would then drop it silently.
+    /// Asks the library for a read index. The library silently drops the read if there is no
+    /// leader, or if this leader hasn't committed in its term. As in TiKV, a leader finds that out
+    /// by counting the library's reads.
     pub fn read(&mut self, id: RequestId) {
-        if self.leader().is_none() || self.leads() && !self.node.raft.commit_to_current_term() {
+        if self.leader().is_none() {
+            return whitewater::refuse(id, None);
+        }
+        let before = self.count_reads();
+        self.node.read_index(self.context(id));
+        if self.leads() && self.count_reads() == before {
+            let is_early = !self.node.raft.commit_to_current_term();
+            require(is_early, "a leader drops a read after it has committed in its term");
             whitewater::refuse(id, self.leader());
         } else {
             self.open_read = Some(id);
-            self.node.read_index(self.context(id));
         }
+    }
+
+    fn count_reads(&self) -> usize {
+        self.node.raft.pending_read_count() + self.node.raft.ready_read_count()
     }
 
     /// Repeats the unanswered read with the same context. For a leader, that looks like a

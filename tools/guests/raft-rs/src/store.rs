@@ -194,15 +194,19 @@ pub fn kind_of(entry: &Entry) -> EntryKind {
     }
 }
 
+/// Converts an entry for the disk. The tag holds its type, and above that its context, which has at
+/// most one byte.
 fn saved_entry(entry: &Entry) -> disk::Entry {
-    let tag = entry.entry_type as u32;
+    let tag = entry.entry_type as u32 | u32::from(entry.context.first().copied().unwrap_or(0)) << 8;
     disk::Entry { term: entry.term, kind: kind_of(entry), tag, data: entry.data.to_vec() }
 }
 
 fn loaded_entry(saved: &disk::Entry, index: u64) -> Entry {
-    let entry_type = EntryType::from_i32(saved.tag as i32).expect("the tag is a type");
+    let [kind, context, ..] = saved.tag.to_le_bytes();
+    let entry_type = EntryType::from_i32(kind.into()).expect("the tag has a type");
+    let context = if context == 0 { Vec::new() } else { vec![context] }.into();
     let data = saved.data.clone().into();
-    Entry { entry_type, index, term: saved.term, data, ..Default::default() }
+    Entry { entry_type, index, term: saved.term, data, context, ..Default::default() }
 }
 
 fn members_in(snapshot: &disk::Snapshot) -> ConfState {

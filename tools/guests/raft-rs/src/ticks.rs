@@ -34,7 +34,7 @@ impl Adapter {
     pub fn count_idle_ticks(&mut self) {
         while self.ticks.next <= self.now && self.ticks.next < self.ticks.alarm {
             self.ticks.next += self.ticks.length;
-            self.node.tick();
+            self.tick();
         }
     }
 
@@ -43,9 +43,10 @@ impl Adapter {
     pub fn tick_if_due(&mut self) {
         if self.ticks.next <= self.now {
             self.ticks.next = self.now + self.ticks.length;
-            self.node.tick();
+            self.tick();
             self.report_deliveries();
             self.end_group_commit();
+            self.resume_follower();
         }
     }
 
@@ -64,10 +65,11 @@ impl Adapter {
     }
 
     /// Returns the time of the next alarm, batch to apply, or end of a background read. Returns
-    /// `None` while the synchronous loop waits for the disk.
+    /// `None` while the synchronous loop waits for the disk. A busy application only wakes up when
+    /// it is free again.
     pub fn next_wake_up(&self) -> Option<Instant> {
         let others = [self.batches.front().map(|it| it.due), self.node.store().end_of_fetch()];
         let earliest = || others.into_iter().flatten().fold(self.ticks.alarm, Instant::min);
-        self.unfinished.is_none().then(earliest)
+        self.busy_until.or(self.unfinished.is_none().then(earliest))
     }
 }

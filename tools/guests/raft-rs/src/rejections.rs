@@ -1,0 +1,46 @@
+//! Changes of members that the application rejects when it applies them, as TiKV does with one that
+//! was planned for an earlier configuration.
+
+use protobuf::Message as _;
+use raft::prelude::*;
+
+use crate::Adapter;
+use crate::promises::require;
+
+/// The server that such a change would add. No scenario has it.
+const REJECTED_ID: u64 = 66;
+/// The context of its entry. The store keeps one byte of a context.
+const CONTEXT: [u8; 1] = [b'R'];
+
+impl Adapter {
+    /// Proposes a change that never takes effect. So a follower may forward it, unlike a planned
+    /// change.
+    pub fn propose_rejected_change(&mut self, random: u64) {
+        let change = ConfChange { node_id: REJECTED_ID, ..Default::default() };
+        let single = ConfChangeSingle { node_id: REJECTED_ID, ..Default::default() };
+        let v2 = ConfChangeV2 { changes: vec![single].into(), ..Default::default() };
+        let _ = match random % 2 {
+            0 => self.node.propose_conf_change(CONTEXT.into(), change),
+            _ => self.node.propose_conf_change(CONTEXT.into(), v2),
+        };
+    }
+
+    /// Returns true for an entry of `propose_rejected_change`. The application may skip
+    /// `apply_conf_change`, or call it with the ID 0. It does the latter for a `ConfChange`.
+    pub fn rejects(&mut self, entry: &Entry) -> bool {
+        let is_v1 = entry.entry_type == EntryType::EntryConfChange;
+        let is_rejected = if is_v1 {
+            ConfChange::parse_from_bytes(&entry.data).is_ok_and(|v1| v1.node_id == REJECTED_ID)
+        } else {
+            ConfChangeV2::parse_from_bytes(&entry.data)
+                .is_ok_and(|v2| v2.changes.iter().any(|single| single.node_id == REJECTED_ID))
+        };
+        require(!is_rejected || entry.context[..] == CONTEXT, "an entry has lost its context");
+        if is_rejected && is_v1 {
+            let after = self.node.apply_conf_change(&ConfChange::default());
+            let is_same = after.is_ok_and(|state| crate::members::listed(&state) == self.members);
+            require(is_same, "a canceled change has taken effect");
+        }
+        is_rejected
+    }
+}
