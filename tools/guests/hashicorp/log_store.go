@@ -24,8 +24,7 @@ type logStore struct {
 func newLogStore(n *sim.Node, faults *storeErrors, snapshots *snapshotStore) *logStore {
 	s := &logStore{node: n, faults: faults, snapshots: snapshots, entries: map[uint64]*raft.Log{}}
 	for i, entry := range n.Entries {
-		s.put(raft.Log{Index: n.FirstIndex + uint64(i), Term: entry.Term,
-			Type: raft.LogType(entry.Tag), Data: entry.Data})
+		s.put(logOf(n.FirstIndex+uint64(i), entry))
 	}
 	return s
 }
@@ -112,6 +111,8 @@ func (s *logStore) remove(from, to uint64) {
 	}
 }
 
+// entryOf converts an entry for the disk. The tag holds its type, and above that its Extensions,
+// which have at most one byte.
 func entryOf(entry *raft.Log) ww.Entry {
 	kind := ww.Noop
 	if entry.Type == raft.LogCommand {
@@ -119,5 +120,18 @@ func entryOf(entry *raft.Log) ww.Entry {
 	} else if entry.Type == raft.LogConfiguration {
 		kind = ww.Configuration
 	}
-	return ww.Entry{Term: entry.Term, Kind: kind, Tag: uint32(entry.Type), Data: entry.Data}
+	tag := uint32(entry.Type)
+	if len(entry.Extensions) > 0 {
+		tag |= uint32(entry.Extensions[0]) << 8
+	}
+	return ww.Entry{Term: entry.Term, Kind: kind, Tag: tag, Data: entry.Data}
+}
+
+func logOf(index uint64, saved ww.Entry) raft.Log {
+	entry := raft.Log{Index: index, Term: saved.Term, Data: saved.Data}
+	entry.Type = raft.LogType(saved.Tag & 0xff)
+	if extension := byte(saved.Tag >> 8); extension != 0 {
+		entry.Extensions = []byte{extension}
+	}
+	return entry
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -14,13 +15,16 @@ import (
 
 // machine implements raft.FSM.
 type machine struct {
-	server    *server
-	applied   uint64
-	isWaiting bool // true during the delay of a scenario's slow state machine
+	server          *server
+	applied         uint64
+	isWaiting       bool // true during the delay of a scenario's slow state machine
+	restores        int  // how often Restore has replaced the state
+	hasOpenSnapshot bool // the library hasn't released the latest FSMSnapshot
 }
 
 // Apply responds with the entry, so the caller can tell whether it got its own response.
 func (m *machine) Apply(entry *raft.Log) any {
+	m.server.requireAlways(entry.Type == raft.LogCommand, "Apply gets an entry that is no command")
 	m.wait()
 	m.apply(entry)
 	return entry
@@ -32,11 +36,21 @@ func (m *machine) wait() {
 	m.isWaiting = false
 }
 
-func (m *machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.applied = index }
+func (m *machine) StoreConfiguration(index uint64, members raft.Configuration) {
+	m.applied = index
+	if entry := m.server.log.entries[index]; entry != nil && m.server.promises.areChecked {
+		m.server.require(entry.Type == raft.LogConfiguration &&
+			slices.Equal(members.Servers, raft.DecodeConfiguration(entry.Data).Servers),
+			"StoreConfiguration differs from its entry")
+	}
+}
 
 func (m *machine) apply(entry *raft.Log) {
 	m.applied = entry.Index
 	if entry.Type == raft.LogCommand {
+		hasExtension := slices.Equal(entry.Extensions, []byte{extension})
+		m.server.requireAlways(hasExtension == m.server.proposesDirectly(),
+			"a command has wrong Extensions")
 		m.server.Apply(entry.Index, entry.Data)
 	}
 }
@@ -49,6 +63,8 @@ func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
 	m.wait()
 	responses := make([]any, len(entries))
 	for i, entry := range entries {
+		m.server.requireAlways(entry.Type == raft.LogCommand || entry.Type == raft.LogConfiguration,
+			"ApplyBatch gets an entry of the library's own")
 		m.apply(entry)
 		responses[i] = entry
 	}
@@ -69,6 +85,7 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	var restored savedState
 	sim.DecodeFromLibrary(data, &restored)
 	m.applied = restored.Index
+	m.restores++
 	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
 	// one's file, it takes an older one.
 	if m.server.raft != nil || restored.Index != m.server.snapshots.saved {
@@ -85,10 +102,11 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // Either a leader's snapshot isn't restored yet, or no command has followed that barrier.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	s := m.server
+	s.requireAlways(!m.hasOpenSnapshot, "an FSMSnapshot is never released")
 	if m.applied < s.snapshots.saved {
 		return nil, errors.New("a newer snapshot is saved already")
 	}
-	states := statesByIndex{m.applied: s.State(m.applied)}
+	states := map[uint64][]byte{m.applied: s.State(m.applied)}
 	for index := m.applied + 1; index <= *commitIndexOf(s.raft); index++ {
 		entry := s.log.entries[index]
 		if entry == nil || entry.Type == raft.LogCommand {
@@ -98,14 +116,19 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 			states[index] = s.State(index)
 		}
 	}
-	return states, nil
+	m.hasOpenSnapshot = true
+	return frozenState{m, states}, nil
 }
 
-type statesByIndex map[uint64][]byte
+// frozenState implements raft.FSMSnapshot.
+type frozenState struct {
+	machine *machine
+	byIndex map[uint64][]byte
+}
 
-func (states statesByIndex) Persist(sink raft.SnapshotSink) error {
+func (f frozenState) Persist(sink raft.SnapshotSink) error {
 	index := sink.(interface{ index() uint64 }).index()
-	state, ok := states[index]
+	state, ok := f.byIndex[index]
 	if !ok {
 		return fmt.Errorf("there is no state for index %d", index)
 	}
@@ -113,4 +136,4 @@ func (states statesByIndex) Persist(sink raft.SnapshotSink) error {
 	return err
 }
 
-func (statesByIndex) Release() {}
+func (f frozenState) Release() { f.machine.hasOpenSnapshot = false }

@@ -35,6 +35,7 @@ func main() {
 				ww.SupportsFiles | ww.SupportsShutdown | ww.Retransmits,
 			Obeys:       ww.ObeysBatch | ww.ObeysKeep,
 			Options:     append(append(options, newerOptions...), storeOption),
+			Operations:  operationNames(),
 			FilesOption: storeOption.Name,
 			FirstEntry:  firstEntry,
 		},
@@ -89,6 +90,9 @@ func start(n *sim.Node) *server {
 	var fsm raft.FSM = s.machine
 	if n.Options["batching-fsm"] == "on" {
 		fsm = batchingMachine{s.machine}
+	}
+	if config.NoSnapshotRestoreOnStart {
+		s.machine.applied = n.Snapshot.Index // Whitewater has restored it
 	}
 	s.raft = must(raft.NewRaft(config, fsm, log, stable, snapshots, s.transport))
 

@@ -30,6 +30,8 @@ var newerOptions = []ww.Option{
 	{Name: "reload", Values: "off on"},
 }
 
+var newerOperations = []operation{{"reload-snapshots", (*server).reloadSnapshotSettings}}
+
 var _ raft.MonotonicLogStore = (*logStore)(nil)
 
 // With the option `reload`, the first timeouts are this much longer, and last this long.
@@ -53,5 +55,16 @@ func (s *server) shortenTimeouts() {
 	config := s.raft.ReloadableConfig()
 	config.HeartbeatTimeout -= extraTimeout
 	config.ElectionTimeout -= extraTimeout
+	check(s.raft.ReloadConfig(config))
+}
+
+// reloadSnapshotSettings changes how many entries stay behind a snapshot, and how many cause the
+// next one. First, it tries invalid settings, which the library must refuse.
+func (s *server) reloadSnapshotSettings(random uint64) {
+	s.requireAlways(s.raft.ReloadConfig(raft.ReloadableConfig{}) != nil,
+		"ReloadConfig accepts invalid settings")
+	config := s.raft.ReloadableConfig()
+	config.TrailingLogs = []uint64{0, 1, s.Keep, s.Keep + 16}[random%4]
+	config.SnapshotThreshold = []uint64{1, 16, 8192}[random/4%3]
 	check(s.raft.ReloadConfig(config))
 }

@@ -26,7 +26,10 @@ var leaderField = func() string {
 // The Makefile builds without modules, so Go doesn't know the version.
 var version = cmp.Or(ww.VersionOf("github.com/hashicorp/raft"), "1.1.2")
 
-var newerOptions []ww.Option
+var (
+	newerOptions    []ww.Option
+	newerOperations []operation
+)
 
 func configureNewerFeatures(*raft.Config, *sim.Node) {}
 func (s *server) startNewerFeatures()                {}

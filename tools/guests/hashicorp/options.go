@@ -38,6 +38,12 @@ var options = []ww.Option{
 	{Name: "log-cache", Values: "off on"},
 	// Whether the state machine is a raft.BatchingFSM.
 	{Name: "batching-fsm", Values: "off on"},
+	// A command goes to Apply on a leader, or to ApplyLog on any server, with Extensions and a
+	// timeout.
+	{Name: "proposals", Values: "guarded direct"},
+	// Whether the library restores the snapshot at a start, or the state machine is durable, as
+	// Vault's is (Config.NoSnapshotRestoreOnStart). With real stores, it always restores.
+	{Name: "restore-on-start", Values: "on off"},
 	// Whether a new leader waits for a Barrier before it serves reads.
 	{Name: "barrier", Values: "off on"},
 	// A leader that is to lose its vote first lets the library choose a successor.
@@ -65,6 +71,8 @@ func newConfig(n *sim.Node) *raft.Config {
 	config.TrailingLogs = n.Keep
 	config.LeaderLeaseTimeout = must(time.ParseDuration(n.Options["lease"]))
 	config.ShutdownOnRemove = n.Options["shutdown-on-remove"] == "on"
+	// A real store may fail to list the newest snapshot, whose state Whitewater has restored.
+	config.NoSnapshotRestoreOnStart = n.Options["restore-on-start"] == "off" && !n.HasFiles()
 	if n.Options["commit-timeout"] == "heartbeat" {
 		config.CommitTimeout = n.HeartbeatInterval / 2 // the library waits up to twice as long
 	}

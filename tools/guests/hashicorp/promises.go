@@ -1,9 +1,10 @@
 // Checks promises of the library's API that Whitewater's checks of Raft can't see: calls return,
-// and notifications are true. This needs the option `promises checked`.
+// and notifications are true. Most of this needs the option `promises checked`.
 
 package main
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -24,6 +25,9 @@ type promises struct {
 	// Whether the server leads according to each channel, and the state last seen by an Observer.
 	byLeaderCh, byNotifyCh bool
 	observedState          raft.RaftState
+	// The leader according to an Observer, and the followers of this server while it leads.
+	observedLeader raft.ServerAddress
+	observedPeers  map[raft.ServerID]bool
 }
 
 // An openCall is a call of the library whose future hasn't completed yet.
@@ -36,6 +40,13 @@ type openCall struct {
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && s.promises.areChecked {
 		s.promises.areChecked = false
+		s.Fail("broken promise: " + reason)
+	}
+}
+
+// requireAlways is like require, but doesn't depend on the option `promises`.
+func (s *server) requireAlways(isKept bool, reason string) {
+	if !isKept {
 		s.Fail("broken promise: " + reason)
 	}
 }
@@ -53,6 +64,7 @@ func (s *server) await(name string, call func() raft.Future) error {
 func (s *server) checkPromises() {
 	p := &s.promises
 	p.areChecked, p.failedPolls = true, map[string]int{}
+	p.observedPeers = map[raft.ServerID]bool{}
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, s.observe))
 	go func() {
 		for p.byLeaderCh = range s.raft.LeaderCh() {
@@ -72,15 +84,35 @@ func (s *server) checkPromises() {
 	}()
 }
 
-// observe records each change of state, and checks that a non-voter campaigns only after a
-// TimeoutNow. It is an Observer's filter, so it runs in the goroutine that has made the change.
+// observe records each observation, and checks that a non-voter campaigns only after a TimeoutNow.
+// It is an Observer's filter, so it runs in the goroutine that has made the change.
 func (s *server) observe(o *raft.Observation) bool {
-	if state, ok := o.Data.(raft.RaftState); ok {
-		s.promises.observedState = state
-		s.require(state != raft.Candidate || s.hasVote(s.ID) || s.traffic.openTimeoutNows > 0,
+	p := &s.promises
+	switch news := o.Data.(type) {
+	case raft.RaftState:
+		p.observedState = news
+		clear(p.observedPeers) // a leader that steps down reports no removals
+		s.require(news != raft.Candidate || s.hasVote(s.ID) || s.traffic.openTimeoutNows > 0,
 			"a server without a vote stands for election")
+	case raft.LeaderObservation:
+		p.observedLeader = news.Leader
+	case raft.PeerObservation:
+		if p.observedPeers[news.Peer.ID] = true; news.Removed {
+			delete(p.observedPeers, news.Peer.ID)
+		}
 	}
 	return false
+}
+
+// hasObservedPeers returns true if the PeerObservations add up to the other members.
+func (s *server) hasObservedPeers() bool {
+	others := map[raft.ServerID]bool{}
+	for _, member := range *serversOf(s.raft) {
+		if idOf(member.ID) != s.ID {
+			others[member.ID] = true
+		}
+	}
+	return maps.Equal(others, s.promises.observedPeers)
 }
 
 // answersAtOnce returns true if the library's main goroutine is idle. To find out, it asks for an
@@ -97,6 +129,8 @@ func (s *server) checkNotifications() {
 	s.requireSoon(p.byLeaderCh == (state == raft.Leader), "LeaderCh contradicts State")
 	s.requireSoon(p.byNotifyCh == (state == raft.Leader), "NotifyCh contradicts State")
 	s.requireSoon(p.observedState == state, "the latest observation contradicts State")
+	s.requireSoon(p.observedLeader == *leaderOf(s.raft), "the observed leader is wrong")
+	s.requireSoon(state != raft.Leader || s.hasObservedPeers(), "the observed peers are wrong")
 	s.requireSoon((idOf(s.raft.Leader()) == s.ID) == (state == raft.Leader),
 		"Leader contradicts State")
 	s.requireSoon(s.raft.Stats()["state"] == state.String(), "Stats contradict State")

@@ -12,12 +12,12 @@ import (
 // Propose applies a command, and returns true if it certainly wasn't appended. ErrLeadershipLost is
 // no such refusal, because the entry may still be committed.
 func (s *server) Propose(command []byte) (isRefused bool) {
-	if s.raft.State() != raft.Leader {
+	if !s.proposesDirectly() && s.raft.State() != raft.Leader {
 		return true
 	}
 	var future raft.ApplyFuture
 	err := s.await("Apply", func() raft.Future {
-		future = s.raft.Apply(command, 0)
+		future = s.beginApply(command)
 		return future
 	})
 	if err == nil {
@@ -26,7 +26,20 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 			"Apply has succeeded without the response to its command")
 	}
 	return err == raft.ErrNotLeader || err == raft.ErrLeadershipTransferInProgress ||
-		isStoreError(err)
+		err == raft.ErrEnqueueTimeout || isStoreError(err)
+}
+
+// extension is the only byte of each command's Log.Extensions, with the option `proposals direct`.
+const extension = 'x'
+
+func (s *server) proposesDirectly() bool { return s.Options["proposals"] == "direct" }
+
+func (s *server) beginApply(command []byte) raft.ApplyFuture {
+	if !s.proposesDirectly() {
+		return s.raft.Apply(command, 0)
+	}
+	entry := raft.Log{Data: command, Extensions: []byte{extension}}
+	return s.raft.ApplyLog(entry, s.HeartbeatInterval)
 }
 
 // Read returns the commit index once VerifyLeader has confirmed the leadership (§6.4). It fails if

@@ -20,6 +20,7 @@ import (
 var (
 	termOf         = private[uint64]("currentTerm")
 	commitIndexOf  = private[uint64]("commitIndex")
+	lastAppliedOf  = private[uint64]("lastApplied")
 	leaderOf       = private[raft.ServerAddress](leaderField)
 	serversOf      = private[[]raft.Server]("configurations.latest.Servers")
 	serversIndexOf = private[uint64]("configurations.latestIndex")
