@@ -44,7 +44,7 @@ struct Writer {
     void operator()(const MessageRule& rule) const {
         if (rule.nth != 0) list.add(nth, rule.nth);
         if (rule.share != Ratio::percent(100)) list.add(share_ppm, rule.share.max.ppm);
-        if (rule.effect == MessageRule::Effect::delay) list.add(by_us, rule.by.max.us);
+        if (rule.has_latency()) list.add(by_us, rule.by.max.us);
         if (rule.answer != ReplyAnswer::any)
             list.add(accepted, rule.answer == ReplyAnswer::accepted);
     }

@@ -188,6 +188,10 @@ const std::vector<ForgetfulStart>& World::forgetful_starts() const {
     return state_->forgetful_starts;
 }
 
+Seq World::sending_of_delivery() const {
+    return state_->sending_of_delivery;
+}
+
 Time World::delays_end() const {
     return std::max(state_->now, state_->delays_end);
 }

@@ -133,6 +133,8 @@ class World {
     void advance_to(Time t);
     std::uint64_t steps() const;             // the number of executed events
     std::size_t messages_in_flight() const;  // includes copies and held messages
+    // Returns the event at which the message that was delivered last had been sent.
+    Seq sending_of_delivery() const;
 
     // Schedules a call of `actor` at time `t`, with the present cause. Calls for the same time run
     // in the order in which they were scheduled. Call cancel_calls() before you destroy the actor.

@@ -40,7 +40,7 @@ void World::State::deliver(const Event& event) {
         return drop(event.slot, DropCause::rule);
     if (packet.flow && !admit_write(*host, event.slot)) return;
 
-    cause = packet.sent;
+    cause = sending_of_delivery = packet.sent;
     cause = record({.kind = Kind::deliver,
                     .label = packet.label.kind,
                     .node = packet.to,

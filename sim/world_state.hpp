@@ -229,6 +229,7 @@ struct World::State : Timeline {
     LostDisks lost_disks;
     std::vector<ForgetfulStart> forgetful_starts;
     Time delays_end;
+    Seq sending_of_delivery = 0;
     Seq first_posix_loss = 0;
 };
 

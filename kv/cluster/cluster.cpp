@@ -141,6 +141,8 @@ void Cluster::on_observation(const raft::Observation& said) {
     }
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
+        if (last_elected_ != nobody && last_elected_ != said.node)
+            former_leader_ = NodeSet::of(last_elected_);
         last_elected_ = said.node;
         unsettled_at_ = world_.now();
         last_led_ = std::max(last_led_, said.term);
@@ -172,6 +174,10 @@ void Cluster::on_sent(const raft::SentMessage& message, sim::Seq sent) {
     if (message.kind == raft::MessageKind::pre_vote) has_seen_pre_vote_ = true;
     safety_.sent(message, world_.now(), sent);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
+}
+
+void Cluster::on_received(NodeId node, NodeId from) {
+    safety_.received({from, node, world_.sending_of_delivery()}, last_event());
 }
 
 void Cluster::on_proposed(NodeId node, raft::EntryId entry, const Command& command) {
@@ -207,6 +213,7 @@ void Cluster::on_read_index(const raft::ServedRead& read) {
         sim::DetailList details;
         details.add(TraceDetail::read_index, read.index.value)
             .add(TraceDetail::acknowledged, read.acknowledged.value);
+        if (read.arrived != 0) details.add(TraceDetail::read_arrived, read.arrived);
         world_.recorder().annotate(details.view());
     }
     safety_.read_served(read, world_.now(), world_.recorder().last());

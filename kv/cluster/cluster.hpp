@@ -128,6 +128,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // is up and believes that it leads.
     std::optional<NodeId> leader(NodeSet among) const;
     std::uint32_t leader_count() const;
+    // Returns the last other server that was elected before the latest one; empty if none was.
+    NodeSet former_leader() const { return former_leader_; }
     bool log_holds(NodeId node, std::string_view value) const;
     // Returns true if `node` knows that an entry with this value is committed.
     bool has_committed(NodeId node, std::string_view value) const;
@@ -170,8 +172,10 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_applied(NodeId node, raft::EntryId entry, const Command& command,
                     Store::Taken taken) override;
     void on_read_served(NodeId node, OperationId op, raft::Index applied) override;
+    void on_received(NodeId node, NodeId from) override;
     void on_read_index(const raft::ServedRead& read) override;
     raft::Index last_acknowledged() const override { return last_acknowledged_; }
+    sim::Seq last_event() override { return world_.recorder().last(); }
     const raft::SafetyChecker* checker() const override { return &safety_; }
     void on_election_due(NodeId node, LocalTime due) override;
     void on_lease(NodeId node, std::optional<LocalTime> end) override;
@@ -213,6 +217,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     raft::EntryId last_proposal_;
     raft::Index last_acknowledged_;
     NodeId last_elected_;
+    NodeSet former_leader_;
     raft::Term last_led_;  // the highest term that had a leader
     Time unsettled_at_;    // by an election or a committed configuration
     bool has_seen_pre_vote_ = false;

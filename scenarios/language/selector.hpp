@@ -30,7 +30,8 @@ enum class Pick {
     voters,
     learners,
     spares,
-    some_of,  // `count` random nodes of `argument`
+    some_of,        // `count` random nodes of `argument`
+    former_leader,  // the node that was elected before the latest leader, whatever it is now
 };
 
 // One item of a selector: a word and, for some words, an argument.

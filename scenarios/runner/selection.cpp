@@ -94,6 +94,8 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
             return one_leader(servers);
         case Pick::leader_among:
             return one_leader(argument() & context.allowed);
+        case Pick::former_leader:
+            return cluster_.former_leader() & servers;
         case Pick::followers:
             return followers(members);
         case Pick::follower:
@@ -136,7 +138,8 @@ std::optional<Selector> Selection::missing_part(const Selector& selector, NodeSe
     if (selector.items.size() == 1) return std::nullopt;
     for (const SelectorItem& item : selector.items) {
         const bool is_one_node = item.pick == Pick::leader || item.pick == Pick::leader_among ||
-                                 item.pick == Pick::follower || item.pick == Pick::follower_of;
+                                 item.pick == Pick::follower || item.pick == Pick::follower_of ||
+                                 item.pick == Pick::former_leader;
         if (!is_one_node) continue;
         Selector part{{item}, selector.except, item.at};
         if (nodes_of(part, context).is_empty()) return part;

@@ -110,7 +110,7 @@ std::string to_text(const LinkFault& fault, const std::string& links, const std:
     if (rule.nth != 0) text += fmt::format(" #{}", rule.nth);
     if (!links.empty()) text += " " + links;
     if (rule.share != Ratio::percent(100)) text += " " + to_text(rule.share);
-    if (rule.effect == MessageRule::Effect::delay) text += " by " + to_text(rule.by);
+    if (rule.has_latency()) text += " by " + to_text(rule.by);
     return text;
 }
 

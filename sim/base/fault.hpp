@@ -187,8 +187,13 @@ struct MessageRule {
     Effect effect = Effect::drop;
     std::uint64_t nth = 0;  // applies to the n-th such message on each link only; 0: to all
     Range<Ratio> share = Ratio::percent(100);  // of these messages
-    Range<Duration> by{};                      // Effect::delay only: the added latency
+    Range<Duration> by{};                      // the added latency of a delay, or of a duplicate
     ReplyAnswer answer = ReplyAnswer::any;     // `nth` counts only these replies
+
+    // Returns true if its text has `by`. A duplicate without it follows the original at once.
+    bool has_latency() const {
+        return effect == Effect::delay || (effect == Effect::duplicate && by.max > Duration{});
+    }
     friend bool operator==(const MessageRule&, const MessageRule&) = default;
 };
 
@@ -208,7 +213,7 @@ struct FaultRow {
     enum class Course : std::uint8_t {
         lasts,       // until it is undone or repaired
         awaits_io,   // the same, but it has an effect only when it meets an action or an event
-        acts_once,   // at one I/O action, so a scenario can't give it a duration
+        acts_once,   // at one I/O action; of these, only a crash can have a duration
         is_instant,  // nothing undoes it
         loses_disk,  // the same, and it costs a server its disk for good
         repairs,     // it ends other faults

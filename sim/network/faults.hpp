@@ -42,6 +42,7 @@ struct Network::MessageInTransit {
     Key key;  // all random draws for the message derive from it
     Duration delay{};
     std::size_t copies = 1;
+    Duration delay_of_copies{};  // after the original
 };
 
 }  // namespace whitewater::sim

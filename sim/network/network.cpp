@@ -141,6 +141,7 @@ void Network::apply_faults(MessageInTransit& message) {
                 break;
             case MessageRule::Effect::duplicate:
                 ++message.copies;
+                message.delay_of_copies = std::max(message.delay_of_copies, rule.by.value());
                 break;
         }
     }
@@ -167,7 +168,7 @@ void Network::arrange_arrivals(MessageInTransit& message) {
     fate_.arrivals[0] = arrival;
     for (std::size_t copy = 1; copy < fate_.copies; ++copy) {
         const Key key = for_draw(message.key, Draw::copy_latency).with(copy);
-        fate_.arrivals[copy] = arrival + latency(key);
+        fate_.arrivals[copy] = arrival + latency(key) + message.delay_of_copies;
     }
 }
 

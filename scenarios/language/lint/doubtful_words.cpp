@@ -28,7 +28,7 @@ bool are_adjacent(const Token& left, const Token& right) {
 // Returns true if a node after this item looks like its argument: "followers n2 n3".
 bool looks_like_a_label(Pick pick) {
     return pick != Pick::node && pick != Pick::range && pick != Pick::name &&
-           pick != Pick::leader && pick != Pick::rest;
+           pick != Pick::leader && pick != Pick::former_leader && pick != Pick::rest;
 }
 
 // Returns true if the selector is written for several nodes.

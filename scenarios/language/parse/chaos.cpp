@@ -52,6 +52,7 @@ ChaosOnLinks parse_chaos_message_rule(Cursor& line, MessageRule::Effect effect) 
         line.expect("by", "delay any 50% by 10ms..50ms");
         rule.by = line.durations();
     }
+    if (effect == MessageRule::Effect::duplicate && line.accept("by")) rule.by = line.durations();
     chaos.fault = rule;
     return chaos;
 }

@@ -66,8 +66,9 @@ void parse_rule_options(Cursor& line, MessageRule& rule, std::optional<Duration>
         if (!has_by && line.accept("by")) {
             has_by = true;
             rule.by = line.duration();
-            if (!line.failed() && rule.effect != MessageRule::Effect::delay) {
-                line.fail(at, "'by' is for 'delay' only");
+            if (!line.failed() && rule.effect != MessageRule::Effect::delay &&
+                rule.effect != MessageRule::Effect::duplicate) {
+                line.fail(at, "'by' is for 'delay' and 'duplicate' only");
             }
         } else if (!lasting && line.is("for")) {
             lasting = parse_optional_for(line);
@@ -130,6 +131,9 @@ ReplyAnswer parse_answer(Cursor& line, MessageKind kind) {
 
 bool may_have_duration(const FaultStep& step) {
     if (const auto* on = std::get_if<OnMachines>(&step.fault)) {
+        // `crash n1 before sync #1 for 50ms` restarts n1 after 50 ms, or else calls the crash off.
+        const auto* crash = std::get_if<Crash>(&on->fault);
+        if (crash != nullptr && crash->at) return true;
         const FaultRow::Course course = row_of(on->fault).course;
         return course == FaultRow::Course::lasts || course == FaultRow::Course::awaits_io;
     }

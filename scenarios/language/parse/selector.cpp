@@ -77,8 +77,23 @@ class SelectorParser {
         return items;
     }
 
+    // After `let former = n1`, these words name two nodes.
+    bool is_former_leader() const {
+        return line_.is("former") && line_.is("leader", 1) &&
+               line_.scope().find("former") == nullptr;
+    }
+
+    SelectorItem former_leader() {
+        SelectorItem item;
+        item.pick = Pick::former_leader;
+        item.at = line_.take().at;
+        line_.take();
+        return item;
+    }
+
     SelectorItem item() {
         if (count_starts(line_)) return some_of();
+        if (is_former_leader()) return former_leader();
         const Token& token = line_.take();
         SelectorItem item;
         item.at = token.at;

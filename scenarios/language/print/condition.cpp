@@ -23,6 +23,7 @@ std::string print_item(const SelectorItem& item) {
     if (item.pick == Pick::node) return name_of(item.node);
     if (item.pick == Pick::range) return print_range({item.node, item.last});
     if (item.pick == Pick::name) return item.name;
+    if (item.pick == Pick::former_leader) return "former leader";
     const auto argument = [&item] { return print_selector(item.argument.at(0)); };
     if (item.pick == Pick::leader_among) return "leader among " + argument();
     if (item.pick == Pick::follower_of) return "follower of " + argument();
