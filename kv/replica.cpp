@@ -52,7 +52,10 @@ void Replica::start() {
 }
 
 void Replica::receive(NodeId from, ByteView bytes) {
-    if (!is_client(from)) return step(raft::Packet{from, bytes});
+    if (!is_client(from)) {
+        listener_.on_received(machine_.id(), from);
+        return step(raft::Packet{from, bytes});
+    }
     const std::optional<Command> command = decode_command(bytes);
     if (command.has_value()) serve(from, *command, bytes);
 }

@@ -47,11 +47,14 @@ class ReplicaListener {
     virtual void on_stall(NodeId, Duration) {}
     virtual void on_notice(const raft::Notice&) {}
     virtual void on_observed(const raft::SequenceItem&) {}
+    // A message from another server has reached the replica, which handles it next.
+    virtual void on_received(NodeId /*node*/, NodeId /*from*/) {}
     // Follows on_read_served().
     virtual void on_read_index(const raft::ServedRead&) {}
 
     // Only somebody who sees the whole cluster can answer these.
     virtual raft::Index last_acknowledged() const { return {}; }  // to any client
+    virtual sim::Seq last_event() { return 0; }
     virtual const raft::SafetyChecker* checker() const { return nullptr; }
     virtual std::any* run_memo() { return nullptr; }
 };
@@ -120,6 +123,7 @@ class Replica : public sim::Process, private raft::StateMachine {
         bool is_answered = false;    // by consensus
         raft::Index at{};            // serve the read once this index is applied
         raft::Index acknowledged{};  // the last write that a client knew of when the read arrived
+        sim::Seq arrived = 0;        // see raft::ServedRead
     };
     // Committed entries that wait for a slow state machine.
     struct LateBatch {

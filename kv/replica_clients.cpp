@@ -24,6 +24,8 @@ void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
         const std::string_view question = command.is_transaction ? command.argument : command.key;
         readings_.push_back({id, asker, std::string(question), command.is_transaction});
         readings_.back().acknowledged = listener_.last_acknowledged();
+        if (settings_.reads == raft::ReadMode::index)
+            readings_.back().arrived = listener_.last_event();
         consensus_->step(machine_.now(), raft::ReadRequest{id}, effects_);
     } else {
         const raft::ProposalId id{++proposals_};
@@ -204,7 +206,7 @@ void Replica::serve_reads() {
         listener_.on_read_served(machine_.id(), asker.op, applied_);
         // An adapter that has waited by itself passes 0, which stands for all that it has applied.
         const raft::Index allowed = reading.at == raft::Index{} ? applied_ : reading.at;
-        listener_.on_read_index({machine_.id(), allowed, reading.acknowledged});
+        listener_.on_read_index({machine_.id(), allowed, reading.acknowledged, reading.arrived});
         Response response = reading.is_transaction ? store_.query(reading.question)
                                                    : Response::read(store_.read(reading.question));
         answer(asker.client, {asker.op, asker.attempt, ReplyStatus::done, std::move(response),

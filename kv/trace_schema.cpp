@@ -107,6 +107,7 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(subscriber, "subscriber");
     add(from_position, "from_position");
     add(progress, "progress", Type::flag);
+    add(read_arrived, "read_arrived");
     add(outcome, "outcome", Type::word, "outcome");
     add(reason, "reason", Type::word, "refusal");
     add(prev_index, "prev_index");

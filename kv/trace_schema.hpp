@@ -107,6 +107,8 @@ enum class TraceDetail : std::uint8_t {
     subscriber,
     from_position,
     progress,
+    // more of `read_served`
+    read_arrived,
     // of a message, on its `send`
     outcome = 64,  // of a reply: a MessageOutcome
     reason,        // a raft::Refusal

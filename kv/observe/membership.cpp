@@ -89,14 +89,16 @@ std::uint32_t Membership::quorum_of(NodeSet voters) const {
     return std::max(size.to_elect, size.to_commit);
 }
 
-bool Membership::is_met_by(NodeSet nodes) const {
+bool Membership::is_quorum_in(const Configuration& configuration, NodeSet nodes) const {
     const auto is_enough_of = [&](NodeSet set) { return (nodes & set).size() >= quorum_of(set); };
-    const auto is_enough_in = [&](const Configuration& c) {
-        return is_enough_of(c.new_voters()) && (!c.is_joint() || is_enough_of(c.old_voters()));
-    };
-    return is_enough_in(committed_.configuration) &&
+    return is_enough_of(configuration.new_voters()) &&
+           (!configuration.is_joint() || is_enough_of(configuration.old_voters()));
+}
+
+bool Membership::is_met_by(NodeSet nodes) const {
+    return is_quorum_in(committed_.configuration, nodes) &&
            std::all_of(pending_.begin(), pending_.end(),
-                       [&](const auto& each) { return is_enough_in(each.second); });
+                       [&](const auto& each) { return is_quorum_in(each.second, nodes); });
 }
 
 bool Membership::was_ever_met_by(NodeSet nodes, NodeId voter) const {

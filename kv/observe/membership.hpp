@@ -38,6 +38,7 @@ class Membership {
     NodeSet possible_members() const;
     // Returns how many of these voters can both elect a leader and commit an entry.
     std::uint32_t quorum_of(NodeSet voters) const;
+    bool is_quorum_in(const raft::Configuration& configuration, NodeSet nodes) const;
     // Returns true if `nodes` are a quorum in each configuration that a future leader may have.
     bool is_met_by(NodeSet nodes) const;
     // Returns true if `nodes` are a majority in some configuration, however old, that has `voter`.

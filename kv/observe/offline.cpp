@@ -109,6 +109,8 @@ class OfflineJudge {
                 {event.node, event.peer, kind, raft::Term{event.term}, false, {event.a}, grants},
                 event.time, event.seq);
         }
+        if (event.kind == sim::Kind::deliver && is_node(event.node) && is_node(event.peer))
+            return safety_.received({event.peer, event.node, event.msg}, event.seq);
         if (event.kind == sim::Kind::crash && up_.contains(event.node)) {
             up_.erase(event.node);
             return safety_.crashed(event.node);
@@ -167,7 +169,8 @@ class OfflineJudge {
         };
         if (details.is_empty()) return;
         safety_.read_served(
-            {event.node, index(TraceDetail::read_index), index(TraceDetail::acknowledged)},
+            {event.node, index(TraceDetail::read_index), index(TraceDetail::acknowledged),
+             details.find(TraceDetail::read_arrived).value_or(0)},
             event.time, event.seq);
     }
 

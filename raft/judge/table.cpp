@@ -86,6 +86,11 @@ constexpr JudgeRow all[] = {
     {"persisted_before_sent", whole_log_is_saved, advice, "here, because its whole log was on disk",
      "ElectionHabits.ACandidateMayAskAtOnceIfItsWholeLogIsOnDisk"},
 
+    // In one call, n1 wins term 2, sends its first heartbeats, and hears of term 3. So no status
+    // says that it leads.
+    {"entries_from_winner", had_the_votes, lawful, "because a majority had voted for it",
+     "EntriesFromWinner.ALeaderMayComeAndGoBetweenTwoStatuses"},
+
     // -- Acknowledgements -------------------------------------------------------------------------
 
     // n3 has entry 3 of term 1, and confirms it to the leader of term 2 before it has saved term 2.
@@ -192,6 +197,12 @@ constexpr JudgeRow all[] = {
     // n2 wins term 2 and takes a lease while that of n1 lasts. Both give the same answers so far.
     {"exclusive_lease", no_commit_between, advice, "as long as the later one commits nothing",
      "Designs.TwoLeasesMayOverlapUntilTheLaterLeaderCommits"},
+
+    // n2 replies to a heartbeat. While that reply is on its way, a read reaches n1, which counts
+    // the reply for it. hashicorp/raft does so for most reads.
+    {"read_is_confirmed", replies_left_earlier, advice,
+     "as long as no such message takes as long as an election",
+     "ReadIsConfirmed.AReplyThatLeftEarlierIsOnlyAdvice"},
 
     // -- Members ----------------------------------------------------------------------------------
 

@@ -80,8 +80,10 @@ enum class Fact : std::uint8_t {
     refused_a_candidate,    // the server has refused a vote, and followed no later term's leader
     elected_while_forming,  // the step denies an election that ended before the first step
     never_stalled,          // a crash waits for a stall of a Raft that declares no threads, in vain
+    had_the_votes,          // a majority has voted for the sender, and no status showed a winner
+    replies_left_earlier,   // a quorum's messages arrived after the read, but were sent before it
 };
-static_assert(static_cast<int>(Fact::never_stalled) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(Fact::replies_left_earlier) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -71,6 +71,7 @@ class Checkers {
     void converged(NodeSet nodes);
     void prune(Index first_kept);
     void read_covers_writes(const ServedRead& read);
+    void read_is_confirmed(const ServedRead& read);
     void requested(const MemberRequest& request);
     void members_as_requested(const ConfigurationEntry& committed);
     void agreed_observations(const SequenceItem& item);
@@ -280,6 +281,13 @@ class Checkers {
     const ConfigurationEntry* unapplied_change(const ObservedServer& s) const;
     void committed_configuration_at_election(const ObservedServer& s);
     void committed_configuration_at_change(const ObservedServer& s, EntryId entry);
+
+    // -- leadership/entries_from_winner.cpp
+    void entries_from_winner(ObservedServer& s, const SentMessage& message);
+
+    // -- leadership/read_is_confirmed.cpp
+    NodeSet leaders_behind(const ServedRead& read) const;
+    bool has_confirmed(const ObservedServer& leader, NodeSet senders, std::uint64_t since) const;
 
     // -- leases.cpp
     void leased(ObservedServer& s, Time end);

@@ -54,6 +54,12 @@ bool Checkers::is_majority_for(const ObservedServer& s, NodeSet nodes) const {
 // A server that switches when a write has ended can get a new entry in the very call in which it
 // takes up an earlier one, or returns to it. So its members may not be those of the new entry yet.
 bool Checkers::may_use_earlier_entry(const ObservedServer& s, EntryId entry) const {
+    // n4 writes entries 5 and 6 in two saves, and the first puts both on its disk. It takes up only
+    // entry 5 then, so entry 6 would seem to change nothing.
+    const bool changes_nothing =
+        entry.index > Index{} &&
+        configuration_at(s.log, previous(entry.index)).configuration == s.configuration;
+    if (changes_nothing) return true;
     const auto is_in_use = [&](const ConfigurationEntry& each) {
         return each.id < entry && each.configuration == s.configuration;
     };
@@ -66,6 +72,7 @@ bool Checkers::may_use_earlier_entry(const ObservedServer& s, EntryId entry) con
 void Checkers::configured(ObservedServer& s, const Observation& o) {
     for (const NodeId id : s.configuration.members() - o.configuration.members())
         s.followers[id].match = {};
+    s.former_configurations.push_back({s.configuration, event_});
     s.configuration = o.configuration;
     s.configured = o.entry.index;
     const bool is_in_doubt = may_use_earlier_entry(s, o.entry);

@@ -27,6 +27,7 @@ void Checkers::role_changed(ObservedServer& s, const Observation& o) {
     const bool led_already = s.leads_in(o.term);
     term_changed(s, o.term);
     const Role before = std::exchange(s.role, o.role);
+    if (before == Role::leader) s.led_until = event_;
     // Usually, its first request shows that a server stands. But that request may leave before the
     // status says so, and the only voter sends none.
     const bool has_asked = o.role == Role::candidate && s.asked_in == o.term;

@@ -38,6 +38,8 @@ constexpr Successor successors[] = {
     // These rules notice a bug before the checks that used to.
     {"linearizability.no_order", "", "read_covers_writes.stale_index"},
     {"unobserved_violation.real_time_order", "", "read_covers_writes.stale_index"},
+    {"read_covers_writes.stale_index", "", "read_is_confirmed.no_quorum"},
+    {"read_covers_writes.stale_index", "", "read_is_confirmed.early_reply"},
     {"vote_once_per_term.two_votes", "", "keeps_saved_vote.changed"},
     {"vote_once_per_term.two_votes", "", "keeps_saved_vote.erased"},
     // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
@@ -111,7 +113,7 @@ void Findings::find_the_first() {
                                each.gravity != Gravity::advice &&
                                each.property == kept_[*first].property;
         const bool is_older_rule =
-            first && is_early_warning(kept_[*first].property) && !is_early_warning(each.property);
+            first && precedence_of(each.property) < precedence_of(kept_[*first].property);
         if (!first || is_graver || is_older_rule) first = i;
     }
 }

@@ -57,6 +57,8 @@ enum class Check : std::uint8_t {
     members_as_requested,
     agreed_observations,
     committed_configuration,
+    entries_from_winner,
+    read_is_confirmed,
 };
 
 // A set of harms: properties that break, and a cluster that stops.
@@ -93,8 +95,9 @@ class Harms {
 
 // An early warning often notices a bug before the check that names it in users' scenarios, scripts,
 // and failure folders. For example, read_covers_writes sees a stale index before a client sees the
-// stale value. It never takes the place of that check, so the failure keeps its ID.
-enum class Precedence : std::uint8_t { usual, early_warning };
+// stale value. It never takes the place of that check, so the failure keeps its ID. In the same
+// way, read_is_confirmed often comes before read_covers_writes, and doesn't take its place.
+enum class Precedence : std::uint8_t { usual, early_warning, earliest_warning };
 
 struct CheckRow {
     std::string_view name;   // in verdicts, IDs, and `must violate`
@@ -239,6 +242,15 @@ inline constexpr std::array rows = {
              "and neither stands nor proposes a change before it has applied a committed one",
              committed_log | EvidenceSet{members}, EvidenceSet{}, hazard,
              Harms{election_safety, leader_completeness} | Harms::liveness(), early_warning},
+    CheckRow{"entries_from_winner", "A server acts as leader of a term that it didn't win", rule,
+             "§3.5", "entries and heartbeats of a term come only from the server that won it",
+             EvidenceSet{roles, votes_sent, members}, EvidenceSet{}, hazard,
+             Harms{log_matching, leader_completeness}, early_warning},
+    CheckRow{"read_is_confirmed", "A read is served without asking a quorum", rule, "§6.4",
+             "before a read is served without a lease, its leader has received messages from a "
+             "quorum since the read arrived",
+             EvidenceSet{roles, members}, EvidenceSet{}, hazard, Harms{linearizability},
+             earliest_warning},
 };
 
 }  // namespace check_table
@@ -294,9 +306,14 @@ constexpr std::optional<Check> check_named(std::string_view name) {
     return std::nullopt;
 }
 
-constexpr bool is_early_warning(std::string_view name) {
+// Returns `usual` for a name that is no check.
+constexpr Precedence precedence_of(std::string_view name) {
     const std::optional<Check> check = check_named(name);
-    return check && check_row(*check).precedence == Precedence::early_warning;
+    return check ? check_row(*check).precedence : Precedence::usual;
+}
+
+constexpr bool is_early_warning(std::string_view name) {
+    return precedence_of(name) != Precedence::usual;
 }
 
 // Returns all names, in the order of the table.

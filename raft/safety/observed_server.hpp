@@ -1,6 +1,7 @@
 // One server as the checkers know it from its observations.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <utility>
@@ -45,6 +46,40 @@ class AcksByFollower {
 
   private:
     std::vector<FollowerAcks> acks_;
+};
+
+// The latest messages that a server has received from each other one. Grows on demand, too.
+class Receipts {
+  public:
+    // Two numbers of events.
+    struct Latest {
+        std::uint64_t received = 0;
+        std::uint64_t sent = 0;
+    };
+
+    void note(NodeId sender, Latest message) {
+        if (sender.value >= latest_.size()) latest_.resize(sender.value + 1);
+        Latest& latest = latest_[sender.value];
+        latest = {message.received, std::max(latest.sent, message.sent)};
+    }
+
+    // Returns the senders of messages that have arrived after the event, or were even sent after
+    // it.
+    NodeSet since(std::uint64_t event, std::uint64_t Latest::*moment) const {
+        NodeSet senders;
+        for (std::uint32_t sender = 1; sender < latest_.size(); ++sender)
+            if (latest_[sender].*moment > event) senders.insert(node(sender));
+        return senders;
+    }
+
+  private:
+    std::vector<Latest> latest_;
+};
+
+// A configuration that a server has used, and the event at which it switched to another.
+struct FormerConfiguration {
+    Configuration configuration;
+    std::uint64_t used_until = 0;
 };
 
 // An entry that a server has promised to keep and then removed. Its next write must put it back.
@@ -107,6 +142,12 @@ struct ObservedServer {
     Index configured{};                // the entry that `configuration` is from
     std::optional<Term> refused_in{};  // the latest term in which it refused a vote or a pre-vote
     bool began_term_as_voter = false;  // by the members that it used then
+
+    // A crash keeps these three, because a follower may serve a read that this server has
+    // confirmed.
+    Receipts receipts{};
+    std::uint64_t led_until = 0;  // the event at which it last stopped leading
+    std::vector<FormerConfiguration> former_configurations{};  // the oldest first
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

@@ -82,6 +82,7 @@ void Checkers::sent(const SentMessage& m) {
         m.kind == MessageKind::request_vote_reply || m.kind == MessageKind::pre_vote_reply;
     if (answers_candidate && !m.grants) s.refused_in = s.term;
     if (!is_from_leader && m.kind != MessageKind::request_vote) return;
+    if (m.kind == MessageKind::append_entries) entries_from_winner(s, m);
     if (is_from_leader && s.elected_in == m.term) s.sent_up_to = std::max(s.sent_up_to, m.index);
     if (m.term > s.requested_in && (is_from_leader || m.term > s.asked_in)) {
         if (!is_from_leader) s.asked_in = m.term;

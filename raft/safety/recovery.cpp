@@ -26,6 +26,8 @@ void Checkers::persisted(ObservedServer& s, Token token) {
 // Resets the server to what survives a crash: its durable term, and its latest vote that was
 // durable or sent. Any other vote is lost with the process, so the server may vote again.
 void Checkers::crashed(ObservedServer& s) {
+    if (s.role == Role::leader) s.led_until = event_;
+    s.former_configurations.push_back({s.configuration, event_});
     s.role = Role::follower;
     s.term = s.disk.term();
     s.commit = {};

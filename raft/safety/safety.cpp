@@ -48,6 +48,13 @@ void SafetyChecker::read_served(const ServedRead& read, Time now, std::uint64_t 
     CHECK(is_node(read.by), "{} is not a server", name_of(read.by));
     checkers_->set_event(now, event);
     checkers_->read_covers_writes(read);
+    checkers_->read_is_confirmed(read);
+}
+
+void SafetyChecker::received(const ReceivedMessage& message, std::uint64_t event) {
+    CHECK(is_node(message.from) && is_node(message.to), "{} or {} is not a server",
+          name_of(message.from), name_of(message.to));
+    checkers_->server(message.to).receipts.note(message.from, {event, message.sent});
 }
 
 void SafetyChecker::observed(const SequenceItem& item, Time now, std::uint64_t event) {

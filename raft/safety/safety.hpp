@@ -32,11 +32,20 @@ struct SentMessage {
     bool grants = false;         // a vote or a pre-vote
 };
 
+// A message that has reached a server from another one.
+struct ReceivedMessage {
+    NodeId from;
+    NodeId to;
+    std::uint64_t sent = 0;  // the event at which it left
+};
+
 // A read without a log entry.
 struct ServedRead {
     NodeId by;
     Index index;         // at which consensus has allowed it
     Index acknowledged;  // the last write that a client knew of when the read arrived
+    // The event at which it reached `by`. 0: unknown, or the read is meant to need no quorum.
+    std::uint64_t arrived = 0;
 };
 
 // Says what a request wants these servers to be.
@@ -94,6 +103,7 @@ enum class Symptom : std::uint8_t {
 //     promises.cpp            persisted_before_sent, match_is_acknowledged, monotonic_match
 //     recovery.cpp            durable_state_recovered
 //     durability.cpp          durability, acknowledged_before_durable, read_covers_writes
+//     leadership/             entries_from_winner, read_is_confirmed
 //
 // A check is either a property, which users rely on, or a rule, by which Raft keeps its properties.
 // A broken rule often explains the broken property that follows. Checking continues after both.
@@ -123,6 +133,9 @@ class SafetyChecker {
     // Reports that a server sent a message to another one. The checker looks only at requests of
     // candidates and leaders. Votes and acknowledgements are observations. REQUIRES: is_node(from).
     void sent(const SentMessage& message, Time now, std::uint64_t event);
+
+    // Only reads whose arrival is known need this. REQUIRES: both ends are servers.
+    void received(const ReceivedMessage& message, std::uint64_t event);
 
     // Reports that server `by` told a client that its write, the log entry `entry`, succeeded.
     // `by` may be `nobody` if the server is unknown.

@@ -71,6 +71,9 @@ constexpr CommonName common_name_rows[] = {
      "a server broke a rule for changing the members"},
     {"unsafe lease", "exclusive_lease", "a server led while another one had a lease"},
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},
+    {"unconfirmed read", "read_is_confirmed", "a read was served without asking a quorum"},
+    {"unelected leader", "entries_from_winner",
+     "a server sent entries in a term that it didn't win"},
     // Others
     {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},
     {"unobserved files", "adapter.unobserved_change",

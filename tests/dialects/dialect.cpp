@@ -14,6 +14,7 @@ namespace {
 constexpr std::array names = {"blocking_saves",
                               "idle_leader",
                               "retires_at_once",
+                              "last_heartbeat",
                               "resets_match",
                               "leads_alone",
                               "switches_when_saved",
@@ -118,15 +119,11 @@ struct Companion {
     Habit of;
 };
 constexpr Companion companions[] = {
-    {wraps_commands, first_entries},
-    {term_zero, paired_terms},
-    {votes_for_leader, pulls},
-    {waits_for_reads, forwards_writes},
-    {truncates_apart, vote_apart},
-    {demotes_first, forwards_writes},
-    {term_first, commit_zero},
-    {entries_first, more_syncs},
-    {switches_slowly, switches_when_applied},
+    {last_heartbeat, retires_at_once},  {wraps_commands, first_entries},
+    {term_zero, paired_terms},          {votes_for_leader, pulls},
+    {waits_for_reads, forwards_writes}, {truncates_apart, vote_apart},
+    {demotes_first, forwards_writes},   {term_first, commit_zero},
+    {entries_first, more_syncs},        {switches_slowly, switches_when_applied},
 };
 
 bool is_companion(Habit habit) {

@@ -17,6 +17,7 @@ enum class Habit : std::uint8_t {
     // The algorithm
     idle_leader,      // each disk has a first entry, and a new leader appends nothing
     retires_at_once,  // commits and then steps down, or leaves a joint configuration, in one call
+    last_heartbeat,   // a leader that hears of a later term still sends one of its own
     resets_match,
     leads_alone,  // without a vote or a new term
     switches_when_saved,
@@ -24,7 +25,7 @@ enum class Habit : std::uint8_t {
     switches_slowly,  // with switches_when_applied: as long after the commit as applying takes
     adds_learners_early,
     repeats_members,  // each term begins with an unchanged configuration
-    small_commits,    // half of an even number of voters commit
+    small_commits,    // half of an even number of voters commit, and confirm a read
     backs_off,
     more_heartbeats,
     always_pre_vote,

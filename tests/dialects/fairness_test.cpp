@@ -73,6 +73,33 @@ TEST(ALateSwitch, NeedNotSurviveTheLossOfAVoterThatIsStillInUse) {
         << said;
 }
 
+// n2 and n3 are a majority of the new voters. But n3 has the best log, and still counts four
+// voters.
+TEST(ALateSwitch, NeedsAQuorumOfTheMembersThatEachRunningServerUses) {
+    speak({switches_when_applied});
+    auto scenario = adapted(R"(nodes 4
+liveness core
+elect n1
+await converged within 2s
+drop append_entries_reply from n3 to n1 just in case
+remove n4 for 1ms
+await log of n3 terms 1 1 within 1s
+isolate n3
+await members = n1 n2 n3 within 1s
+crash all
+)",
+                            "core")
+                        .value();
+    int runs_with_a_server_down = 0;
+    for (scenario.setup.seed = 1; scenario.setup.seed <= 40; ++scenario.setup.seed) {
+        const scenarios::RunResult result = run(scenario);
+        EXPECT_EQ(alarm_of(scenario, result), "");
+        for (const scenarios::Exemption& exemption : result.exemptions)
+            if (exemption.id == "recovery.outside_core") ++runs_with_a_server_down;
+    }
+    EXPECT_GT(runs_with_a_server_down, 0);
+}
+
 // n4 counts n3 as a voter until its snapshot has arrived, and n3 interrupts each transfer.
 TEST(ALateSwitch, NeedsNoRemovedServerForAMemberThatCannotWin) {
     speak({switches_when_applied, more_heartbeats, never_pre_vote, never_check_quorum});

@@ -29,14 +29,14 @@ const std::string open_promotion =
 // Our Raft, but it says that it doesn't use a configuration as soon as it has it.
 class LateRaft final : public raft::Consensus {
   public:
-    explicit LateRaft(const raft::Settings& settings)
-        : self_(settings.self), server_(kv::our_raft(settings)) {}
+    LateRaft(const raft::Settings& settings, raft::Evidence hidden)
+        : self_(settings.self), hidden_(hidden), server_(kv::our_raft(settings)) {}
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
         server_->start(now, disk, effects);
         raft::Observation hidden;
         hidden.kind = raft::ObservationKind::unreported;
         hidden.node = self_;
-        hidden.detail = static_cast<std::uint8_t>(raft::Evidence::configurations);
+        hidden.detail = static_cast<std::uint8_t>(hidden_);
         effects.observations.insert(effects.observations.begin(), hidden);
     }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
@@ -48,6 +48,7 @@ class LateRaft final : public raft::Consensus {
 
   private:
     NodeId self_;
+    raft::Evidence hidden_;
     std::unique_ptr<raft::Consensus> server_;
 };
 
@@ -71,12 +72,15 @@ TEST(Exemptions, NameWhatTheScenarioLeavesOut) {
 
 TEST(Exemptions, SayWhenTheCoreIsEverybody) {
     EXPECT_EQ(exemptions_of("liveness core\n" + open_promotion), "recovery.outside_core");
-    RunOptions options;
-    options.consensus = [](const raft::Settings& settings) {
-        return std::make_unique<LateRaft>(settings);
+    const auto ids_without = [](raft::Evidence hidden) {
+        RunOptions options;
+        options.consensus = [hidden](const raft::Settings& settings) {
+            return std::make_unique<LateRaft>(settings, hidden);
+        };
+        return exemption_ids(play("nodes 3\nliveness core\nwait 1s\n", options));
     };
-    const std::string ids = exemption_ids(play("nodes 3\nliveness core\nwait 1s\n", options));
-    EXPECT_TRUE(ids.starts_with("recovery.late_configuration not_checked.")) << ids;
+    EXPECT_TRUE(ids_without(raft::Evidence::configurations).starts_with("recovery.outside_core "));
+    EXPECT_TRUE(ids_without(raft::Evidence::members).starts_with("recovery.late_configuration "));
 }
 
 TEST(Exemptions, NameRequestsThatWereGivenUp) {

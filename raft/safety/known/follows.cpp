@@ -39,6 +39,7 @@ constexpr std::pair<Check, Check> cause_effect_rules[] = {
     {one_change_at_a_time, acknowledged_before_durable},
     {committed_configuration, quorum_recount},
     {committed_configuration, acknowledged_before_durable},
+    {latest_configuration, read_is_confirmed},
     {exclusive_lease, exclusive_lease},
 };
 
@@ -62,9 +63,10 @@ AtRisk stake_of(const Violation& hazard) {
     const Check check = check_of(hazard);
     if (check == overlapping_quorums || check == one_change_at_a_time ||
         check == latest_configuration || check == contiguous_log || check == members_as_requested ||
-        check == committed_configuration)
+        check == committed_configuration || check == entries_from_winner)
         return AtRisk::everything;
-    if (check == exclusive_lease || check == read_covers_writes) return AtRisk::lease;
+    if (check == exclusive_lease || check == read_covers_writes || check == read_is_confirmed)
+        return AtRisk::lease;
     if (hazard.entries.empty())
         return check == persisted_before_sent ? AtRisk::promised_vote : AtRisk::election;
     if (check == persisted_before_sent) return AtRisk::promised_entries;

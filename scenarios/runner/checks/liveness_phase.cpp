@@ -94,15 +94,34 @@ std::optional<NodeSet> servers_of_the_leader(const kv::Cluster& cluster) {
     return cluster.membership().used_by(*leader).members() | NodeSet::of(*leader);
 }
 
-// Adds random servers with intact disks to `core`, until it has a majority of each configuration
-// that a future leader may have. Adds none that it could do without.
-NodeSet with_majorities(NodeSet core, const kv::Cluster& cluster, Key key) {
-    NodeSet undecided =
-        cluster.membership().possible_members() - cluster.world().lost_disks().all() - core;
+// Returns true if these servers must recover by themselves. They need a quorum of each
+// configuration that a future leader may have.
+//
+// That isn't enough if the Raft switches when it applies. Say the voters n1 n2 n3 n4 remove n1, and
+// n3 never learns that this has committed. Then n2 and n3 are a majority of the new voters. But if
+// n3 has the better log, only it can win, and it still counts four voters. So they also need a
+// quorum of the configuration that each of them uses. What a server returns to after a restart, or
+// finds later in its log, shows only when it is used, so ask again after each event.
+bool must_recover(NodeSet core, const kv::Cluster& cluster) {
+    const kv::Membership& membership = cluster.membership();
+    if (!membership.is_met_by(core)) return false;
+    if (!applies_changes_late(cluster)) return true;
+    for (const NodeId id : core)
+        if (!membership.is_quorum_in(membership.used_by(id), core)) return false;
+    return true;
+}
+
+// Adds random servers with intact disks to `core`, until it must recover. Adds none that it could
+// do without, and none that is `gone`.
+NodeSet with_majorities(NodeSet core, NodeSet gone, const kv::Cluster& cluster, Key key) {
+    // A removed server may be a voter of a configuration that another one still uses.
+    const NodeSet candidates =
+        applies_changes_late(cluster) ? cluster.servers() : cluster.membership().possible_members();
+    NodeSet undecided = candidates - gone - cluster.world().lost_disks().all() - core;
     while (!undecided.is_empty()) {
         const NodeSet one = sim::choose_nodes(undecided, 1, key);
         undecided = undecided - one;
-        if (!cluster.membership().is_met_by(core | undecided)) core = core | one;
+        if (!must_recover(core | undecided, cluster)) core = core | one;
     }
     return core;
 }
@@ -163,27 +182,28 @@ NodeSet LivenessPhase::choose_core() {
     if (administrator_.open_requests() > 0)
         allow("requests_given_up", "the open requests", "`liveness core` gives them up");
     administrator_.give_up();
-    // Suppose n3 never learns that a change has committed. If the Raft switches on apply, n3 keeps
-    // the old configuration, in which our chosen servers may be no majority. So all servers run.
-    if (applies_changes_late(cluster_)) {
+    // Without each server's members, nobody can tell which servers are enough.
+    if (cluster_.settings().traits.hides_log ||
+        !cluster_.safety().findings().has({raft::Evidence::members})) {
         allow("late_configuration", "recovery with only a majority",
-              cluster_.settings().traits.hides_log
-                  ? "this server doesn't show when it switches configurations, so all servers ran"
-                  : "this Raft switches configurations when it applies them, so all servers ran");
+              "this server doesn't show when it switches configurations, so all servers ran");
         return cluster_.servers();
     }
     has_core_ = true;
-    const NodeSet core = with_majorities({}, cluster_, core_key_);
+    const NodeSet core = with_majorities({}, {}, cluster_, core_key_);
     const NodeSet rest = (cluster_.servers() - core) & cluster_.up();
     if (!rest.is_empty()) cluster_.world().inject(sim::OnMachines{rest, Crash{CrashStyle::any}});
     return core;
 }
 
 // Restarts more servers if the running ones are no longer a majority. That happens when a leader
-// continues a membership change that was requested before the phase.
+// continues a membership change that was requested before the phase, when a restarted server uses
+// older members, or when a removed one that others still count has stopped.
 void LivenessPhase::widen_core() {
-    if (cluster_.membership().is_met_by(required_)) return;
-    const NodeSet added = with_majorities(required_, cluster_, core_key_) - required_;
+    const NodeSet gone =
+        applies_changes_late(cluster_) ? stopped_ | cluster_.departed() : NodeSet{};
+    if (must_recover(required_ - gone, cluster_)) return;
+    const NodeSet added = with_majorities(required_ - gone, gone, cluster_, core_key_) - required_;
     required_ = required_ | added;
     const NodeSet down = added - cluster_.up();
     if (!down.is_empty()) cluster_.world().inject(sim::OnMachines{down, Restart{}});

@@ -109,9 +109,12 @@ void list_known(RunResult& result) {
 // Sorts the findings, the worst first. If a client saw a stale read, the check that warned of it
 // earlier gets the verdict "not linearizable", too.
 void put_in_order(std::vector<Finding>& findings) {
-    const auto early = std::stable_partition(
-        findings.begin(), findings.end(),
-        [](const Finding& each) { return !raft::is_early_warning(each.name); });
+    std::stable_sort(findings.begin(), findings.end(), [](const Finding& a, const Finding& b) {
+        return raft::precedence_of(a.name) < raft::precedence_of(b.name);
+    });
+    const auto early = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) {
+        return raft::is_early_warning(finding.name);
+    });
     const bool has_wrong_answer = std::any_of(findings.begin(), early, [](const Finding& each) {
         return each.verdict == Verdict::not_linearizable;
     });
@@ -169,6 +172,8 @@ void Judge::admit(Finding finding, RunResult& result) const {
             return name_in_exemption(finding, *row, result.exemptions);
         case not_applicable:
             name_in_exemption(finding, *row, result.exemptions);
+            if (finding.where.line != 0)
+                finding.sentence = fmt::format("line {}: {}", finding.where.line, finding.sentence);
             finding.sentence =
                 fmt::format("not applicable, because {}: {}", row->reason, finding.sentence);
             finding.verdict = Verdict::vacuous;

@@ -30,7 +30,7 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({recovery}), "durable_state_recovered ");
     EXPECT_EQ(skipped_without({states}), "exactly_once apply_within_commit ");
     EXPECT_EQ(skipped_without({votes_sent}),
-              "persisted_before_sent quorum_recount counts_votes_sent ");
+              "persisted_before_sent quorum_recount counts_votes_sent entries_from_winner ");
     EXPECT_EQ(skipped_without({votes_received}), "counts_votes_sent ");
     EXPECT_EQ(skipped_without({acks_sent}),
               "persisted_before_sent quorum_recount match_is_acknowledged ");
@@ -43,7 +43,7 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
               "election_safety leader_append_only leader_completeness durability quorum_recount "
               "counts_votes_sent match_is_acknowledged commits_own_term_only leader_commits_first "
               "removes_only_conflicts monotonic_match one_change_at_a_time exclusive_lease "
-              "keeps_saved_vote committed_configuration ");
+              "keeps_saved_vote committed_configuration entries_from_winner read_is_confirmed ");
     EXPECT_EQ(skipped_without({log}),
               "leader_append_only log_matching leader_completeness durability "
               "persisted_before_sent quorum_recount commits_own_term_only leader_commits_first "
@@ -53,7 +53,8 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({configurations}), "latest_configuration ");
     EXPECT_EQ(skipped_without({members}),
               "quorum_recount acknowledged_before_durable overlapping_quorums one_change_at_a_time "
-              "latest_configuration members_as_requested committed_configuration ");
+              "latest_configuration members_as_requested committed_configuration "
+              "entries_from_winner read_is_confirmed ");
 }
 
 TEST(Evidence, OfOneServerIsNeededForTheOthers) {
@@ -64,9 +65,8 @@ TEST(Evidence, OfOneServerIsNeededForTheOthers) {
     harness.count_vote(n1, n2);
     harness.role(n1, Role::leader);
     EXPECT_EQ(harness.broken(), "");
-    ASSERT_EQ(harness.safety.skipped().size(), 3U);
-    EXPECT_EQ(harness.safety.skipped().back(),
-              (SkippedCheck{Check::counts_votes_sent, {votes_sent}}));
+    ASSERT_EQ(harness.safety.skipped().size(), 4U);
+    EXPECT_EQ(harness.safety.skipped()[2], (SkippedCheck{Check::counts_votes_sent, {votes_sent}}));
 }
 
 TEST(Evidence, ThatIsMissingLaterKeepsEarlierViolations) {
@@ -135,7 +135,7 @@ TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
 
 TEST(Evidence, IsNamedInTheDescription) {
     EXPECT_EQ(describe(checks_skipped_without({votes_received, recovery})),
-              "checked: 32 of 34; not checked: counts_votes_sent (counted votes are unknown), "
+              "checked: 34 of 36; not checked: counts_votes_sent (counted votes are unknown), "
               "durable_state_recovered (Whitewater kept the disk)");
     EXPECT_EQ(reason_for({Check::apply_within_commit, {commits, states}}),
               "commit indexes are unknown, applied entries are unknown");

@@ -236,6 +236,7 @@ TEST(PersistedBeforeRequest, ReportsACandidateOrLeaderWhoseTermIsNotDurable) {
     for (const MessageKind kind :
          {MessageKind::request_vote, MessageKind::append_entries, MessageKind::install_snapshot}) {
         CheckerHarness harness;
+        harness.hide(Evidence::roles);  // nobody is elected here
         harness.term(n2, 3);
         harness.sync(n2);
         harness.term(n2, 4);
@@ -264,6 +265,7 @@ TEST(PersistedBeforeRequest, ReportsARestartedServerAgain) {
 // leaders send entries while they save them.
 TEST(PersistedBeforeRequest, NeedsOnlyTheTermToBeDurable) {
     CheckerHarness harness;
+    harness.hide(Evidence::roles);  // nobody is elected here
     harness.term(n2, 3);
     harness.sync(n2);
     harness.request(n2, MessageKind::request_vote, 3);

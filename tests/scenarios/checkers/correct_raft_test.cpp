@@ -141,7 +141,8 @@ TEST(CorrectRaft, GivesEachCheckThatIsNotSkippedSomethingToCompare) {
     for (std::uint8_t i = 0; i < raft::evidence_count; ++i) {
         const EvidenceSet missing{Evidence{i}};
         Names expected = checks_beyond_these_runs();
-        expected.insert("read_covers_writes");  // checked_without() passes no reads on
+        // checked_without() passes no reads on.
+        expected.insert({"read_covers_writes", "read_is_confirmed"});
         for (const raft::SkippedCheck& each : checks_skipped_without(missing))
             expected.insert(name_of(each.check));
         Names idle = all_checks();

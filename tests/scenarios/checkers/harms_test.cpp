@@ -46,6 +46,8 @@ std::vector<Story> stories() {
         {"half_commits_a_change", {quorum_recount}, leader_completeness},
         {"lease_clock_drift", {exclusive_lease, read_covers_writes}, Check::linearizability},
         {"heartbeat_erases_vote", {keeps_saved_vote}, election_safety},
+        {"read_local_leader", {read_is_confirmed}, Check::linearizability},
+        {"retry_in_new_term", {entries_from_winner}, leader_completeness},
     };
 }
 
@@ -94,7 +96,7 @@ bool tells(const Story& story, const std::vector<Finding>& found) {
 
 TEST(Hazards, LeadToTheirHarm) {
     for (const Story& story : stories()) {
-        Scenario scenario = story.harm == Check::linearizability
+        Scenario scenario = story.rules.front() == exclusive_lease
                                 ? scenario_of(stale_lease)
                                 : in_library(std::string("bugs/") + story.bug);
         if (story.rules.front() == keeps_saved_vote) scenario = scenario_of(erased_vote);

@@ -97,7 +97,7 @@ TEST_F(NamedLibrary, MistakesAreRefusedWithTheirRemedy) {
     expect_refused(with(run_command, {"--raft-source=nowhere"}), "there is no folder nowhere");
     expect_refused(with(run_command, {"--raft-source=.", "--raft-version=1"}),
                    "cannot be combined");
-    expect_refused(result_of(explore_command, {"--swarm", "--coverage"}), "needs a library");
+    expect_refused(result_of(explore_command, {"--swarm", "--raft-version=1"}), "needs a library");
     expect_refused(result_of(explore_command, {"--swarm", "--raft=@ectd"}), "did you mean '@etcd'");
     expect_refused(result_of(explore_command, {"--swarm", "--raft=etcd"}), "did you mean '@etcd'");
     expect_refused(result_of(explore_command, {"--swarm", "--raft", root}), "--raft-source DIR");

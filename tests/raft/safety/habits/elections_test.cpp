@@ -137,6 +137,7 @@ TEST(ElectionHabits, ALeaderMayPauseWithoutARestart) {
 TEST(ElectionHabits, ACandidateMayAskAtOnceIfItsWholeLogIsOnDisk) {
     for (const bool is_saved : {true, false}) {
         CheckerHarness h;
+        h.hide(Evidence::roles);  // nobody is elected here
         h.term(n1, 1);
         h.append(n1, 1);
         if (is_saved) h.sync(n1);

@@ -25,6 +25,7 @@ struct Knowing : CheckerHarness {
 
 TEST(OneKnownWord, AnEarlyRequestForVotesExplainsTheLeadersMessageOfItsTerm) {
     Knowing h(vote_request);
+    h.hide(Evidence::roles);  // nobody is elected here
     h.term(n1, 1);
     h.request(n1, MessageKind::request_vote, 1);
     h.request(n1, MessageKind::append_entries, 1);

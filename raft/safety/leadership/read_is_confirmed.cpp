@@ -1,0 +1,85 @@
+// Checks that a leader hears from a quorum between the arrival of a read and its answer.
+//
+// A stale read needs a deposed leader, a newer write, and a client that asks at the right moment.
+// The mistake behind it shows much sooner: the leader answers although it has heard from too few
+// voters. For example, n1 leads n2 and n3, and has the learner n4. A read arrives, only n4 replies
+// to the next heartbeat, and n1 serves the read. n2 might have been elected long ago.
+//
+// The check doesn't know the protocol, so it counts every message, of any kind and term. It also
+// judges when the read is served, which may be well after the leader has confirmed it. Both can
+// only make it miss a mistake.
+#include "raft/safety/checkers.hpp"
+#include "raft/safety/sentences.hpp"
+
+namespace whitewater::raft {
+
+// Returns the servers that may have confirmed the read. The one that serves it may have asked a
+// quorum itself. Or it has heard from a server that has led at some time since the read arrived.
+NodeSet Checkers::leaders_behind(const ServedRead& read) const {
+    NodeSet leaders = NodeSet::of(read.by);
+    const Receipts& receipts = servers_[read.by.value].receipts;
+    for (const NodeId sender : receipts.since(read.arrived, &Receipts::Latest::received)) {
+        const ObservedServer& other = servers_[sender.value];
+        if (other.role == Role::leader || other.led_until >= read.arrived) leaders.insert(sender);
+    }
+    return leaders;
+}
+
+// Returns true if nobody can be elected without the leader or one of the senders. With four voters,
+// one sender is enough for that. The members may change while a read waits, so each configuration
+// counts that the leader has used since that event, or may be using without having said so.
+bool Checkers::has_confirmed(const ObservedServer& leader, NodeSet senders,
+                             std::uint64_t since) const {
+    const auto is_enough_in = [&](const Configuration& members) {
+        return quorums_.meets_every_election(senders | NodeSet::of(leader.self), members);
+    };
+    if (is_enough_in(leader.configuration) || is_enough_in(configuration_of(leader))) return true;
+    const std::vector<FormerConfiguration>& former = leader.former_configurations;
+    for (auto used = former.rbegin(); used != former.rend() && used->used_until >= since; ++used)
+        if (is_enough_in(used->configuration)) return true;
+    return false;
+}
+
+// §6.4: the leader "issues a new round of heartbeats and waits for their acknowledgments from a
+// majority of the cluster". Cost: one pass over the servers for each read.
+void Checkers::read_is_confirmed(const ServedRead& read) {
+    // A Raft that reports leases may rely on them, and exclusive_lease checks those.
+    if (read.arrived == 0 || !lease_holders_.is_empty()) return;
+    count_comparison(Check::read_is_confirmed);
+    const NodeSet leaders = leaders_behind(read);
+    const auto is_confirmed_by_messages = [&](std::uint64_t Receipts::Latest::*moment) {
+        for (const NodeId id : leaders) {
+            const NodeSet senders = server(id).receipts.since(read.arrived, moment);
+            if (has_confirmed(server(id), senders, read.arrived)) return true;
+        }
+        return false;
+    };
+    if (is_confirmed_by_messages(&Receipts::Latest::sent)) return;
+
+    const bool has_heard = is_confirmed_by_messages(&Receipts::Latest::received);
+    report_with(Check::read_is_confirmed, {{Fact::replies_left_earlier, has_heard}}, [&] {
+        const NodeSet others = leaders - NodeSet::of(read.by);
+        const bool is_own = server(read.by).role == Role::leader || others.is_empty();
+        const ObservedServer& leader = server(is_own ? read.by : others.lowest());
+        const std::string who = is_own ? "it" : "its leader " + name_of(leader.self);
+        if (has_heard)
+            return details({"early_reply", {read.by, leader.self}, {}, read.arrived},
+                           "{} served a read for which {} counted a message that was sent before "
+                           "the read arrived.",
+                           read.by, who);
+        const NodeSet senders = leader.receipts.since(read.arrived, &Receipts::Latest::received);
+        const NodeSet voters = leader.configuration.voters();
+        const std::string in_vain =
+            (senders - voters).is_empty()
+                ? ""
+                : " Messages from " + list_of(senders - voters) + " don't count.";
+        return details({"no_quorum", {read.by, leader.self}, {}, read.arrived},
+                       "{} served a read without a quorum: of the voters {}, {} had heard from {} "
+                       "since the read arrived.{}",
+                       read.by, voters_in(leader.configuration), who, only(senders & voters),
+                       in_vain)
+            .with_danger("A newer leader may have changed the value.");
+    });
+}
+
+}  // namespace whitewater::raft
