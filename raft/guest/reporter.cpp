@@ -74,7 +74,7 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     const ww_status& status = call_.status_from(at);
     if (is_from_a_leader(message.kind) && message.after <= durable_ &&
         observer_.role() != Role::leader && leads_in(status, message.term))
-        observer_.role(status);
+        show_leader(status);
     if (message.kind == MessageKind::request_vote) show_applied_members(status);
     has_sent_ = true;
     const Index shown = message.content ? message.content->commit : Index{};
@@ -100,7 +100,7 @@ void Reporter::relies_on(std::size_t at, Index index) {
     if (index <= observer_.commit()) return;
     const ww_status& status = call_.status_from(at);
     show_log_up_to(status, index);
-    if (leads_in(status, observer_.term())) observer_.role(status);
+    if (leads_in(status, observer_.term())) show_leader(status);
     if (status.commit_index == 0 && index > bootstrapped_) observer_.missing(Evidence::commits);
     for (; at < call_.actions.size() && index.value < status.commit_index; ++at) {
         if (std::holds_alternative<Call::Saving>(call_.actions[at])) break;
@@ -116,7 +116,7 @@ void Reporter::reports(const ww_status& status) {
     const bool is_elected = status.role == WW_LEADER && observer_.role() != Role::leader;
     waits_to_lead_ = is_elected && own_vote_ > durable_;
     if (waits_to_lead_) return observer_.term({status.term});
-    if (is_elected) observer_.role(status);
+    if (is_elected) show_leader(status);
     // A server that switches configurations when it applies them acts as if their entry is
     // committed.
     const bool may_have_applied =
@@ -143,7 +143,7 @@ void Reporter::persisted(Token token, Index last) {
     waits_to_lead_ = false;
     if (const ww_status& status = call_.statuses[call_.status_count - 1].fields;
         leads_in(status, observer_.term()))
-        observer_.role(status);
+        show_leader(status);
 }
 
 // Reports what one save changed in the server's memory.
@@ -271,6 +271,14 @@ void Reporter::show_applied_members(const ww_status& status) {
     if (source && source->index <= observer_.commit()) show_members(status);
 }
 
+// In one call, n2 applies the entry that leaves it as the only voter, stands, and wins. So the
+// checkers must hear of those members before they count its votes.
+void Reporter::show_leader(const ww_status& status) {
+    const Role before = observer_.role();
+    if (before != Role::candidate && before != Role::leader) show_applied_members(status);
+    observer_.role(status);
+}
+
 // Returns the entry that the members of the status come from; nullopt if nothing has changed. The
 // entries are opaque, so only a change of the members tells what one holds.
 std::optional<EntryId> Reporter::source_of_members(const ww_status& status) const {
@@ -284,6 +292,10 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     if (status.members_index > log.last().index.value) return std::nullopt;
     if (status.members_index != 0) return disk_.configured_at({status.members_index});
     if (adapter_.supports(WW_APPLIES_MEMBERS)) {
+        // n2 has saved the snapshots up to entries 3 and 5, and restored only the first. Its
+        // members may be those of either, so they must teach the checkers nothing about entry 5.
+        if (status.applied_index != 0 && status.applied_index < log.base().index.value)
+            return known;
         const EntryId applied =
             disk_.configured_at({std::max(status.applied_index, log.base().index.value)});
         // The applied index may lag: n3 switches to the members of entry 2, and reports its status

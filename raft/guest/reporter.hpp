@@ -57,6 +57,7 @@ class Reporter {
     Index first_entries() const;
     void show_members(const ww_status& status);
     void show_applied_members(const ww_status& status);
+    void show_leader(const ww_status& status);
     std::optional<EntryId> source_of_members(const ww_status& status) const;
     bool may_have_passed_one_before(EntryId source, const ww_status& status) const;
 
