@@ -220,5 +220,14 @@ TEST(MustViolate, ExpectsAFailureOfLivenessByItsVerdictOrItsId) {
     EXPECT_EQ(judge("liveness", play("wait 1s\nexpect leaders = 2\n")), MustResult::unexpected);
 }
 
+// One entry per round trip is less than six hasty clients send.
+TEST(LivenessPhase, ItsClientsDoNotOverloadASlowCluster) {
+    const std::string scenario =
+        "nodes 2\nclients 6\nclient timeout 45ms\nraft election 30ms..60ms batch 1 inflight 1\n"
+        "isolate n2\nwait 100ms\nheal\n";
+    for (std::uint64_t seed = 1; seed <= 20; ++seed)
+        EXPECT_EQ(complaint(TracedRun(scenario, seed).result), "") << seed;
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios::liveness_phase_test

@@ -72,9 +72,13 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     task.op = {key.with(worker.ordinal).with(worker.attempt).bits() | 1};
     task.request = std::move(request);
     if (is_read) task.timeout = read_timeout_;
-    task.patience = patience_of(worker);
+    task.patience = std::max(patience_of(worker), worker.restraint);
     task.done = [this, &worker, is_read](const kv::OperationResult& result) {
-        if (result.ending != kv::OperationResult::Ending::answered) return write(worker);
+        if (result.ending != kv::OperationResult::Ending::answered) {
+            if (is_overloaded())
+                worker.restraint = std::max(patience_of(worker), worker.restraint) * 2;
+            return write(worker);
+        }
         if (is_read) return finish(worker);
         worker.has_written = true;
         submit(worker, kv::Request::get("closing"));
@@ -87,6 +91,18 @@ void RecoveryClients::finish(Worker& worker) {
     const auto next = std::find_if(workers_.begin(), workers_.end(),
                                    [](const Worker& other) { return other.attempt == 0; });
     if (next != workers_.end()) write(*next);
+}
+
+// Returns true if the retries of the clients pile up in the leader's log. Say six clients give up
+// after 45 ms, and the leader commits one entry per round trip of 10 ms. Then each entry waits
+// behind more than 45 ms of others, although the Raft works. So a client doubles its patience for
+// as long as it finds such a backlog, which then drains. That also keeps the log of a stalled run
+// short.
+bool RecoveryClients::is_overloaded() const {
+    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+    if (!leader) return false;
+    const kv::ServerView& view = cluster_.view(*leader);
+    return view.last.value > view.committed.value + workers_.size() * 2;
 }
 
 // Each retry is another entry. If they come faster than a slow Raft commits, every answer is too

@@ -38,12 +38,14 @@ class RecoveryClients {
         std::uint64_t attempt = 0;  // 0: it hasn't begun
         bool has_written = false;
         bool is_done = false;
+        std::int64_t restraint = 1;  // its patience, because of the leader's backlog
     };
 
     void read_first(Worker& worker, std::uint64_t attempt);
     void write(Worker& worker);
     void submit(Worker& worker, kv::Request request);
     void finish(Worker& worker);
+    bool is_overloaded() const;
     std::int64_t patience_of(const Worker& worker) const;
 
     kv::Cluster& cluster_;
