@@ -65,7 +65,10 @@ void on_confirmation(Model& at, Server& s) {
 void on_read_at_follower(Model& at, Server& s) {
     const Server& leader = at[s.heard_from];
     if (!at.raft.follower_reads || !at.has(Feature::follower_reads)) return;
-    s.readers.push_back(s.received_from);
+    // n1 gets the first heartbeat of n3 and then a read, and handles both in one batch. It then
+    // changes its term or its leader, but it has not lost the leader that it asks.
+    const bool has_handled_heartbeat = s.highest_term_heard <= s.term && s.leader == s.heard_from;
+    if (has_handled_heartbeat) s.readers.push_back(s.received_from);
     if (!at.is_faultless() || !leader.leads() || !leader.is_settled() ||
         !leader.others().contains(s.id))
         return;

@@ -25,7 +25,10 @@ void on_snapshot_taken(Model& at, const Event& event) {
     const Number least = at.is_snapshot_wanted() || s.last_change > s.snapshot
                              ? 1
                              : (std::min(every, max_snapshot_threshold) + 1) / 2;
-    at.count("early_snapshots", s, {index < s.snapshot + least});
+    // A Raft may count the entries that it has committed. If its state machine is slow, the
+    // snapshot then has fewer.
+    const bool is_early = index <= s.snapshot || std::max(index, s.committed) < s.snapshot + least;
+    at.count("early_snapshots", s, {is_early});
     s.snapshot = index;
     s.snapshot_step = event.record.cause;
     Number unneeded = index - std::min(index, at.raft.keep);
@@ -71,10 +74,13 @@ void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
     if (!is_same) on_transfer_begun(at, event, peer);
     if (!is_same || m.offset != peer.chunk->offset || !peer.gets_snapshot)
         peer.resends = {long_ago, long_ago};
+    // When held replies arrive together, a leader may answer each of them with the same chunk.
+    const Time last_reason =
+        std::max({s.disturbed_until, s.synced, peer.last_any_message + at.immediate_limit});
     if (m.has_details)
         at.count("repeated_chunks", s,
                  {at.now() - peer.resends[0] < at.raft.heartbeat / 3 && s.clock.is_accurate() &&
-                  std::max(s.disturbed_until, s.synced) < peer.resends[0]});
+                  last_reason < peer.resends[0]});
     peer.resends = {peer.resends[1], at.now()};
     peer.chunk = &m;
     peer.gets_snapshot = true;

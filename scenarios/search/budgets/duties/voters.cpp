@@ -33,9 +33,12 @@ void on_vote_request(Model& at, const Event& event) {
                              at.has(Feature::no_check_quorum) && at.raft.reads != ReadMode::lease;
     const Link& link = s.links[candidate.value];
     const sim::Seq seq = at.seq();
+    // n3 handles a vote and this request in one batch. The vote makes it the leader.
+    const bool may_find_leader = !must_listen && !m.is_for_transfer;
     if (is_unblocked || must_listen)
-        at.expect("unanswered_votes", s, at.heartbeat_limit,
-                  [&link, seq] { return link.answered > seq; });
+        at.expect("unanswered_votes", s, at.heartbeat_limit, [&link, &s, seq, may_find_leader] {
+            return link.answered > seq || (may_find_leader && s.leads());
+        });
     const bool has_vote = m.term > s.term || (!is_pre_vote && s.leader == nobody &&
                                               (s.vote == nobody || s.vote == candidate));
     if (!is_unblocked || !has_vote || may_be_behind) return;
