@@ -393,7 +393,7 @@ TEST(Replay, AndShrinkKeepAHazardBeforeTheAuditsAdvice) {
     const std::string id = "id: read_covers_writes.stale_index";
     const std::string out = new_folder();
     ASSERT_EQ(explore({file, "--seed", "1", "--no-shrink", "--out", out}).code, 1);
-    const std::string folder = fs::directory_iterator(out + "/failures")->path();
+    const std::string folder = out + "/failures/read_covers_writes-260422";
     const CommandResult replayed = result_of(replay_command, {folder});
     expect_result(replayed, 1, id);
     EXPECT_EQ(replayed.out.find("is gone"), std::string::npos) << replayed.out;
@@ -416,6 +416,31 @@ TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
     expect_result(result_of(replay_command, {folder}), 1, "/shrunk.scenario");
     repair("/shrunk.scenario");
     expect_result(result_of(replay_command, {folder}), 0, "the failure is gone");
+}
+
+// Returns the line about situations.
+std::string situations_in(const CommandResult& result) {
+    const std::size_t begin = result.out.find("situations: ");
+    if (begin == std::string::npos) return "";
+    return result.out.substr(begin, result.out.find('\n', begin) - begin);
+}
+
+TEST(Explore, CountsSituationsOnlyOnRequestAndGoesOnAfterAResume) {
+    const Words search = {"--swarm", "--seeds", "1..40", "--out"};
+    EXPECT_EQ(situations_in(explore(search, {new_folder()})), "");
+
+    const std::string out = new_folder();
+    const std::string line = situations_in(explore(search, {out, "--coverage", "--jobs", "2"}));
+    int at_the_end = 0;
+    int halfway = 0;
+    ASSERT_EQ(std::sscanf(line.c_str(), "situations: %d after 40 runs, %d after 20", &at_the_end,
+                          &halfway),
+              2);
+    EXPECT_GT(halfway, 100);
+    EXPECT_GT(at_the_end, halfway);
+
+    fs::resize_file(out + "/results.jsonl", fs::file_size(out + "/results.jsonl") / 2);
+    EXPECT_EQ(situations_in(explore({"--resume", out})), line);
 }
 
 }  // namespace

@@ -16,11 +16,18 @@ using scenarios::Verdict;
 
 namespace {
 
+// Only an adapter that Whitewater builds can count its library's statements.
+bool counts_statements(const SimulationOptions& options) {
+    return options.guest != nullptr && options.guest->built();
+}
+
 // An adapter saves its counters after each run, because the next one may kill it. A program learns
 // the folder before its first run, so that it can also save them when it panics.
 Task with_coverage(const Runs& runs, const std::string& counters) {
+    // The folder also tells --resume to go on counting.
     std::error_code reported_at_the_end;
     std::filesystem::create_directory(counters, reported_at_the_end);
+    if (!counts_statements(runs.options())) return runs.task();
     return
         [run = runs.task(), counters, guest = runs.options().guest](const Assignment& assignment) {
             if (guest->is_program() && activity().program == Activity::Program::none)
@@ -72,7 +79,9 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
 
     Digest digest = summary.digest();
     if (!search.is_complete()) digest.next = next_step("go on", resume);
-    if (options.has_coverage) add_coverage(*options.guest, folder, digest);
+    if (options.has_coverage && counts_statements(options))
+        add_coverage(*options.guest, folder, digest);
+    if (options.has_coverage) digest.notes.push_back(search.situations().text());
     write_file(folder.report_file(), to_text(digest, Length::complete));
     folder.write_times(summary.times());
     return pipeline.finish(digest, options);

@@ -9,7 +9,7 @@ namespace whitewater::tools {
 
 struct ExploreOptions : SimulationOptions {
     bool shrinks = true;
-    bool has_coverage = false;  // --coverage: the adapter counts the statements that run
+    bool has_coverage = false;  // --coverage: count the situations, and a library's statements
 };
 
 // Runs the scenarios and seeds of `plan`, except the runs that the folder has already logged.

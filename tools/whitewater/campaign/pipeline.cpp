@@ -6,6 +6,7 @@
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -16,8 +17,8 @@ using scenarios::RunResult;
 namespace {
 
 // Returns options whose runs ignore Ctrl-C, so that a failure that was found is still saved.
-SimulationOptions ignoring_interrupts(SimulationOptions options) {
-    options.is_interrupted = [] { return false; };
+SimulationOptions outlasting_interrupts(SimulationOptions options) {
+    options.is_interrupted = interrupt_with_grace();
     return options;
 }
 
@@ -171,11 +172,12 @@ void Pipeline::save(const FailedRun& failed, const RunResult* found) {
         (options_.is_resumed && folder.has(failure_files::report) &&
          has_scenario_of(folder, failed)))
         return;
-    const SimulationOptions options = ignoring_interrupts(example.options);
+    const SimulationOptions options = outlasting_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_in_new_process(scenario, options);
     result.raft = options.raft();
-    if (result.findings.empty()) {  // it passed this time, so keep the original finding
+    // If it has passed this time, or was cut short, keep the original finding.
+    if (result.findings.empty() || was_interrupted(result)) {
         result.verdict = failed.finding.verdict;
         result.findings = {failed.finding};
     }
@@ -190,7 +192,7 @@ void Pipeline::add_report(const std::string& folder) {
     if (saved == examples_.end() || !saved->second.unreported) return;
     Example& example = saved->second;
     const RunResult result = *std::exchange(example.unreported, std::nullopt);
-    const SimulationOptions options = ignoring_interrupts(example.options);
+    const SimulationOptions options = outlasting_interrupts(example.options);
     line_.clear();
     WorkerFolderWriter writer(options, line_);
     writer.add_report(FailureFolder(folder), example.scenario, result);

@@ -117,6 +117,7 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     record.result.verdict = answer.result.verdict;
     record.result.findings = answer.result.findings;
     record.failures = answer.failures;
+    record.situations = answer.situations;
     return record;
 }
 
@@ -162,7 +163,8 @@ Scenario Runs::scenario(const RunId& run) const {
 
 ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptions& options,
                              const Assignment& assignment) const {
-    ScenarioTask task{.options = options, .wants_ingredients = true};
+    ScenarioTask task{
+        .options = options, .wants_ingredients = true, .counts_situations = counts_situations};
     if (!is_measured(assignment.seed)) {
         if (notes_features(assignment.seed))
             return simulate_with_features(scenario, task, assignment);

@@ -28,6 +28,7 @@ struct RunRecord {
     std::vector<scenarios::FailedRun> failures;
     bool passes_if_ignored = false;  // the run passes once its failures are ignored
     bool is_of_search = false;
+    std::set<Situation> situations;  // with --coverage: those that are new in its search
 
     // Keeps only the failures in `rest`, because the others are known or old. If none is left, the
     // run passes if `passes_if_ignored`. If not, it neither passes nor fails, and `excused` names
@@ -63,6 +64,7 @@ class Runs {
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
     scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
+    bool counts_situations = false;
 
   private:
     ScenarioAnswer attempt(const scenarios::Scenario& scenario,

@@ -27,7 +27,7 @@ constexpr Duration shrink_grace_period =
 
 std::optional<int> Search::run(const Task& task) {
     const Result<ShardProgress> earlier =
-        folder_.read_results(plan_, [this](const RunRecord& record) { pipeline_.count(record); });
+        folder_.read_results(plan_, [this](RunRecord record) { count(record); });
     if (!earlier) return report_errors(earlier.errors());
     if (!folder_.begin(plan_)) return exit_code(scenarios::Verdict::undecided);
     at_start_ = progress_ = earlier.value();
@@ -65,12 +65,17 @@ bool Search::has_time_to_shrink() const {
            at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + shrink_grace_period;
 }
 
+void Search::count(RunRecord& record) {
+    if (runs_.counts_situations) situations_.add_run(record.situations);
+    pipeline_.count(record);
+}
+
 // Counts, logs, and saves the result of a run. Returns false if the search ends here.
 bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
     if (was_interrupted(answer.result)) return false;
     RunRecord record = runs_.record_of(run, answer);
     if (plan_.lasting) record.elapsed = at_start_.elapsed + watch_.elapsed();
-    pipeline_.count(record);
+    count(record);
     record.ended_search_early = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();
     if (!folder_.append(record)) return false;
     progress_.add(record, plan_);

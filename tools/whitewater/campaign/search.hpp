@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
+#include "tools/whitewater/campaign/situations/situation_growth.hpp"
 
 namespace whitewater::tools {
 
@@ -28,9 +29,11 @@ class Search {
 
     bool is_complete() const { return progress_.is_complete(plan_); }
     bool has_time_to_shrink() const;
+    const SituationGrowth& situations() const { return situations_; }
 
   private:
     bool searches_first() const;
+    void count(RunRecord& record);
     bool take(const RunId& run, const ScenarioAnswer& answer);
     void shrink_while(const std::function<bool()>& has_time);
     void show_progress();
@@ -41,6 +44,7 @@ class Search {
     CampaignFolder& folder_;
     Pipeline& pipeline_;
     Shrinking shrinking_;
+    SituationGrowth situations_;
     ShardProgress progress_;
     ShardProgress at_start_;
     Stopwatch watch_;

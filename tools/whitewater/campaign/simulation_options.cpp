@@ -224,7 +224,7 @@ BuildRequest build_request_of(const Parsed& parsed) {
 }
 
 std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
-    for (const std::string name : {"raft-version", "raft-source", "coverage"})
+    for (const std::string name : {"raft-version", "raft-source"})
         if (parsed.options.count(name) != 0)
             return about("--" + name,
                          "needs a library that Whitewater builds, such as --raft @etcd; see "

@@ -61,7 +61,7 @@ bool names_raft(const Parsed& parsed);
 
 // Returns how the command line wants a library to be built.
 BuildRequest build_request_of(const Parsed& parsed);
-// Returns an error if the command line has --raft-version, --raft-source, or --coverage. Call it if
+// Returns an error if the command line has --raft-version or --raft-source. Call it if
 // the Raft is no library that Whitewater builds.
 std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 

@@ -113,6 +113,7 @@ class Summary {
     // Returns what the runs should have tried, but never did.
     std::vector<UntriedFeature> untried() const;
     Words warnings() const;
+    Words lines_for_inapplicable_runs() const;
     std::string details_of_search() const;
     std::string details() const;
     std::string line_of(const Problem& problem) const;
@@ -129,6 +130,7 @@ class Summary {
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
     std::map<std::pair<std::size_t, std::string>, Problem> failed_;         // by scenario and ID
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
+    std::map<std::size_t, std::string> why_inapplicable_;  // by scenario, from its first such run
     scenarios::FailedRuns failed_runs_;
     std::optional<std::vector<ListedFailure>> causes_;
     std::vector<Problem> other_problems_;

@@ -157,6 +157,18 @@ void Summary::add_remarks(Digest& digest) const {
         digest.not_applicable.push_back({each.what, each.reason});
 }
 
+// Returns a line for each of the user's scenarios that only its runs have shown not to be
+// applicable.
+Words Summary::lines_for_inapplicable_runs() const {
+    Words lines;
+    for (const auto& [scenario, sentence] : why_inapplicable_) {
+        const std::string name = plan_.name_of_scenario(scenario);
+        if (tallies_[scenario].inapplicable == tallies_[scenario].runs && !name.starts_with('@'))
+            lines.push_back(printable(name + ": " + sentence));
+    }
+    return lines;
+}
+
 void Summary::add_notes(Digest& digest) const {
     if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
     // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
@@ -169,6 +181,7 @@ void Summary::add_notes(Digest& digest) const {
         digest.notes.push_back(plan_.line_for_left_out(scenario));
         ++named;
     }
+    for (const std::string& line : lines_for_inapplicable_runs()) digest.notes.push_back(line);
     Words warned;  // warnings about scenarios; if there are several, only their number is shown
     for (const std::string& each : warnings())
         (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
@@ -209,6 +222,8 @@ Digest Summary::digest_after_runs() const {
     Digest rest = digest();
     rest.title.clear();
     for (const std::string& printed : warnings()) std::erase(rest.notes, printed);
+    for (const std::string& printed : lines_for_inapplicable_runs())
+        std::erase(rest.notes, printed);
     const auto is_printed = [](const ListedFailure& each) { return each.fails() && each.runs > 0; };
     // After a single run, the list would only repeat what stands right above it.
     if (total_.runs == 1) std::erase_if(rest.failures, is_printed);

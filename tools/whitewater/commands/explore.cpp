@@ -33,7 +33,9 @@ po::options_description explore_options() {
     add("shard", text_value("I/N"), "run only every N-th seed, beginning with the I-th");
     add("planned-failure", "add one run that fails, to prove that failures reach you");
     add("no-shrink", "save failures without shrinking them");
-    add("coverage", "list the functions of the library that never ran; needs --raft @NAME");
+    add("coverage",
+        "count the situations that the runs reach; for an adapter that Whitewater builds, also "
+        "list the functions that never ran");
     add("print", "only print the scenario of the first run");
     add_digest_options(options);
     add_project_option(options);
@@ -112,7 +114,7 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
 // Turns on --coverage if the resumed search was started with it. Otherwise, its counts would miss
 // the remaining runs.
 void resume_coverage(Parsed& parsed) {
-    if (!parsed.has("resume") || !names_library(text_of(parsed, "raft"))) return;
+    if (!parsed.has("resume")) return;
     std::error_code none;
     if (std::filesystem::exists(CampaignFolder(text_of(parsed, "resume")).counters_folder(), none))
         parsed.options.try_emplace("coverage");
@@ -149,8 +151,9 @@ int explore_command(const Words& words) {
     if (plan.seeds && plan.seeds->last - plan.seeds->first < plan.shard.count - 1)
         return report_errors({about("--shard", "there are more shards than seeds")});
     static_cast<VerdictOptions&>(options) = plan.options;
-    const Result<Runs> runs = Runs::of(plan, options);
+    Result<Runs> runs = Runs::of(plan, options);
     if (!runs) return report_errors(runs.errors());
+    runs.value().counts_situations = options.has_coverage;
     if (parsed.has("print")) {
         print_lines(print(runs.value().scenario({plan.at(0).seed, 0})));
         return 0;

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <chrono>
 #include <csignal>
+#include <optional>
 
 namespace whitewater::tools {
 
@@ -36,6 +37,14 @@ void catch_interrupts() {
 
 bool is_interrupted() {
     return interrupted.load() != 0;
+}
+
+std::function<bool()> interrupt_with_grace() {
+    return [end = std::optional<Clock::time_point>()]() mutable {
+        if (!is_interrupted()) return false;
+        if (!end) end = Clock::now() + std::chrono::seconds(1);
+        return Clock::now() >= *end;
+    };
 }
 
 }  // namespace whitewater::tools

@@ -85,7 +85,7 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
     RecordedRun first{scenario, result_in_new_process(scenario, options)};
-    if (!record_with_calls(first, run_options(options)).empty())
+    if (!record_with_calls(first, run_options(options)).value_or(Bytes()).empty())
         first.explanation = explanation_of(first.trace);
     if (first.recording_error) return report_internal_error(*first.recording_error);
     if (event && (*event == 0 || *event > first.trace.records.size()))

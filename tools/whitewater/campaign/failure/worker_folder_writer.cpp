@@ -136,7 +136,8 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
 }
 
 bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
-    return write_file(file, content);
+    // A report without its story would pass for a finished one, also with --resume.
+    return !is_cut_short_ && write_file(file, content);
 }
 
 std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
@@ -147,9 +148,14 @@ std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario)
 Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
     difference_ = options_.base ? first_difference_in(run.scenario, options_) : std::nullopt;
     if (difference_) run.first_difference = difference_->lines;
-    Bytes trace = record_with_calls(run, run_options(options_));
+    std::optional<Bytes> trace = record_with_calls(run, run_options(options_));
     if (run.recording_error) recording_error_ = run.recording_error;
-    return trace;
+    if (trace) return std::move(*trace);
+    is_cut_short_ = true;
+    progress_.clear();
+    print_err("stopped before the report of {}; to explain that run, replay its folder\n",
+              run.scenario.source.file);
+    return {};
 }
 
 void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {

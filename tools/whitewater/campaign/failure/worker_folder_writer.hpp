@@ -44,6 +44,7 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Where the old and the changed version first differ in the run that was recorded last.
     std::optional<FirstDifference> difference_;
     std::optional<scenarios::Finding> recording_error_;
+    bool is_cut_short_ = false;  // Ctrl-C has ended a recording
 };
 
 // Returns whether a failure with this verdict is worth shrinking. A mistake in the scenario isn't,

@@ -95,7 +95,7 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
         for (const std::string& fact : {each.reason, each.link})
             if (!fact.empty()) facts.push_back(fact);
         const bool is_open = each.status == ListedFailure::Status::unattributed;
-        if (is_open) facts.insert(facts.end(), each.notes.begin(), each.notes.end());
+        facts.insert(facts.end(), each.notes.begin(), each.notes.end());
         const bool is_compared = is_open || each.status == ListedFailure::Status::old;
         page.findings.push_back({each.needs_attention() ? kind_on_page(each.finding) : known,
                                  each.finding.id, each.finding.sentence, each.runs, each.first_run,
@@ -154,6 +154,8 @@ CampaignPage Summary::page(Stage stage) const {
         return page;
     }
     for (const UntriedFeature& feature : untried()) page.facts.push_back(feature.sentence);
+    for (const std::string& warning : warnings()) page.facts.push_back(warning);
+    for (const std::string& line : lines_for_inapplicable_runs()) page.facts.push_back(line);
     const scenarios::Verdict worst = verdict();
     page.state = worst == scenarios::Verdict::passed        ? passed
                  : worst == scenarios::Verdict::interrupted ? unfinished

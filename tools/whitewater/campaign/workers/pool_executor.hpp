@@ -21,7 +21,9 @@ scenarios::RunResult result_in_new_process(const scenarios::Scenario& scenario,
 // Runs `run.scenario` in a new process, and fills in `run.trace` and `run.calls`, the calls to the
 // Raft. If a call ends the process, it is the last of them. Returns the binary trace, which is
 // empty if the first event ends the process. If the recording crashes, sets `run.recording_error`.
-Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options);
+// Returns nullopt if the recording has outlasted Ctrl-C for too long.
+std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
+                                       const scenarios::RunOptions& options);
 // Prints RecordedRun::recording_error for a command without a summary, and returns the exit code.
 int report_internal_error(const scenarios::Finding& error);
 

@@ -13,6 +13,7 @@
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -67,7 +68,8 @@ Finding recording_error(const Finding& end, std::string_view recorded) {
 
 // A recording that crashes must not pass for a crash of the Raft. To tell the two apart, this
 // repeats such a run without the calls. If it then ends as the original did, the fault was ours.
-Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions& options) {
+std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
+                                       const scenarios::RunOptions& options) {
     const programs::CapturedOutput calls;
     const std::vector<scenarios::Scenario> alone{run.scenario};
     const Task tapped = task_of(
@@ -79,8 +81,9 @@ Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions
         CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
         return tapped(assignment);
     };
-    const Assignment assignment{0, run.scenario.setup.seed, nullptr};
+    const Assignment assignment{0, run.scenario.setup.seed, interrupt_with_grace()};
     Outcome outcome = outcome_alone(task, assignment);
+    if (is_interrupted() && was_interrupted(answer_of(outcome).result)) return std::nullopt;
     run.calls = call_parts_in(calls);
     if (const std::optional<Finding> end = unexpected_end(outcome, run.result)) {
         const Task untapped = task_of(alone, {.options = options, .is_recorded = true});
@@ -93,7 +96,7 @@ Bytes record_with_calls(scenarios::RecordedRun& run, const scenarios::RunOptions
             run.calls.clear();
             run.recording_error = recording_error(*end, next_end ? "the trace" : "the calls");
         }
-        if (is_ours && next_end) return {};
+        if (is_ours && next_end) return Bytes();
     }
     Bytes binary = trace_of(outcome, alone, options);
     if (!binary.empty()) run.trace = trace_in(binary);

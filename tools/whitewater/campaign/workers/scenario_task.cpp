@@ -68,7 +68,11 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
     if (task.on_call) tap.emplace(options, task.on_call);
     scenarios::EventKeeper keeper(options.recording);
     if (task.wants_ingredients) options.recording = &keeper;
+    std::optional<SituationMeter> meter;
+    if (task.counts_situations)
+        options.recording = &meter.emplace(scenario.setup, options.recording);
     ScenarioAnswer answer{run_scenario(scenario, options, runner)};
+    if (meter) answer.situations = meter->situations();
     if (task.wants_ingredients && !answer.result.findings.empty())
         answer.ingredients =
             ingredients_of(answer.result, keeper.trace(), scenario.setup, options.guest);
@@ -121,7 +125,7 @@ ScenarioAnswer run_and_separate_failures(const Attempt& attempt, const RunOption
 }
 
 Bytes to_bytes(const ScenarioAnswer& answer) {
-    Bytes bytes = serialized(answer.result, answer.ingredients, answer.failures,
+    Bytes bytes = serialized(answer.result, answer.ingredients, answer.failures, answer.situations,
                              answer.reran_ignoring_failures);
     Writer writer(bytes);
     if (answer.reran_ignoring_failures) write_value(answer.continued_run, writer);
@@ -151,6 +155,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         answer.result = read_value<RunResult>(reader);
         answer.ingredients = read_value<scenarios::Ingredients>(reader);
         answer.failures = read_value<std::vector<scenarios::FailedRun>>(reader);
+        answer.situations = read_value<std::set<Situation>>(reader);
         answer.reran_ignoring_failures = read_value<bool>(reader);
         if (answer.reran_ignoring_failures) answer.continued_run = read_value<RunResult>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");

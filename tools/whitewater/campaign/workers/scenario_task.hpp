@@ -7,6 +7,7 @@
 #include "scenarios/failure/cause/separation.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/run.hpp"
+#include "tools/whitewater/campaign/situations/situation_meter.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 
 namespace whitewater::tools {
@@ -21,6 +22,7 @@ struct ScenarioTask {
     bool wants_ingredients = false;
     std::optional<scenarios::SeparationScope>
         reach{};  // if set, also return the run's separate failures
+    bool counts_situations = false;
 };
 
 // The result of one seed, as a worker sends it to the main process.
@@ -34,6 +36,7 @@ struct ScenarioAnswer {
     // to it, too.
     bool reran_ignoring_failures = false;
     scenarios::RunResult continued_run{};
+    std::set<Situation> situations{};  // only if the task counts them
 };
 
 // Runs one seed in this process. Unlike run_and_separate_failures(), it never repeats the run to

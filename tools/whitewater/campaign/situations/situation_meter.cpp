@@ -1,0 +1,125 @@
+// Follows each server through a run's events, and describes its state at each delivery.
+#include "tools/whitewater/campaign/situations/situation_meter.hpp"
+
+#include <algorithm>
+
+#include "raft/consensus.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+// Packs small numbers into one, each as a digit with its own base.
+class Digits {
+  public:
+    void add(std::uint32_t digit, std::uint32_t base) { number_ = number_ * base + digit; }
+    // Adds how many of these conditions hold.
+    void add_rank(std::initializer_list<bool> conditions) {
+        add(static_cast<std::uint32_t>(std::count(conditions.begin(), conditions.end(), true)),
+            static_cast<std::uint32_t>(conditions.size() + 1));
+    }
+    Situation number() const { return number_; }
+
+  private:
+    Situation number_ = 0;
+};
+
+bool says_no(sim::Details message) {
+    const std::optional<std::uint64_t> outcome = message.find(kv::TraceDetail::outcome);
+    return outcome == static_cast<std::uint64_t>(kv::MessageOutcome::refused) ||
+           outcome == static_cast<std::uint64_t>(kv::MessageOutcome::rejected);
+}
+
+}  // namespace
+
+SituationMeter::SituationMeter(const scenarios::Setup& setup, sim::Sink* next)
+    : next_(next),
+      first_members_(NodeSet::first(setup.nodes), NodeSet::first(setup.nodes + setup.learners)),
+      transfer_time_(setup.raft.election.min) {}
+
+void SituationMeter::on_record(const sim::Record& event, std::string_view text) {
+    if (next_ != nullptr) next_->on_record(event, text);
+    last_event_ = event;
+    if (event.kind == sim::Kind::deliver && is_node(event.node) && is_node(event.peer))
+        situations_.insert(situation_at(event));
+    else if (has_kind(event, kv::TraceKind::requested))
+        follow_transfer(event);
+    else if (is_client(event.node) || is_client(event.peer))
+        follow_client(event);
+    else if (is_node(event.node))
+        follow_server(event);
+}
+
+void SituationMeter::on_details(sim::Details details) {
+    if (next_ != nullptr) next_->on_details(details);
+    if (last_event_.kind == sim::Kind::send && says_no(details))
+        rejections_.insert(last_event_.seq);
+    if (!has_kind(last_event_, kv::TraceKind::configured)) return;
+    servers_[last_event_.node.value].members = raft::Configuration(
+        details.nodes(kv::TraceDetail::voters), details.nodes(kv::TraceDetail::learners),
+        details.nodes(kv::TraceDetail::old_voters));
+}
+
+void SituationMeter::on_fact(const sim::Fact& fact) {
+    if (next_ != nullptr) next_->on_fact(fact);
+}
+
+void SituationMeter::follow_server(const sim::Record& event) {
+    using enum kv::TraceKind;
+    Server& server = servers_[event.node.value];
+    const auto kind = static_cast<kv::TraceKind>(event.kind);
+    if (kind == recovered) server = {.last = event.a, .members = first_members_};
+    if (kind == recovered || kind == role_changed || kind == term_changed) server.term = event.term;
+    if (kind == role_changed) {
+        server.role = raft::Role{event.label};
+        server.transfers_until = {};
+    }
+    if (kind == appended || kind == snapshot_loaded) server.last = event.a;
+    if (kind == truncated) server.last = event.a - 1;
+    if (kind == committed || kind == snapshot_loaded) server.committed = event.a;
+    if (kind == applied || kind == restored) server.applied = event.a;
+    if (kind == persisting) server.begun_save = event.b;
+    if (kind == persisted) server.ended_save = event.b;
+}
+
+// A read is open at a server from its arrival until that server replies, or its client gives up.
+void SituationMeter::follow_client(const sim::Record& event) {
+    const bool is_read = has_kind(event, kv::TraceKind::invoke) &&
+                         kv::OperationKind{event.label} == kv::OperationKind::get;
+    if (is_read) reads_.insert(event.op);
+    if (has_kind(event, kv::TraceKind::result) && reads_.erase(event.op) > 0)
+        for (Server& server : servers_) server.open_reads.erase(event.op);
+    if (!is_node(event.node) || !reads_.contains(event.op)) return;
+    if (event.kind == sim::Kind::deliver) servers_[event.node.value].open_reads.insert(event.op);
+    if (event.kind == sim::Kind::send) servers_[event.node.value].open_reads.erase(event.op);
+}
+
+void SituationMeter::follow_transfer(const sim::Record& request) {
+    if (kv::RequestKind{request.label} != kv::RequestKind::transfer) return;
+    for (Server& server : servers_)
+        if (server.role == raft::Role::leader)
+            server.transfers_until = request.time + transfer_time_;
+}
+
+Situation SituationMeter::situation_at(const sim::Record& delivery) const {
+    constexpr std::uint32_t role_count = 5;
+    const Server& receiver = servers_[delivery.node.value];
+    const std::uint64_t index = delivery.a;
+    Digits digits;
+    digits.add(static_cast<std::uint32_t>(receiver.role), role_count);
+    digits.add(delivery.label, raft::message_kind_count);
+    digits.add_rank({rejections_.contains(delivery.msg)});
+    digits.add_rank({delivery.term >= receiver.term, delivery.term > receiver.term});
+    digits.add_rank({index >= receiver.committed, index >= receiver.last, index > receiver.last});
+    for (const NodeId id : {delivery.node, delivery.peer})
+        digits.add_rank(
+            {receiver.members.members().contains(id), receiver.members.voters().contains(id)});
+    digits.add_rank({receiver.members.is_joint()});
+    digits.add_rank({receiver.begun_save > receiver.ended_save});
+    digits.add_rank({receiver.committed > receiver.applied});
+    digits.add_rank({!receiver.open_reads.empty()});
+    digits.add_rank({delivery.time < receiver.transfers_until});
+    return digits.number();
+}
+
+}  // namespace whitewater::tools
