@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/search/swarm/chains/chain.hpp"
 #include "scenarios/search/swarm/openings.hpp"
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 #include "scenarios/search/swarm/shares.hpp"
@@ -50,29 +51,6 @@ Setup setup_for_opponent(const Draws& draws, Swarm swarm) {
     Setup setup = random_setup(draws, swarm);
     if (!swarm.fixed.contains(Setting::client_timeout)) setup.timeout = setup.attempt * 3;
     return setup;
-}
-
-Scenario game_of(const Script& script) {
-    Scenario head;
-    head.setup = script.setup();
-    head.setup.is_lenient = true;
-    Result<Scenario> game =
-        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
-    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
-    return std::move(game.value());
-}
-
-// Some servers lag during the whole game, so they vote and lead with entries still to apply.
-void play_with_slow_applying(Script& script, const Draws& draws) {
-    if (script.may_use(Feature::membership) && script.setup().nodes >= 3 &&
-        draws["old members"].one_in(3)) {
-        script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
-        return campaign_with_old_members(script);
-    }
-    const NodeSet slow = script.random_superset({}, script.servers(), draws.between(1, 3));
-    const Duration by = draws.any_of({script.trip(), script.timeout(), script.timeout() * 3});
-    script.add("apply {} slow by {}", names_of(slow), to_text(two_digits(by)));
-    play_game(script);
 }
 
 // Returns the start of a game that may use all features, because it has too few steps for one to
@@ -201,8 +179,10 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
     Script script(draws["game"], setup, unused_features(draws, swarm));
-    if (swarm.applies_late && draws["slow apply"].one_in(4))
-        play_with_slow_applying(script, draws["slow apply"]);
+    const bool may_have_old_members =
+        swarm.applies_late && script.may_use(Feature::membership) && setup.nodes >= 3;
+    if (may_have_old_members && draws["old members"].one_in(12))
+        campaign_with_old_members(script);
     else
         play_game(script);
     return with_ending(std::move(script), draws, swarm);
@@ -233,6 +213,9 @@ Swarm around_own_election(Swarm swarm) {
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     const Draws draws(Key(seed).with("swarm"));
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
+    // Chains then take about half of the time. More would halve what the others find, such as
+    // mistakes with leases and failing disks.
+    if (draws["is chain"].one_in(3)) return random_chain(draws["chain"], swarm, seed);
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
         return std::move(*game);
     // All other games choose their leaders.

@@ -40,7 +40,7 @@ TEST(Swarm, DrawsOnlyWhatTheRaftCanDo) {
         EXPECT_GE(scenario.setup.raft.heartbeat, swarm.min_heartbeat);
         if (print(scenario).find("by one") != std::string::npos) ++with_changes;
     }
-    EXPECT_GT(with_changes, 30);
+    EXPECT_GT(with_changes, 20);
 }
 
 TEST(Swarm, DoesNotOverloadARaftThatSendsOneMessageAtATime) {

@@ -18,7 +18,8 @@ bool has(const Scenario& scenario, const char* text) {
     return print(scenario).find(text) != std::string::npos;
 }
 
-TEST(ShortGames, TakeAThirdOfTheSeedsAndOurRaftSurvivesThem) {
+// A third of the seeds are chains, which differ for guests, too.
+TEST(ShortGames, TakeAQuarterOfTheSeedsAndOurRaftSurvivesThem) {
     int changed = 0;
     for (std::uint64_t seed = 1; seed <= 1'000; ++seed) {
         const Scenario scenario = random_scenario(seed, swarm_for_guests());
@@ -28,8 +29,8 @@ TEST(ShortGames, TakeAThirdOfTheSeedsAndOurRaftSurvivesThem) {
         EXPECT_TRUE(result.verdict == Verdict::passed || result.verdict == Verdict::vacuous)
             << print(scenario) << result.findings.front().sentence;
     }
-    EXPECT_GT(changed, 300);
-    EXPECT_LT(changed, 450);
+    EXPECT_GT(changed, 333 + 180);
+    EXPECT_LT(changed, 333 + 300);
 }
 
 TEST(ShortGames, UseOnlyWhatTheGuestCanDo) {

@@ -163,6 +163,7 @@ void leave_change_open(Script& script) {
 // With the voters n1 n2 n3, adding n4 and n5 allows two disjoint majorities: n2 n3 of the old
 // voters, and n1 n4 n5 of the new. With five voters, removing two allows n3 n4 n5 and n1 n2.
 void campaign_with_old_members(Script& script) {
+    script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
     const NodeId first = script.position.leader;
     const NodeSet leader = NodeSet::of(first);
     const NodeSet before = script.position[first].voters;

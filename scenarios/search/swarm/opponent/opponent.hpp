@@ -27,6 +27,10 @@ void play_single_fault(Script& script);
 // Writes steps for a fresh cluster that crash and disturb a guest's own storage code.
 void play_against_stores(Script& script);
 
+// Changes the members of a fresh cluster several times, but a majority of the old voters applies
+// none of that. They are then cut off from the leader, which keeps a majority of the new ones.
+void campaign_with_old_members(Script& script);
+
 // Ends the script with a write whose messages are lost, so the leader must resend them by itself.
 void lose_last_write(Script& script);
 
@@ -56,9 +60,6 @@ void restart_under_lease(Script& script);
 void leave_change_open(Script& script);
 // Two servers stand in one term, and the requests of one arrive when the other has won.
 void race_candidates(Script& script);
-// The members change several times, but a majority of the old voters applies none of that. They
-// are then cut off from the leader, which keeps a majority of the new ones.
-void campaign_with_old_members(Script& script);
 
 // Plays against a guest's own state machine, with the operations that its adapter declares.
 void play_against_application(Script& script, const std::vector<std::string>& operations);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/search/swarm/random_scenario.hpp"
+#include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
 
@@ -141,6 +142,16 @@ void Script::operate(const std::string& operation, NodeId via, Answer answer) {
     add("c{} {} via {}", who, operation, via == nobody ? "leader" : name_of(via));
     if (answer == Answer::awaited)
         add("await c{} idle within {}", who, to_text(two_digits(trip() * 4)));
+}
+
+Scenario game_of(const Script& script) {
+    Scenario head;
+    head.setup = script.setup();
+    head.setup.is_lenient = true;
+    Result<Scenario> game =
+        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
+    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
+    return std::move(game.value());
 }
 
 }  // namespace whitewater::scenarios

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "scenarios/language/setup.hpp"
+#include "scenarios/language/scenario.hpp"
 #include "scenarios/search/swarm/draws.hpp"
 
 namespace whitewater::scenarios {
@@ -118,5 +118,8 @@ class Script {
     std::uint32_t choices_ = 0;
     std::uint32_t operations_ = 0;
 };
+
+// Returns the scenario with the setup and the steps of the script.
+Scenario game_of(const Script& script);
 
 }  // namespace whitewater::scenarios

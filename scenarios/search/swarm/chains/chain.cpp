@@ -1,0 +1,135 @@
+// Draws the dials of a chain, and strings its freezes, operations, and reads together.
+#include "scenarios/search/swarm/chains/chain.hpp"
+
+#include "scenarios/language/applicability.hpp"
+#include "scenarios/search/swarm/shares.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+std::vector<std::string> a_few_of(const std::vector<std::string>& names, const Draws& draws) {
+    std::vector<std::string> chosen;
+    if (names.empty()) return chosen;
+    for (std::uint32_t left = draws.between(1, 3); left > 0; --left)
+        chosen.push_back(names[draws[std::to_string(left)].index_below(names.size())]);
+    return chosen;
+}
+
+// Returns about `percent` of the possible moves. Each is listed up to four times, as its weight.
+std::vector<Move> weighted_subset(const std::vector<Move>& moves, std::uint32_t percent,
+                                  const Draws& draws) {
+    std::vector<Move> subset;
+    for (const Move& move : moves)
+        if (move.is_possible && draws[move.name].between(1, 100) <= percent)
+            subset.insert(subset.end(), draws[move.name].any_of({1U, 2U, 4U}), move);
+    return subset;
+}
+
+void write_one_of(const std::vector<Move>& moves, Chain& chain) {
+    if (!moves.empty()) moves[chain.script.draw().index_below(moves.size())].write(chain);
+}
+
+// Without writes, logs never differ. So each chain has this operation.
+void write_values(Chain& chain) {
+    for (int left = chain.script.draw().any_of({1, 1, 2, 3}); left > 0; --left)
+        chain.put(chain.server(85));
+}
+
+void choose_first_leader(Chain& chain) {
+    Script& script = chain.script;
+    if (!chain.may_write("elect")) return script.add("await leader within {}", chain.timeouts(10));
+    const NodeId first = script.one_of(NodeSet::first(script.setup().nodes));
+    script.add("elect {} within {}", name_of(first), chain.timeouts(4));
+}
+
+// Lets a state machine or a disk lag for the whole chain.
+void add_lasting_lag(Chain& chain) {
+    enum class Lag : std::uint8_t { none, one_applies, all_apply, one_disk };
+    using enum Lag;
+    const Draws draws = chain.dials["lag"];
+    const Lag lag = draws.any_of({none, one_applies, one_applies, all_apply, one_disk});
+    if (lag == one_applies && chain.applies_late)
+        chain.script.add("apply {} slow by {}", chain.victim, chain.time_of_freeze());
+    if (lag == all_apply && chain.applies_late)
+        chain.script.add("apply {} slow by {}", chain.all_servers(),
+                         chain.trips(draws["by"].any_of({1, 2, 4})));
+    if (lag == one_disk)
+        chain.script.add("disk {} slow by {}", chain.victim, chain.time_of_freeze());
+}
+
+}  // namespace
+
+Chain::Chain(Script& steps, const Swarm& swarm)
+    : script(steps),
+      dials(steps.draw()),
+      trip(trip_of_chain(steps.setup(), swarm)),
+      pace(trip * dials["pace"].any_of({30, 50, 70, 120}) / 100),
+      applies_late(swarm.applies_late || !is_for_guest(swarm)),
+      own_operations(a_few_of(swarm.operations, dials["own operations"])),
+      victim(name_of(steps.one_of(steps.servers()))),
+      lacking_(lacking_features(swarm)) {
+    // A user who has fixed when snapshots are taken wants no others.
+    if (swarm.fixed.contains(Setting::raft_snapshot_every)) lacking_.insert(Feature::snapshots);
+}
+
+bool Chain::may_write(std::string_view row) const {
+    return can_meet(step_row(row), lacking_);
+}
+
+std::string Chain::server(std::uint32_t percent_leader) {
+    if (happens(percent_leader)) return "leader";
+    if (happens(dials["focus"].any_of({20U, 60U}))) return victim;
+    return name_of(script.one_of(script.servers()));
+}
+
+std::string Chain::timeouts(std::int64_t count) const {
+    return to_text(two_digits(script.setup().raft.election.min * count));
+}
+
+// An operation takes about a round trip, and then comes the wait.
+std::string Chain::time_of_freeze() {
+    const Duration usual = (trip + pace) * dials["span"].any_of({4, 12, 12, 25});
+    return to_text(two_digits(usual * script.draw().any_of({50, 70, 100, 140, 200}) / 100));
+}
+
+void Chain::put(const std::string& via) {
+    add_request(fmt::format("put x {}", requests_ + 1), via);
+}
+
+void Chain::get(const std::string& via) {
+    add_request("get x", via);
+}
+
+// The clients take turns, because each may wait for a server that never answers.
+void Chain::add_request(const std::string& request, const std::string& via) {
+    const std::uint32_t clients = script.setup().clients;
+    if (clients > 0) script.add("c{} {} via {}", requests_++ % clients + 1, request, via);
+}
+
+Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
+    Setup setup = setup_for_chain(draws["setup"], swarm);
+    setup.seed = seed;
+    Script script(draws["steps"], setup, swarm.missing);
+    Chain chain(script, swarm);
+    const Draws& dials = chain.dials;
+    const std::uint32_t share = dials["share"].any_of({60U, 80U});
+    std::vector<Move> operations = weighted_subset(operations_for(chain), share, dials);
+    operations.insert(operations.end(), dials["writes"].any_of({1U, 2U, 4U}), {"", write_values});
+    const std::vector<Move> freezes = weighted_subset(freezes_for(chain), share * 7 / 10, dials);
+
+    choose_first_leader(chain);
+    add_lasting_lag(chain);
+    // Only the end of a run shows a stall, and later operations often free what was stuck. So two
+    // chains of five are short.
+    for (int left = dials["length"].any_of({4, 10, 40, 60, 100}); left > 0; --left) {
+        if (chain.happens(dials["freezes"].any_of({15U, 30U, 45U}))) write_one_of(freezes, chain);
+        if (dials["awaits"].one_in(2)) script.add("await leader within {}", chain.timeouts(2));
+        write_one_of(operations, chain);
+        if (chain.happens(dials["reads"].any_of({30U, 80U}))) chain.get(chain.server(30));
+        script.wait_up_to(chain.pace * 2);
+    }
+    return game_of(script);
+}
+
+}  // namespace whitewater::scenarios
