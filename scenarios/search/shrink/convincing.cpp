@@ -31,14 +31,6 @@ Draft followed_by(Draft draft, Action action) {
     return draft;
 }
 
-Selector only_machine(NodeId machine) {
-    Selector selector;
-    SelectorItem& item = selector.items.emplace_back();
-    item.pick = Pick::node;
-    item.node = machine;
-    return selector;
-}
-
 // Adds up to three drafts that insert the write before the step `at`. In the first, all other steps
 // keep their times. In the other two, one of the last steps comes as soon as the write is
 // acknowledged, before any follower hears of the commit. A follower of libraft that had heard of it
@@ -64,6 +56,14 @@ void add_with_write(Draft draft, std::size_t at, ClientOperation put, std::vecto
 }
 
 }  // namespace
+
+Selector only_machine(NodeId machine) {
+    Selector selector;
+    SelectorItem& item = selector.items.emplace_back();
+    item.pick = Pick::node;
+    item.node = machine;
+    return selector;
+}
 
 const Finding& gravest_of_failure(const RunResult& result) {
     const Finding* gravest = &result.findings.front();

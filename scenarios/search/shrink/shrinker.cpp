@@ -24,9 +24,6 @@ constexpr std::uint64_t many_seeds = 40;
 
 constexpr std::uint64_t most_earlier_seeds = 200;
 
-// A scenario with more steps is hard to read, so it is worth more runs.
-constexpr std::size_t readable_steps = 10;
-
 // The last attempt to do without the liveness phase tries this many seeds for each draft.
 constexpr std::uint64_t most_seeds_without_phase = 1'000;
 
@@ -109,6 +106,7 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
         if (is_random(best_.scenario) || first.scenario.steps.size() <= best_.scenario.steps.size())
             best_ = std::move(first);
     }
+    start_again_with_three_servers();
     best_.cutoff = executor_.cutoff();
     return best_;
 }

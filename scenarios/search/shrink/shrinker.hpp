@@ -81,8 +81,12 @@ class Shrinker {
     std::optional<Shrunk> shrink(const Scenario& failing, Mark mark_of = {});
 
   private:
+    // A scenario with more steps is hard to read, so it is worth more runs.
+    static constexpr std::size_t readable_steps = 10;
+
     void find_earlier_failure();
     void shrink_best();
+    void start_again_with_three_servers();  // in second_start.cpp
     void write_plainly(Loads loads);
     bool write_phase(std::uint64_t other_seeds);
     void write_repairs();

@@ -138,6 +138,31 @@ void simplify_load(const Load& load, StepVariants& variants) {
     }
 }
 
+// Returns the selector that says whom the step is about, or null.
+Selector* subject_of(Action& action) {
+    if (auto* elect = std::get_if<Elect>(&action)) return &elect->who;
+    if (auto* request = std::get_if<Administration>(&action)) return &request->who;
+    if (auto* call = std::get_if<ClientOperation>(&action); call && call->via) return &*call->via;
+    auto* fault = std::get_if<FaultStep>(&action);
+    const std::vector<Selector*> of_fault = fault ? selectors_of(*fault) : std::vector<Selector*>();
+    return of_fault.empty() ? nullptr : of_fault.front();
+}
+
+// `former leader` and `one of voters` mean another server once an earlier step is gone, and they
+// don't tell a reader which. So this tries each server in their place.
+void name_the_subject(StepVariants& variants) {
+    Action action = variants.draft.steps[variants.step].action;
+    Selector* const subject = subject_of(action);
+    if (subject == nullptr || subject->items.size() != 1) return;
+    const SelectorItem& item = subject->items.front();
+    const bool is_one_of = item.pick == Pick::some_of && item.count == 1;
+    if (!is_one_of && item.pick != Pick::former_leader) return;
+    for (const NodeId id : NodeSet::first(variants.draft.setup.machines())) {
+        *subject = only_machine(id);
+        variants.drafts.emplace_back(variants.draft).steps[variants.step].action = action;
+    }
+}
+
 template <class On>
 void round_fault(const On& on, StepVariants& variants) {
     for (const std::int64_t unit : {100'000, 10'000, 1'000, 100}) {
@@ -158,6 +183,7 @@ void shorten_step(const Kind& step, StepVariants& variants) {
 
 std::vector<Draft> with_simpler_step(const Draft& draft, std::size_t step) {
     StepVariants variants{draft, step};
+    name_the_subject(variants);
     if (const auto* fault = variants.as<FaultStep>()) simplify_fault(*fault, variants);
     if (const auto* call = variants.as<ClientOperation>()) simplify_operation(*call, variants);
     if (const auto* load = variants.as<Load>()) simplify_load(*load, variants);

@@ -47,6 +47,32 @@ TEST(Shrinker, KeepsWhatACorrectRaftNeedsToPassTheFailedStep) {
     EXPECT_EQ(run_alone(correct).verdict, Verdict::passed) << to_text(*shrunk);
 }
 
+TEST(Shrinker, StartsAgainIfManyServersFailByLuck) {
+    const Scenario lucky = scenario_in(R"(spares 1
+clients 2
+seed 149
+liveness off
+mutation vote_len_only
+crash n1
+wait 100ms
+drop append_entries from n4 to n2 n3 n5
+wait 200ms
+partition n4 | n2 n3 n5
+wait 100ms
+drop append_entries from n2 to n4
+partition n2 | n4 for 100ms
+drop append_entries from n2 n6 c1 c2 to n1 n2 n4 n5 c1 c2 63.8%
+wait 1s
+)");
+    LocalExecutor executor;
+    const std::optional<Shrunk> shrunk = Shrinker(executor).shrink(lucky);
+    ASSERT_TRUE(shrunk);
+    const std::string text = to_text(*shrunk);
+    EXPECT_EQ(run_alone(scenario_in(text)).findings.front().id, "leader_completeness.at_election");
+    EXPECT_LE(shrunk->scenario.setup.machines(), 3U) << text;
+    EXPECT_EQ(text.find('%'), std::string::npos) << text;
+}
+
 class ShrinksABug : public ::testing::TestWithParam<const char*> {};
 
 TEST_P(ShrinksABug, ToAtMostTenSteps) {
