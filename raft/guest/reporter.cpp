@@ -290,7 +290,12 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     if (!is_gone && !is_unseen && observer_.uses_members_of(status)) return std::nullopt;
     // The members' entry isn't saved yet.
     if (status.members_index > log.last().index.value) return std::nullopt;
-    if (status.members_index != 0) return disk_.configured_at({status.members_index});
+    if (status.members_index != 0) {
+        // n1 has saved a snapshot with the members of entry 5, but not restored it. Members that it
+        // takes from an earlier index must teach the checkers nothing about entry 5.
+        const EntryId named = disk_.configured_at({status.members_index});
+        return named.index.value > status.members_index ? std::nullopt : std::optional(named);
+    }
     if (adapter_.supports(WW_APPLIES_MEMBERS)) {
         // n2 has saved the snapshots up to entries 3 and 5, and restored only the first. Its
         // members may be those of either, so they must teach the checkers nothing about entry 5.

@@ -74,6 +74,7 @@ std::set<std::string> excuses_for(std::string_view id, std::string_view signatur
 void Findings::add(Check check, Violation violation) {
     CHECK(violation.property == name_of(check), "a violation of {} was added as one of {}",
           violation.property, name_of(check));
+    if (is_skipped(check)) return;
     violation.severity = is_property(check) ? Violation::property_broken : Violation::rule_broken;
     violation.gravity = std::max(violation.gravity, check_row(check).gravity);
     if (std::string word = word_for(violation); !word.empty()) {
@@ -84,7 +85,7 @@ void Findings::add(Check check, Violation violation) {
         return excuse({std::move(violation), std::move(word), true});
     if (!fails(violation.gravity)) {
         const auto is_same = [&](const Violation& each) { return each.id == violation.id; };
-        if (!is_skipped(check) && std::none_of(advice_.begin(), advice_.end(), is_same))
+        if (std::none_of(advice_.begin(), advice_.end(), is_same))
             advice_.push_back(std::move(violation));
         return;
     }

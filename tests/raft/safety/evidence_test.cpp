@@ -69,6 +69,15 @@ TEST(Evidence, OfOneServerIsNeededForTheOthers) {
     EXPECT_EQ(harness.safety.skipped()[2], (SkippedCheck{Check::counts_votes_sent, {votes_sent}}));
 }
 
+TEST(Evidence, ThatIsMissingAlsoKeepsAViolationOutOfTheKnownOnes) {
+    CheckerHarness harness;
+    harness.hide(roles);
+    raft::Findings& findings = harness.safety.findings();
+    findings.ignore({"election_safety"});
+    findings.add(Check::election_safety, violation_of(Check::election_safety, "two_leaders", ""));
+    EXPECT_TRUE(findings.excused().empty());
+}
+
 TEST(Evidence, ThatIsMissingLaterKeepsEarlierViolations) {
     CheckerHarness harness;
     harness.term(n1, 1);

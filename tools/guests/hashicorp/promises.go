@@ -95,7 +95,7 @@ func (s *server) observe(o *raft.Observation) bool {
 		s.require(news != raft.Candidate || s.hasVote(s.ID) || s.traffic.openTimeoutNows > 0,
 			"a server without a vote stands for election")
 	case raft.LeaderObservation:
-		p.observedLeader = news.Leader
+		p.observedLeader = leaderIn(news)
 	case raft.PeerObservation:
 		if p.observedPeers[news.Peer.ID] = true; news.Removed {
 			delete(p.observedPeers, news.Peer.ID)

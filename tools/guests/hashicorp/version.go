@@ -11,6 +11,8 @@
 package main
 
 import (
+	"reflect"
+
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
@@ -26,6 +28,12 @@ var (
 	serversIndexOf = private[uint64]("configurations.latestIndex")
 	matchIndexesOf = private[map[raft.ServerID]uint64]("leaderState.commitment.matchIndexes")
 )
+
+// leaderIn returns the observed leader's address. That is the first field in every version, but
+// 1.3.7 calls it LeaderAddr, and the others call it Leader.
+func leaderIn(news raft.LeaderObservation) raft.ServerAddress {
+	return raft.ServerAddress(reflect.ValueOf(news).Field(0).String())
+}
 
 // fieldErrors describes each of the fields above that this version lacks, or has with another type.
 var fieldErrors []string

@@ -287,8 +287,9 @@ static void step(void *server_, const ww_event *event) {
     }
     if (error != 0) self->harness->refuse(self->harness, event->id, leader(self));
     run_callbacks(self);
+    // The library sets no message when it gives up, so raft_errmsg is empty or about an older call.
     if (raft_state(&self->raft) == RAFT_UNAVAILABLE)
-        self->harness->fail(self->harness, raft_errmsg(&self->raft));
+        self->harness->fail(self->harness, "the server has shut itself down");
 }
 
 static void status(void *server_, ww_status *out) {
