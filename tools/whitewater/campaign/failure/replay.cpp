@@ -117,7 +117,10 @@ class Replay {
         };
         for (const scenarios::ExcusedFinding& each : result.excused)
             if (is_saved(each.finding)) return true;
-        if (std::any_of(result.advice.begin(), result.advice.end(), is_saved)) return true;
+        // A correct Raft may get advice with the same ID elsewhere in a long run.
+        const sim::Seq event = failure_.saved.event;
+        for (const scenarios::Finding& advice : result.advice)
+            if (is_saved(advice) && (event == 0 || advice.event == event)) return true;
         RunResult saved;
         saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.id, "")};
         ignore_known(saved, options_.known);
