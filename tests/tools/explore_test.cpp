@@ -441,6 +441,17 @@ TEST(Explore, CountsSituationsOnlyOnRequestAndGoesOnAfterAResume) {
 
     fs::resize_file(out + "/results.jsonl", fs::file_size(out + "/results.jsonl") / 2);
     EXPECT_EQ(situations_in(explore({"--resume", out})), line);
+    EXPECT_EQ(situations_in(result_of(merge_command, {out, "--html", out + "/merged.html"})), line);
+}
+
+TEST(Explore, CountsNoRunThatCameBeforeCoverageWasAskedFor) {
+    const std::string out = new_folder();
+    explore({"--swarm", "--seeds", "1..40", "--out", out});
+    fs::resize_file(out + "/results.jsonl", fs::file_size(out + "/results.jsonl") / 2);
+    const std::string line = situations_in(explore({"--resume", out, "--coverage"}));
+    EXPECT_NE(line, "");
+    EXPECT_EQ(line.find("after 40 runs"), std::string::npos) << line;
+    EXPECT_EQ(line.find(" 0 after"), std::string::npos) << line;
 }
 
 }  // namespace

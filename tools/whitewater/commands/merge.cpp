@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
+#include "tools/whitewater/campaign/situations/situation_growth.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
@@ -83,6 +84,11 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     Pipeline pipeline(first.value(), how);
     Summary& summary = pipeline.summary();
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
+    SituationGrowth situations;
+    const auto count_run = [&](RunRecord record) {
+        situations.add_run(record.situations);
+        pipeline.count(record);
+    };
     for (const std::string& path : folders) {
         CampaignFolder folder(path);
         const Result<Plan> read = folder.read_plan();
@@ -95,8 +101,7 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
         if (const auto errors = summary.add_times_of(folder); !errors.empty())
             return report_errors(errors);
         shard = path;
-        const Result<ShardProgress> progress =
-            folder.read_results(plan, [&](const RunRecord& record) { pipeline.count(record); });
+        const Result<ShardProgress> progress = folder.read_results(plan, count_run);
         if (!progress) return report_errors(progress.errors());
         if (!progress.value().is_complete(plan))
             summary.note_early_end(Verdict::undecided,
@@ -110,7 +115,9 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
         summary.note_early_end(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                                fmt::join(missing, ", "), count));
     summary.list_causes(listed_causes(pipeline.find_causes([] { return false; }), summary));
-    return pipeline.finish(summary.digest(), digest_options_in(parsed));
+    Digest digest = summary.digest();
+    if (!situations.is_empty()) digest.notes.push_back(situations.text());
+    return pipeline.finish(digest, digest_options_in(parsed));
 }
 
 }  // namespace

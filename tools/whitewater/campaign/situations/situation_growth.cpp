@@ -8,6 +8,8 @@
 namespace whitewater::tools {
 
 void SituationGrowth::add_run(std::set<Situation>& situations) {
+    // A search that is resumed with --coverage hasn't measured its first runs.
+    if (is_empty() && situations.empty()) return;
     std::erase_if(situations, [this](Situation one) { return reached_.contains(one); });
     reached_.insert(situations.begin(), situations.end());
     count_after_run_.push_back(reached_.size());

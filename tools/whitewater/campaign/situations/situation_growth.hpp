@@ -14,6 +14,7 @@ class SituationGrowth {
   public:
     // Counts the next run, and removes from its situations those that an earlier run has reached.
     void add_run(std::set<Situation>& situations);
+    bool is_empty() const { return reached_.empty(); }
 
     // Returns "situations: 3400 after 500 runs, 2900 after 250, 2100 after 125, 1500 after 62; the
     // second half of the runs added 17%".
