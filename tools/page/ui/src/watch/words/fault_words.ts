@@ -28,7 +28,9 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   slow: [(fault) => `Messages ${linkWords(fault)} take ${durationWords(fault.by)} longer`, normal],
   drop: [rule('be', () => 'lost'), normal],
   delay: [rule('arrive', ({ by }) => `${durationWords(by)} later`), normal],
-  duplicate: [rule('arrive', () => 'twice'), normal],
+  duplicate: [
+    rule('arrive', ({ by }) => by > 0 ? `again ${durationWords(by)} later` : 'twice'), normal,
+  ],
   damage: [rule('be', () => 'damaged'), normal],
   hold: [rule('be', () => 'held back'), normal],
   release: [() => 'Any messages that were held back are released'],

@@ -135,12 +135,16 @@ function indirectFaults(run: Run): StepRow[] {
     if (fault.isTrick) continue;
     const isChaos = run.isStep(cause[fault.on], 'chaos');
     if (isChaos) rows.push(eventRow(run, fault.on, 'fault', faultWords(fault, servers)));
-    if (fault.off !== 0 && cause[fault.off] === fault.on)
+    const waitsForMoment = fault.kind.endsWith('_at');
+    const crashes = waitsForMoment
+      ? [...run.kinds.of('crash')].filter((seq) => cause[seq] === fault.on) : [];
+    // A server whose moment never came has not crashed, so it doesn't restart.
+    const isSpared = waitsForMoment && crashes.length === 0;
+    if (fault.off !== 0 && cause[fault.off] === fault.on && !isSpared)
       rows.push(eventRow(run, fault.off, 'heal', faultEndWords(fault, servers)));
-    if (!isChaos && fault.kind.endsWith('_at'))
-      for (const seq of run.kinds.of('crash'))
-        if (cause[seq] === fault.on)
-          rows.push(eventRow(run, seq, 'fault', `${nameOf(node[seq])} crashes`));
+    if (!isChaos)
+      for (const seq of crashes)
+        rows.push(eventRow(run, seq, 'fault', `${nameOf(node[seq])} crashes`));
   }
   return rows.filter(({ words }) => words !== '');
 }
