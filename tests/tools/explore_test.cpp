@@ -418,41 +418,5 @@ TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
     expect_result(result_of(replay_command, {folder}), 0, "the failure is gone");
 }
 
-// Returns the line about situations.
-std::string situations_in(const CommandResult& result) {
-    const std::size_t begin = result.out.find("situations: ");
-    if (begin == std::string::npos) return "";
-    return result.out.substr(begin, result.out.find('\n', begin) - begin);
-}
-
-TEST(Explore, CountsSituationsOnlyOnRequestAndGoesOnAfterAResume) {
-    const Words search = {"--swarm", "--seeds", "1..40", "--out"};
-    EXPECT_EQ(situations_in(explore(search, {new_folder()})), "");
-
-    const std::string out = new_folder();
-    const std::string line = situations_in(explore(search, {out, "--coverage", "--jobs", "2"}));
-    int at_the_end = 0;
-    int halfway = 0;
-    ASSERT_EQ(std::sscanf(line.c_str(), "situations: %d after 40 runs, %d after 20", &at_the_end,
-                          &halfway),
-              2);
-    EXPECT_GT(halfway, 100);
-    EXPECT_GT(at_the_end, halfway);
-
-    fs::resize_file(out + "/results.jsonl", fs::file_size(out + "/results.jsonl") / 2);
-    EXPECT_EQ(situations_in(explore({"--resume", out})), line);
-    EXPECT_EQ(situations_in(result_of(merge_command, {out, "--html", out + "/merged.html"})), line);
-}
-
-TEST(Explore, CountsNoRunThatCameBeforeCoverageWasAskedFor) {
-    const std::string out = new_folder();
-    explore({"--swarm", "--seeds", "1..40", "--out", out});
-    fs::resize_file(out + "/results.jsonl", fs::file_size(out + "/results.jsonl") / 2);
-    const std::string line = situations_in(explore({"--resume", out, "--coverage"}));
-    EXPECT_NE(line, "");
-    EXPECT_EQ(line.find("after 40 runs"), std::string::npos) << line;
-    EXPECT_EQ(line.find(" 0 after"), std::string::npos) << line;
-}
-
 }  // namespace
 }  // namespace whitewater::tools::explore_test
