@@ -20,7 +20,6 @@ var roles = [...]ww.Role{ww.Follower, ww.Candidate, ww.Leader, ww.PreCandidate}
 type statusReader struct {
 	core                       *etcdserver.EtcdServer
 	role, term, commit, leader *uint64
-	applied                    *uint64 // as of the last finished batch or snapshot
 	isLearner                  *bool
 	members                    *map[types.ID]*membership.Member
 	removed                    *map[types.ID]bool
@@ -38,7 +37,6 @@ func newStatusReader(core *etcdserver.EtcdServer, initial []ww.Member) *statusRe
 		term:      sim.Field[uint64](core, raft+"Term"),
 		commit:    sim.Field[uint64](core, raft+"raftLog.committed"),
 		leader:    sim.Field[uint64](core, raft+"lead"),
-		applied:   sim.Field[uint64](core, "applyWait.lastTriggerDeadline"),
 		isLearner: sim.Field[bool](core, raft+"isLearner"),
 		members:   sim.Field[map[types.ID]*membership.Member](core, "cluster.members"),
 		removed:   sim.Field[map[types.ID]bool](core, "cluster.removed"),
@@ -58,8 +56,7 @@ func (r *statusReader) missingLearners() []*membership.Member {
 // Status returns the server's state. It runs each time a goroutine blocks or yields, so it rebuilds
 // the list of members only if the applied index or the leader has changed.
 func (r *statusReader) Status() ww.Status {
-	// AppliedIndex follows each entry, but a snapshot leaves it unchanged.
-	now, applied := &r.latest, max(r.core.AppliedIndex(), *r.applied)
+	now, applied := &r.latest, r.core.AppliedIndex()
 	if applied != now.AppliedIndex || *r.leader != r.latestLeader {
 		now.Members = membersOf(slices.AppendSeq(r.missingLearners(), maps.Values(*r.members)))
 		now.Leader, r.latestLeader = 0, *r.leader
