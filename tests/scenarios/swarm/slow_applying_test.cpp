@@ -23,18 +23,18 @@ TEST(SwarmWithLateApplying, ChangesOnlyTheChaosThatGetsTheFault) {
     }
 }
 
-TEST(SwarmWithLateApplying, ChangesOnlyTheGamesThatDrawTheFault) {
+TEST(SwarmWithLateApplying, ChangesOnlyTheGamesWithOldMembers) {
     Swarm late;
     late.applies_late = true;
     int changed = 0;
-    for (std::uint64_t seed = 1; seed <= 600; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
         const Draws draws(Key(seed).with("swarm"));
-        if (draws["only chaos"].one_in(2) || random_scenario(seed, late) == random_scenario(seed))
-            continue;
+        const bool is_game = !draws["is chain"].one_in(3) && !draws["only chaos"].one_in(2);
+        if (!is_game || random_scenario(seed, late) == random_scenario(seed)) continue;
         ++changed;
-        EXPECT_TRUE(draws["slow apply"].one_in(4)) << seed;
+        EXPECT_TRUE(draws["old members"].one_in(12)) << seed;
     }
-    EXPECT_GT(changed, 20);
+    EXPECT_GT(changed, 5);
 }
 
 TEST(SwarmWithLateApplying, DoesNoHarmToOurRaft) {

@@ -164,7 +164,7 @@ Words Summary::lines_for_inapplicable_runs() const {
     for (const auto& [scenario, sentence] : why_inapplicable_) {
         const std::string name = plan_.name_of_scenario(scenario);
         if (tallies_[scenario].inapplicable == tallies_[scenario].runs && !name.starts_with('@'))
-            lines.push_back(printable(name + ": " + sentence));
+            lines.push_back(printable(fmt::format("{}: {}", name, sentence)));
     }
     return lines;
 }

@@ -1,5 +1,6 @@
 // Draws the cluster of a chain and its times. All other settings come from random_setup().
 #include <algorithm>
+#include <utility>
 
 #include "scenarios/runner/save_time.hpp"
 #include "scenarios/search/swarm/chains/chain.hpp"
@@ -11,7 +12,7 @@ namespace {
 // Fixes settings in a copy of the swarm, unless the user has done so.
 class ChainSetup {
   public:
-    ChainSetup(const Draws& draws, const Swarm& swarm) : draws_(draws), swarm_(swarm) {}
+    ChainSetup(const Draws& draws, Swarm swarm) : draws_(draws), swarm_(std::move(swarm)) {}
 
     Setup draw() {
         draw_servers();
@@ -62,9 +63,9 @@ class ChainSetup {
     // gets slower links and disks, so that its timers still expire in the middle of a chain.
     void draw_times() {
         using Times = Range<Duration>;
-        const Times latency = draws_["latency"].any_of<Times>({{milliseconds(1), milliseconds(3)},
-                                                               {milliseconds(1), milliseconds(3)},
-                                                               {milliseconds(2)}});
+        const auto latency = draws_["latency"].any_of<Times>({{milliseconds(1), milliseconds(3)},
+                                                              {milliseconds(1), milliseconds(3)},
+                                                              {milliseconds(2)}});
         const Times sync = draws_["sync"].one_in(3) || swarm_.has_files
                                ? Times{microseconds(100), microseconds(500)}
                                : Times{milliseconds(1), milliseconds(5)};

@@ -25,9 +25,10 @@ class Digits {
 };
 
 bool says_no(sim::Details message) {
-    const std::optional<std::uint64_t> outcome = message.find(kv::TraceDetail::outcome);
-    return outcome == static_cast<std::uint64_t>(kv::MessageOutcome::refused) ||
-           outcome == static_cast<std::uint64_t>(kv::MessageOutcome::rejected);
+    const std::optional<std::uint64_t> number = message.find(kv::TraceDetail::outcome);
+    if (!number) return false;
+    const auto outcome = static_cast<kv::MessageOutcome>(*number);
+    return outcome == kv::MessageOutcome::refused || outcome == kv::MessageOutcome::rejected;
 }
 
 }  // namespace
