@@ -23,18 +23,18 @@ TEST(SwarmWithLateApplying, ChangesOnlyTheChaosThatGetsTheFault) {
     }
 }
 
-TEST(SwarmWithLateApplying, ChangesOnlyTheGamesWithOldMembers) {
+TEST(SwarmWithLateApplying, HasGamesInWhichOldMembersCampaign) {
     Swarm late;
     late.applies_late = true;
-    int changed = 0;
+    int slowed = 0;
     for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
         const Draws draws(Key(seed).with("swarm"));
         const bool is_game = !draws["is chain"].one_in(3) && !draws["only chaos"].one_in(2);
-        if (!is_game || random_scenario(seed, late) == random_scenario(seed)) continue;
-        ++changed;
-        EXPECT_TRUE(draws["old members"].one_in(12)) << seed;
+        if (!is_game || !draws["old members"].one_in(12)) continue;
+        EXPECT_FALSE(slows_applying(random_scenario(seed))) << seed;
+        if (slows_applying(random_scenario(seed, late))) ++slowed;
     }
-    EXPECT_GT(changed, 5);
+    EXPECT_GT(slowed, 5);
 }
 
 TEST(SwarmWithLateApplying, DoesNoHarmToOurRaft) {
