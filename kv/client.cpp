@@ -15,6 +15,7 @@ namespace {
 // The pause after a refusal that names no leader: about one round trip, randomized.
 constexpr Duration pause_min = milliseconds(10);
 constexpr Duration pause_max = milliseconds(30);
+constexpr std::int64_t most_patience_in_pause = 8;
 
 OperationResult without_answer(OperationResult::Ending ending) {
     return {ending, {}, 0, 0, nobody};
@@ -111,7 +112,7 @@ void Client::send() {
     label.index = attempts_;
     label.op = task.op;
     label.is_numbered = settings_.connections == nullptr;
-    const Duration wait = settings_.attempt * queue_.front().patience;
+    const Duration wait = task.attempt.value_or(settings_.attempt) * task.patience;
     machine_.set_timer(std::min(give_up_at_, machine_.now() + wait));
     machine_.send(target_, label, scratch_);
 }
@@ -185,7 +186,9 @@ void Client::handle_session(const Reply& reply) {
 
 void Client::pause() {
     is_pausing_ = true;
-    const Duration rest = uniform(key().with("pause"), pause_min, pause_max);
+    // Without a leader, the refusals of hasty clients would be most of a stalled run's events.
+    const std::int64_t patience = std::min(queue_.front().patience, most_patience_in_pause);
+    const Duration rest = uniform(key().with("pause"), pause_min, pause_max) * patience;
     machine_.set_timer(std::min(give_up_at_, machine_.now() + rest));
 }
 

@@ -40,7 +40,8 @@ struct Task {
     // nothing. The value of the response is then its encoded answer.
     std::string transaction{};
     std::optional<Duration> timeout{};  // instead of ClientSettings::timeout
-    std::int64_t patience = 1;          // multiplies the timeout, and the time for each attempt
+    std::int64_t patience = 1;          // multiplies the timeout, each attempt, and each pause
+    std::optional<Duration> attempt{};  // instead of ClientSettings::attempt
 };
 
 class ClientListener {

@@ -101,6 +101,8 @@ TEST(Exemptions, NameTheExtensionsOfTheTimeLimitIfTheyWereNeeded) {
     EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\n" + snapshot + slow),
               "recovery.delays recovery.large_snapshot");
     EXPECT_EQ(exemptions_of("nodes 3\nraft chunk 16B\n" + snapshot), "");
+    EXPECT_EQ(exemptions_of("nodes 3\nnetwork latency 10ms\nclient timeout 30ms\nwait 1s\n"),
+              "recovery.overload");
 }
 
 TEST(Exemptions, NameABacklogThatANarrowWindowCannotClearInTime) {

@@ -229,5 +229,22 @@ TEST(LivenessPhase, ItsClientsDoNotOverloadASlowCluster) {
         EXPECT_EQ(complaint(TracedRun(scenario, seed).result), "") << seed;
 }
 
+TEST(LivenessPhase, ServesManyClientsOneByOne) {
+    const std::string slow = "nodes 3\nnetwork latency 30ms\nraft reads log batch 1 inflight 1\n";
+    for (const char* clients : {"clients 20", "clients 63"})
+        EXPECT_EQ(complaint(play(slow + clients + "\nwait 1s\n")), "") << clients;
+}
+
+// A read often goes to a server that is down, and the client must then ask another in time.
+TEST(LivenessPhase, ServesHastyClientsWithABareMajority) {
+    const std::string cluster =
+        "liveness core\nraft election 33ms..66ms heartbeat 16ms follower-reads on batch 1 "
+        "inflight 1\nnetwork latency 1ms..3ms\n";
+    for (const char* clients : {"clients 30\nclient attempt 33ms timeout 50ms\nwait 1s\n",
+                                "clients 6\nclient timeout 3ms\nwait 1s\n"})
+        for (std::uint64_t seed = 1; seed <= 10; ++seed)
+            EXPECT_EQ(complaint(TracedRun(cluster + clients, seed).result), "") << clients << seed;
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios::liveness_phase_test

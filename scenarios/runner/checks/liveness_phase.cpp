@@ -231,6 +231,9 @@ void LivenessPhase::prepare(const Setup& setup) {
 void LivenessPhase::tend() {
     stop_removed_servers();
     if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
+    clients_.watch_commits();
+    const bool is_late = cluster_.world().now() >= deadline() && !is_over();
+    if (is_late && clients_.relieve_cluster(limit_.usual())) limit_.allow_for_overload();
 }
 
 // Without PreVote, a removed server can raise the term whenever there is no leader, and so prevent

@@ -8,6 +8,19 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+// Gives the task times that depend only on the cluster's speed, which the `usual` limit reflects.
+void fit_to_limit(Duration usual, kv::Task& task) {
+    constexpr std::int64_t attempts_in_limit = 40;
+    constexpr std::int64_t operations_in_limit = 4;
+    task.attempt = usual / attempts_in_limit;
+    task.timeout = usual / operations_in_limit;
+    task.patience = 1;
+}
+
+}  // namespace
+
 RecoveryClients::RecoveryClients(kv::Cluster& cluster, std::uint64_t seed, Duration read_timeout,
                                  Patience patience)
     : cluster_(cluster), seed_(seed), read_timeout_(read_timeout), patience_(patience) {}
@@ -45,6 +58,51 @@ void RecoveryClients::write_again() {
     write(workers_.front());
 }
 
+void RecoveryClients::watch_commits() {
+    for (const NodeId id : cluster_.up()) {
+        const raft::Index committed = cluster_.view(id).committed;
+        if (committed <= committed_) continue;
+        committed_ = committed;
+        last_commit_ = cluster_.world().now();
+    }
+}
+
+// A cluster that still commits at its deadline may only be slower than its clients. Twenty of them
+// retry every 300 ms, while the leader commits 16 entries a second. Or one gives up after 10 ms,
+// which is less than a round trip. No Raft could serve those, so from now on, only one client asks
+// at a time, and it waits for long enough.
+//
+// The cluster gets further time only if it has served another client, or worked off more of the
+// backlog that it has now. Both are finite, so a Raft that commits and never answers still fails.
+bool RecoveryClients::relieve_cluster(Duration usual) {
+    if (relief_) {
+        const std::uint64_t before = std::exchange(relief_->progress, progress());
+        return relief_->progress > before;
+    }
+    const bool still_commits = cluster_.world().now() - last_commit_ < usual / 4;
+    // Or the backlog is long gone, and a client that it has slowed down waits for a crashed server.
+    const auto holds_back = [](const Worker& worker) {
+        return worker.restraint > 1 && !worker.is_done;
+    };
+    const bool waits_for_client =
+        !is_overloaded() && std::any_of(workers_.begin(), workers_.end(), holds_back);
+    if (!has_read_first_ || !(still_commits || waits_for_client)) return false;
+    // The one client adds entries while the backlog drains, but far fewer than that has.
+    relief_ = {.usual = usual, .drained = {committed_.value + backlog() * 2}};
+    relief_->progress = progress();
+    cluster_.abandon_operations();
+    for (Worker& worker : workers_) worker.awaits_turn = !worker.is_done;
+    start_next_turn();
+    return true;
+}
+
+// Returns a number that grows with each served client and each committed entry of the backlog.
+std::uint64_t RecoveryClients::progress() const {
+    std::uint64_t sum = std::min(committed_, relief_->drained).value;
+    for (const Worker& worker : workers_) sum += worker.was_served ? 1 : 0;
+    return sum;
+}
+
 bool RecoveryClients::are_done() const {
     return std::all_of(workers_.begin(), workers_.end(),
                        [](const Worker& worker) { return worker.is_done; });
@@ -52,12 +110,13 @@ bool RecoveryClients::are_done() const {
 
 bool RecoveryClients::lack_only_reads() const {
     return std::all_of(workers_.begin(), workers_.end(), [](const Worker& worker) {
-        return worker.has_written || worker.attempt == 0;
+        return worker.has_written || worker.awaits_turn;
     });
 }
 
 void RecoveryClients::write(Worker& worker) {
     if (std::exchange(worker.is_done, false)) worker.has_written = false;
+    worker.awaits_turn = false;
     ++worker.attempt;
     const std::string value = fmt::format("closing{}.{}", worker.ordinal, worker.attempt);
     submit(worker, kv::Request::put("closing", value));
@@ -73,6 +132,7 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     task.request = std::move(request);
     if (is_read) task.timeout = read_timeout_;
     task.patience = std::max(patience_of(worker), worker.restraint);
+    if (relief_) fit_to_limit(relief_->usual, task);
     task.done = [this, &worker, is_read](const kv::OperationResult& result) {
         if (result.ending != kv::OperationResult::Ending::answered) {
             if (is_overloaded())
@@ -88,9 +148,22 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
 
 void RecoveryClients::finish(Worker& worker) {
     worker.is_done = true;
+    worker.was_served = true;
+    start_next_turn();
+}
+
+void RecoveryClients::start_next_turn() {
     const auto next = std::find_if(workers_.begin(), workers_.end(),
-                                   [](const Worker& other) { return other.attempt == 0; });
+                                   [](const Worker& other) { return other.awaits_turn; });
     if (next != workers_.end()) write(*next);
+}
+
+// Returns how many entries the leader has yet to commit.
+std::uint64_t RecoveryClients::backlog() const {
+    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+    if (!leader) return 0;
+    const kv::ServerView& view = cluster_.view(*leader);
+    return view.last.value - std::min(view.committed, view.last).value;
 }
 
 // Returns true if the retries of the clients pile up in the leader's log. Say six clients give up
@@ -99,10 +172,7 @@ void RecoveryClients::finish(Worker& worker) {
 // as long as it finds such a backlog, which then drains. That also keeps the log of a stalled run
 // short.
 bool RecoveryClients::is_overloaded() const {
-    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
-    if (!leader) return false;
-    const kv::ServerView& view = cluster_.view(*leader);
-    return view.last.value > view.committed.value + workers_.size() * 2;
+    return backlog() > workers_.size() * 2;
 }
 
 // Each retry is another entry. If they come faster than a slow Raft commits, every answer is too

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
@@ -22,6 +23,11 @@ class RecoveryClients {
     void start();
     // Lets the first client write and read once more. REQUIRES: are_done().
     void write_again();
+    // Notes when the cluster has last committed an entry. Call it after each event.
+    void watch_commits();
+    // Returns true if the clients themselves may be why the cluster has missed its deadline. They
+    // then ask as little as they can, and the cluster must get the `usual` time once more.
+    bool relieve_cluster(Duration usual);
 
     bool are_done() const;
     // Returns true if all clients that still try have had a write answered.
@@ -35,16 +41,28 @@ class RecoveryClients {
   private:
     struct Worker {
         std::uint32_t ordinal = 0;
-        std::uint64_t attempt = 0;  // 0: it hasn't begun
+        std::uint64_t attempt = 0;
         bool has_written = false;
         bool is_done = false;
+        bool was_served = false;  // unlike `is_done`, this outlasts write_again()
+        bool awaits_turn = true;
         std::int64_t restraint = 1;  // its patience, because of the leader's backlog
+    };
+
+    // The state since the clients have begun to relieve the cluster.
+    struct Relief {
+        Duration usual;
+        raft::Index drained;         // with this commit index, their backlog must be gone
+        std::uint64_t progress = 0;  // at the last deadline
     };
 
     void read_first(Worker& worker, std::uint64_t attempt);
     void write(Worker& worker);
     void submit(Worker& worker, kv::Request request);
     void finish(Worker& worker);
+    void start_next_turn();
+    std::uint64_t backlog() const;
+    std::uint64_t progress() const;
     bool is_overloaded() const;
     std::int64_t patience_of(const Worker& worker) const;
 
@@ -55,6 +73,9 @@ class RecoveryClients {
     std::vector<Worker> workers_;
     bool takes_turns_ = false;
     bool has_read_first_ = true;
+    raft::Index committed_;
+    Time last_commit_;
+    std::optional<Relief> relief_;
 };
 
 }  // namespace whitewater::scenarios

@@ -74,7 +74,7 @@ Duration RecoveryLimit::time_for_snapshots() const {
 }
 
 Time RecoveryLimit::deadline() const {
-    return began_ + usual_ + added_ + time_for_snapshots();
+    return began_ + usual_ + added_ + for_overload_ + time_for_snapshots();
 }
 
 std::vector<Exemption> RecoveryLimit::exemptions() const {
@@ -82,6 +82,8 @@ std::vector<Exemption> RecoveryLimit::exemptions() const {
     std::vector<Exemption> all = extensions_;
     if (const Duration time = time_for_snapshots(); time > Duration{})
         all.push_back(extension("large_snapshot", time, "a snapshot has several chunks"));
+    if (for_overload_ > Duration{})
+        all.push_back(extension("overload", for_overload_, "the clients had to take turns"));
     return all;
 }
 

@@ -28,6 +28,8 @@ class RecoveryLimit {
     Duration usual() const { return usual_; }
     // Adds the usual limit `count` times. `reason` may follow the word "because".
     void extend(const char* variant, std::size_t count, const std::string& reason);
+    // Adds the usual limit once more, because the clients have asked for too much.
+    void allow_for_overload() { for_overload_ = for_overload_ + usual_; }
     // Restarts the limit at the current time, with the same length.
     void restart() { began_ = cluster_.world().now(); }
     Time deadline() const;
@@ -43,6 +45,7 @@ class RecoveryLimit {
     Time began_;
     Duration usual_;
     Duration added_;
+    Duration for_overload_;
     std::uint64_t chunk_;
     Duration time_per_chunk_;
     std::vector<Exemption> extensions_;
