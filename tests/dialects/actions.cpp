@@ -51,7 +51,10 @@ void Server::step_core(const Event& event) {
     torn.struct_size = sizeof torn;
     torn.term = raft_.term().value;
     harness_->report_status(harness_, &torn);
-    if (role == Role::leader && output_.persist) leads_until_ = output_.persist->token;
+    // A leader that has demoted itself shows its new role at once. If its successor then undoes
+    // that change, it must not claim to lead again.
+    const bool becomes_follower = role == Role::leader && raft_.role() == Role::follower;
+    if (becomes_follower && output_.persist) leads_until_ = output_.persist->token;
 }
 
 // Only the status shows this index. Messages and commands wait for the commit index of the core.

@@ -200,6 +200,21 @@ TEST(ATornStatus, MakesNoSecondLeader) {
     EXPECT_TRUE(shown.has(term_first));
 }
 
+// n1 demotes itself, and then hears of a later leader, who undoes that.
+TEST(ATornStatus, EndsOnceItHasShownALearner) {
+    speak({term_first, never_check_quorum});
+    exemptions_of(R"(nodes 3
+seed 3
+raft election 27ms..54ms
+elect n1
+wait 10ms
+hold any from n2 n3 to leader for 1s
+wait 1s
+add n1 as learner
+wait 1s
+)");
+}
+
 // n2 replaces an entry of n1, which still leads term 1, before it has saved the term of n3.
 TEST(EntriesBeforeTheirTerm, ConflictWithTheSenderAndNotWithTheOldLeader) {
     speak({entries_first});

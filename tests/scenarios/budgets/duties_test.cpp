@@ -78,6 +78,16 @@ TEST(Duties, NoticeAStaleCommitIndexButNotAnAppendWithoutOne) {
     EXPECT_EQ(count_of({"stale_commits", writes, showing(0)}).cost.needless, 0U);
 }
 
+TEST(Duties, NoticeAnAppendThatRepeatsAcknowledgedEntries) {
+    const Alteration repeats_the_log{.change = [](raft::Effects& effects) {
+        for (raft::Outgoing& message : effects.messages)
+            if (message.kind == raft::MessageKind::append_entries && message.content)
+                message.content->entry.index = {1};
+    }};
+    EXPECT_EQ(count_of({"needless_resends", writes}).cost.needless, 0U);
+    EXPECT_GT(count_of({"needless_resends", writes, repeats_the_log}).cost.needless, 0U);
+}
+
 TEST(Duties, NoticeASettingWithoutItsEffect) {
     using S = raft::Settings;
     const std::string compacts = "raft snapshot-every 20 keep 0 chunk 40B\n" + backlog;

@@ -96,7 +96,10 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
     const bool is_double = at.now() == s.role_began && s.disturbed_until < at.now() &&
                            peer.last_any_message < at.now();
     // True if the follower's previous answer is too old to be the one that the leader reacts to.
-    const bool is_clear = at.now() - peer.previous_any_message > at.immediate_limit;
+    // n1 accepts entry 14 and then 15, while n3 waits for a save, or its clock stands still. n3
+    // then handles both answers in one batch, and sends entry 15 for the first.
+    const Time could_react = std::max(peer.previous_any_message, s.synced);
+    const bool is_clear = at.now() - could_react > at.immediate_limit && s.clock.is_accurate();
     const bool has_them = m.prev < std::min(peer.match, at[event.record.peer].last());
     at.count("needless_resends", s,
              {s.synced < at.now() &&
