@@ -49,7 +49,7 @@ constexpr DeclarableFeature declarable_features[] = {
      .flag = WW_SUPPORTS_MEMBERSHIP,
      .noun = "changes of members",
      .fact = "no member was added or removed",
-     .scenario = "with 'spares 1' and 'add n4'",
+     .scenario = "with 'nodes 3', 'spares 1', and 'add n4'",
      .if_asked = "check that it passes each change on, and that its status has the new members"},
     {.name = "transfers",
      .flag = WW_SUPPORTS_TRANSFER,
@@ -72,14 +72,14 @@ constexpr DeclarableFeature declarable_features[] = {
      .flag = WW_SUPPORTS_LEARNERS,
      .noun = "new learners",
      .fact = "no learner was added",
-     .scenario = "with 'spares 1' and 'add n4 as learner'",
+     .scenario = "with 'nodes 3', 'spares 1', and 'add n4 as learner'",
      .if_asked = "check that its status has the new learner",
      .needs = "membership"},
     {.name = "joint_consensus",
      .flag = WW_SUPPORTS_JOINT_CONSENSUS,
      .noun = "joint configurations",
      .fact = "no joint configuration was used",
-     .scenario = "with 'spares 2' and 'members n1 n4 n5'",
+     .scenario = "with 'nodes 3', 'spares 2', and 'members n1 n4 n5'",
      .if_asked = "check that its status has both sets of voters",
      .needs = "membership"},
     {.name = "leases",
@@ -202,7 +202,7 @@ class UntriedList {
         if (!is_untried(feature.name) || is_untried(feature.needs)) return;
         if (feature.flag == WW_SUPPORTS_SNAPSHOTS && hides_snapshots()) return;
         const char* const owner = evidence_.is_ours ? "this Raft" : "your adapter";
-        const char* const object = feature.noun.ends_with('s') ? "them" : "that";
+        const char* const object = feature.name == "snapshots" ? "them" : "that";
         list_.push_back({std::string(feature.name), std::string(feature.noun),
                          fmt::format("{}{}, although {} supports {}; {}", feature.fact, sample(),
                                      owner, object, remedy_for(feature))});
