@@ -43,6 +43,21 @@ TEST(Situations, AreCountedOnlyOnRequestAndAlsoAfterAResumeOrAMerge) {
     EXPECT_EQ(situations_in(result_of(merge_command, {out, "--html", out + "/merged.html"})), line);
 }
 
+TEST(Situations, OfShardsAreThoseOfOneSearch) {
+    const std::string whole = situations_in(search_into(temporary_file("all"), {"--coverage"}));
+    const std::string first = temporary_file("first");
+    const std::string second = temporary_file("second");
+    const auto merged = [&] {
+        return situations_in(result_of(merge_command, {second, first, "--html", first + ".html"}));
+    };
+    const std::string half = situations_in(search_into(first, {"--coverage", "--shard", "1/2"}));
+    search_into(second, {"--coverage", "--shard", "2/2"});
+    EXPECT_EQ(merged(), whole);
+
+    search_into(second, {"--shard", "2/2"});
+    EXPECT_EQ(merged(), half + "; that leaves out 20 runs without --coverage");
+}
+
 TEST(Situations, LeaveOutTheRunsBeforeCoverageWasAskedFor) {
     const std::string out = temporary_file("out");
     search_into(out, {});

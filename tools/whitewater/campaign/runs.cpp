@@ -117,7 +117,6 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     record.result.verdict = answer.result.verdict;
     record.result.findings = answer.result.findings;
     record.failures = answer.failures;
-    record.situations = answer.situations;
     return record;
 }
 

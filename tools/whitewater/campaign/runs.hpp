@@ -28,7 +28,7 @@ struct RunRecord {
     std::vector<scenarios::FailedRun> failures;
     bool passes_if_ignored = false;  // the run passes once its failures are ignored
     bool is_of_search = false;
-    std::set<Situation> situations;  // with --coverage: those that are new in its search
+    std::optional<std::set<Situation>> situations;  // with --coverage: those new in its search
 
     // Keeps only the failures in `rest`, because the others are known or old. If none is left, the
     // run passes if `passes_if_ignored`. If not, it neither passes nor fails, and `excused` names

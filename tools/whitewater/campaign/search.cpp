@@ -66,7 +66,7 @@ bool Search::has_time_to_shrink() const {
 }
 
 void Search::count(RunRecord& record) {
-    if (runs_.counts_situations) situations_.add_run(record.situations);
+    if (runs_.counts_situations) situations_.add_run(record.run, record.situations);
     pipeline_.count(record);
 }
 
@@ -74,6 +74,7 @@ void Search::count(RunRecord& record) {
 bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
     if (was_interrupted(answer.result)) return false;
     RunRecord record = runs_.record_of(run, answer);
+    if (runs_.counts_situations) record.situations = answer.situations;
     if (plan_.lasting) record.elapsed = at_start_.elapsed + watch_.elapsed();
     count(record);
     record.ended_search_early = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();

@@ -86,7 +86,7 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     SituationGrowth situations;
     const auto count_run = [&](RunRecord record) {
-        situations.add_run(record.situations);
+        situations.add_run(record.run, record.situations);
         pipeline.count(record);
     };
     for (const std::string& path : folders) {

@@ -239,7 +239,7 @@ std::string to_json(const RunRecord& record) {
     if (!result.warnings.empty()) json["warnings"] = result.warnings;
     if (!result.exemptions.empty()) json["exemptions"] = exemptions_json(result.exemptions);
     write_counts(record.counts, json);
-    if (!record.situations.empty()) json["situations"] = record.situations;
+    if (record.situations) json["situations"] = *record.situations;
     if (record.ended_search_early) json["conclusive"] = true;
     if (record.elapsed) json["elapsed_us"] = record.elapsed->us;
     return json_line(json);
@@ -270,7 +270,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         record.faults = json.value("faults", Words());
         result.warnings = json.value("warnings", Words());
         if (json.contains("costs")) record.counts = counts_in(json["costs"]);
-        if (json.contains("situations")) json["situations"].get_to(record.situations);
+        if (json.contains("situations")) json["situations"].get_to(record.situations.emplace());
         record.ended_search_early = json.value("conclusive", false);
         if (json.contains("elapsed_us")) record.elapsed = duration_in(json["elapsed_us"]);
     });

@@ -3,29 +3,50 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
-void SituationGrowth::add_run(std::set<Situation>& situations) {
-    // A search that is resumed with --coverage hasn't measured its first runs.
-    if (is_empty() && situations.empty()) return;
-    std::erase_if(situations, [this](Situation one) { return reached_.contains(one); });
-    reached_.insert(situations.begin(), situations.end());
-    count_after_run_.push_back(reached_.size());
+void SituationGrowth::add_run(const scenarios::RunId& run,
+                              std::optional<std::set<Situation>>& situations) {
+    if (!situations) {
+        ++unmeasured_;
+        return;
+    }
+    measured_.push_back(run);
+    std::erase_if(*situations, [&](Situation situation) {
+        const auto first = first_run_with_.find(situation);
+        return first != first_run_with_.end() && first->second < run;
+    });
+    for (const Situation situation : *situations) first_run_with_[situation] = run;
+}
+
+// REQUIRES: `runs` is at least 1, and at most the number of measured runs.
+std::size_t SituationGrowth::reached_after(std::size_t runs) const {
+    std::vector<scenarios::RunId> in_order = measured_;
+    std::sort(in_order.begin(), in_order.end());
+    std::size_t reached = 0;
+    for (const auto& [situation, first_run] : first_run_with_)
+        if (first_run <= in_order[runs - 1]) ++reached;
+    return reached;
 }
 
 std::string SituationGrowth::text() const {
-    const std::size_t runs = count_after_run_.size();
-    std::string text =
-        fmt::format("situations: {} after {}", reached_.size(), counted(runs, "run"));
+    if (is_empty()) return "situations: unknown, because no run was made with --coverage";
+    const std::size_t runs = measured_.size();
+    const std::size_t reached = first_run_with_.size();
+    std::string text = fmt::format("situations: {} after {}", reached, counted(runs, "run"));
     for (const std::size_t earlier : {runs / 2, runs / 4, runs / 8})
-        if (earlier > 0)
-            text += fmt::format(", {} after {}", count_after_run_[earlier - 1], earlier);
-    const std::size_t at_half_time = runs < 2 ? 0 : count_after_run_[runs / 2 - 1];
-    if (at_half_time == 0) return text;
-    return fmt::format("{}; the second half of the runs added {}%", text,
-                       (reached_.size() - at_half_time) * 100 / at_half_time);
+        if (earlier > 0) text += fmt::format(", {} after {}", reached_after(earlier), earlier);
+    const std::size_t at_half_time = runs < 2 ? 0 : reached_after(runs / 2);
+    if (at_half_time > 0)
+        text += fmt::format("; the second half of the runs added {}%",
+                            (reached - at_half_time) * 100 / at_half_time);
+    if (unmeasured_ > 0)
+        text += fmt::format("; that leaves out {} without --coverage", counted(unmeasured_, "run"));
+    return text;
 }
 
 }  // namespace whitewater::tools
