@@ -1,6 +1,7 @@
 // A Raft of one server, with or without threads. Before it leads, it does what PROBE says.
 #include <netdb.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -51,6 +52,7 @@ int dial(const char* name) {
         assert(dial("192.0.2.1") == ENETUNREACH && dial("raft.invalid") == EAI_NONAME);
     if (how == "thread") std::thread([] {}).join();
     if (how == "file") std::ofstream("real.txt") << "state";
+    if (how == "file") mkdir("real", S_IRWXU);
     if (std::promise<void> promise; how == "wait") promise.get_future().wait();
     for (std::atomic<bool> spins = how == "loop"; spins;) continue;
     if (how != "deadlock") return;

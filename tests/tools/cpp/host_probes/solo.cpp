@@ -28,6 +28,11 @@ void escape_by([[maybe_unused]] const char* variable) {
     while (std::chrono::steady_clock::now() < deadline) continue;
 }
 
+[[gnu::noinline]] void sleep_for_no_time() {
+    static int left = 2'000;
+    for (; left > 0; --left) usleep(0);
+}
+
 void take_lock(int times) {
     static std::mutex mutex;
     for (int i = 0; i < times; ++i) const std::lock_guard lock(mutex);
@@ -61,6 +66,7 @@ class Solo : public ww::Server {
         escape_by("IN_TICK");
         if (is_chosen("poll")) wait_for_deadline();
         if (is_chosen("poll_inlined")) start_poller();
+        if (is_chosen("poll_with_sleep")) sleep_for_no_time();
         if (is_chosen("work")) work_in_bursts();
         lead();
         if (is_chosen("add_learner") && !has_learner())

@@ -18,6 +18,11 @@ std::uint64_t draw(std::uint64_t& state) {
     return z ^ (z >> 31);
 }
 
+constexpr std::uint64_t places_per_event = 4'000;
+// A thread that replays a long log is busy for a few events, too, and one that takes a lock after a
+// loop has used up the event must sleep as well. So only this much without a wait is polling.
+constexpr std::uint64_t polling_places = 20 * places_per_event;
+
 }  // namespace
 
 Scheduler& scheduler() {
@@ -131,18 +136,25 @@ long Scheduler::wake(const void* object, long most) {
 
 // Computing takes no simulated time, so a loop that polls would never let time advance.
 bool Scheduler::count_place(unsigned weight) {
-    constexpr std::uint64_t busy_places = 4'000, busy_sleep = 1'000;
-    // A thread that replays a long log is busy for a few events, too, and one that takes a lock
-    // after a loop has used up the event must sleep as well. So only this much without a wait is
-    // polling.
-    constexpr std::uint64_t polling_places = 20 * busy_places;
+    constexpr std::uint64_t busy_sleep = 1'000;
     if (!may_interrupt()) return false;
     running_->busy_places += weight;
     places_in_event_ += weight;
-    if (places_in_event_ < busy_places) return false;
+    if (places_in_event_ < places_per_event) return false;
     if (running_->busy_places >= polling_places) name_busy_thread();
     force_sleep(busy_sleep);
     return true;
+}
+
+void Scheduler::sleep_for_no_time() {
+    constexpr std::uint64_t weight = 100;  // because each such sleep costs a whole event
+    if (!may_interrupt()) {
+        block(nullptr, now_ + 1);
+        return;
+    }
+    running_->busy_places += weight;
+    if (running_->busy_places >= polling_places) name_busy_thread();
+    force_sleep(1);
 }
 
 void Scheduler::force_sleep(Instant duration) {

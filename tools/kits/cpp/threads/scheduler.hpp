@@ -74,6 +74,8 @@ class Scheduler {
     void interrupt(const void* place, unsigned weight = 1);
     // Sleeps for a moment if the event has had many places, and returns true then.
     bool count_place(unsigned weight);
+    // Sleeps for the shortest time, as sleep(0) does. A loop of these counts as polling.
+    void sleep_for_no_time();
     [[noreturn]] void exit_thread();
     // Lets no thread of the server run again.
     [[noreturn]] void end_server();

@@ -22,8 +22,10 @@ timespec processor_time() {
 }
 
 long sleep_until(Instant deadline) {
-    const Instant earliest = scheduler().now() + 1;  // even sleep(0) takes time
-    scheduler().block(nullptr, std::max(deadline, earliest));
+    if (deadline > scheduler().now())
+        scheduler().block(nullptr, deadline);
+    else
+        scheduler().sleep_for_no_time();
     return 0;
 }
 

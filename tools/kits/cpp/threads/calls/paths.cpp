@@ -71,6 +71,12 @@ void warn_of_write(const char* name) {
     scheduler().harness()->warn(scheduler().harness(), warning.c_str());
 }
 
+void warn_of_real_folder(const char* name) {
+    const std::string warning = "the server makes the real folder \"" + std::string(name) +
+                                "\", which other servers and runs see; set has_files_in_memory";
+    scheduler().harness()->warn(scheduler().harness(), warning.c_str());
+}
+
 bool is_writing(int flags) {
     return (flags & O_ACCMODE) != O_RDONLY || (flags & O_TRUNC) != 0;
 }
@@ -142,7 +148,10 @@ long read_link(const SystemCall& call) {
 
 long make_folder(const SystemCall& call) {
     const auto [error, path] = path_in(call);
-    return error != 0 ? error : make_entry(path, S_IFDIR | (call.integer(2) & ALLPERMS)).error;
+    if (error != 0) return error;
+    // Also warn if the folder exists, because an earlier run may have made it.
+    if (!are_files_in_memory()) warn_of_real_folder(call.pointer<const char>(1));
+    return make_entry(path, S_IFDIR | (call.integer(2) & ALLPERMS)).error;
 }
 
 long remove_path(const SystemCall& call) {
