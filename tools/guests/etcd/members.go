@@ -79,6 +79,7 @@ func (s *server) applyChange(e entry) {
 		return
 	}
 	s.setMembers(field(s.node.ApplyConfChange(change)), index)
+	s.checkStepDown()
 	s.disk.membersIndex = index
 	if s.snapshotsAtOnce {
 		s.TakeSnapshot(index)

@@ -76,6 +76,7 @@ type settings struct {
 	batchesProposals bool
 	reportsLosses    bool
 	detectsFailures  bool
+	stepsDown        bool
 	snapshotsAtOnce  bool
 	retriesReads     bool
 	callsNeedlessly  bool
@@ -97,6 +98,7 @@ func settingsOf(from *ww.Start) settings {
 		batchesProposals: from.Options["interface"] == "batching-raw-node",
 		reportsLosses:    from.Options["loss-reports"] == "on",
 		detectsFailures:  from.Options["failure-detector"] == "on",
+		stepsDown:        from.Options["step-down"] == "on",
 		snapshotsAtOnce:  from.Options["snapshot-after-change"] == "at-once",
 		retriesReads:     from.Options["read-retries"] == "on",
 		callsNeedlessly:  from.Options["needless-calls"] == "on",

@@ -63,6 +63,13 @@ func (s *server) checkRecipients(messages []message) {
 	}
 }
 
+// checkStepDown checks that a leader has obeyed StepDownOnRemoval. Otherwise, Whitewater would
+// transfer its leadership, as it must without that setting, and so hide a stuck cluster.
+func (s *server) checkStepDown() {
+	mustStepDown := s.stepsDown && s.voterField(s.id) == 0
+	s.require(!mustStepDown || *s.inner.state != raft.StateLeader, "StepDownOnRemoval is ignored")
+}
+
 // checkInitialMembers checks the members that MemoryStorage returns for a restart. The library
 // doesn't get those, because they are empty until there is a snapshot.
 func (s *server) checkInitialMembers() {
