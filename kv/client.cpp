@@ -187,7 +187,9 @@ void Client::handle_session(const Reply& reply) {
 void Client::pause() {
     is_pausing_ = true;
     // Without a leader, the refusals of hasty clients would be most of a stalled run's events.
-    const std::int64_t patience = std::min(queue_.front().patience, most_patience_in_pause);
+    const Task& task = queue_.front();
+    const std::int64_t patience =
+        task.has_long_pauses ? std::min(task.patience, most_patience_in_pause) : 1;
     const Duration rest = uniform(key().with("pause"), pause_min, pause_max) * patience;
     machine_.set_timer(std::min(give_up_at_, machine_.now() + rest));
 }

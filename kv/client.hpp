@@ -40,8 +40,9 @@ struct Task {
     // nothing. The value of the response is then its encoded answer.
     std::string transaction{};
     std::optional<Duration> timeout{};  // instead of ClientSettings::timeout
-    std::int64_t patience = 1;          // multiplies the timeout, each attempt, and each pause
+    std::int64_t patience = 1;          // multiplies the timeout, and the time for each attempt
     std::optional<Duration> attempt{};  // instead of ClientSettings::attempt
+    bool has_long_pauses = false;       // `patience` also lengthens the pause after a refusal
 };
 
 class ClientListener {

@@ -43,6 +43,7 @@ class EachMember final : public ServiceCheck {
         task.via = waiting_.lowest();
         task.timeout = limit_.usual() / 40;
         task.patience = std::int64_t{1} << std::min(misses_, 3);  // a slow Raft must not be swamped
+        task.has_long_pauses = true;
         task.done = [this](const kv::OperationResult& result) { take(result); };
         is_open_ = true;
         cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));

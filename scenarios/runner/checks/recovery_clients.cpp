@@ -46,6 +46,7 @@ void RecoveryClients::read_first(Worker& worker, std::uint64_t attempt) {
     task.request = kv::Request::get("closing");
     task.timeout = read_timeout_;
     task.patience = patience_of({.attempt = attempt + 1});
+    task.has_long_pauses = true;
     task.done = [this, &worker, attempt](const kv::OperationResult& result) {
         has_read_first_ = result.ending == kv::OperationResult::Ending::answered;
         if (!has_read_first_) return read_first(worker, attempt + 1);
@@ -132,6 +133,7 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     task.request = std::move(request);
     if (is_read) task.timeout = read_timeout_;
     task.patience = std::max(patience_of(worker), worker.restraint);
+    task.has_long_pauses = true;
     if (relief_) fit_to_limit(relief_->usual, task);
     task.done = [this, &worker, is_read](const kv::OperationResult& result) {
         if (result.ending != kv::OperationResult::Ending::answered) {
