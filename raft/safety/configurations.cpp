@@ -84,6 +84,10 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
             return;
         place = configurations_.erase(place);
     }
+    // n1 removes its entry 5, returns to the members of entry 1, and gets entries 5 to 7. If entry
+    // 7 brought those members back, its leader would tell us. It may only repeat those of entry 6.
+    const bool is_hearsay = is_in_doubt && s.role != Role::leader && !s.disk.holds(o.entry);
+    if (is_hearsay && has({Evidence::changes})) return;
     if (is_in_doubt) configurations_in_doubt_.push_back(o.entry);
     const ConfigurationEntry before = configuration_at(s.log, o.entry.index);
     if (s.role == Role::leader || !is_in_doubt) overlapping_quorums(s, before.configuration);

@@ -180,6 +180,15 @@ TEST(ALateSwitch, MayTakeTheVoteOfACandidate) {
         "wait 100ms\ncrash leader\nwait 1s\n");
 }
 
+// n1 loses its own entry that adds n4. In one message, it gets another that does so, and a later
+// one that only repeats the members. Until they are saved, it uses the first members again.
+TEST(ALateSwitch, DoesNotShowWhatAnUnsavedEntryHolds) {
+    speak({switches_when_saved, repeats_members});
+    exemptions_of(
+        "nodes 3\nlearners 1\nelect n1\nawait converged within 1s\nisolate n1\npromote n4\n"
+        "await members = n1..n4 within 5s\nelect n4\nwait 100ms\nheal\nwait 1s\nelect n1\n");
+}
+
 TEST(ALateSwitch, PrecedesAnElectionThatTheSameSaveDecides) {
     speak({switches_when_saved, two_terms, more_syncs});
     exemptions_of(
