@@ -136,7 +136,7 @@ void expect_sound(const Bytes& bytes) {
         RC_ASSERT(again == bytes);
     }
     if (const auto reply = decode_reply(bytes)) {
-        RC_ASSERT(reply->status <= ReplyStatus::refused);
+        RC_ASSERT(reply->status <= ReplyStatus::unknown);
         RC_ASSERT(reply->response.outcome <= Outcome::not_done);
         RC_ASSERT(reply->leader == nobody || is_node(reply->leader));
         RC_ASSERT(encoded(*reply) == bytes);
