@@ -26,10 +26,11 @@ void SituationGrowth::add_run(const scenarios::RunId& run,
 // REQUIRES: `runs` is at least 1, and at most the number of measured runs.
 std::size_t SituationGrowth::reached_after(std::size_t runs) const {
     std::vector<scenarios::RunId> in_order = measured_;
-    std::sort(in_order.begin(), in_order.end());
+    const auto last = in_order.begin() + static_cast<std::ptrdiff_t>(runs - 1);
+    std::nth_element(in_order.begin(), last, in_order.end());
     std::size_t reached = 0;
     for (const auto& [situation, first_run] : first_run_with_)
-        if (first_run <= in_order[runs - 1]) ++reached;
+        if (first_run <= *last) ++reached;
     return reached;
 }
 
