@@ -29,6 +29,8 @@ class Draws {
     Draws operator[](std::string_view name) const { return Draws(key_.with(name)); }
 
     bool one_in(std::uint64_t count) const { return uniform(key_.with(1), 1, count) == 1; }
+    // Makes the same choice as one_in(), but with a finer chance.
+    bool in_percent(std::uint64_t share) const { return uniform(key_.with(1), 1, 100) <= share; }
     std::uint32_t between(std::uint32_t min, std::uint32_t max) const {
         return static_cast<std::uint32_t>(uniform(key_.with(2), min, max));
     }

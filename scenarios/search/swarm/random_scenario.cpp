@@ -213,9 +213,11 @@ Swarm around_own_election(Swarm swarm) {
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     const Draws draws(Key(seed).with("swarm"));
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
-    // Chains then take about half of the time. More would halve what the others find, such as
-    // mistakes with leases and failing disks.
-    if (draws["is chain"].one_in(3)) return random_chain(draws["chain"], swarm, seed);
+    // Chains take about half of a guest's time. More would halve what the others find. Our own Raft
+    // gets fewer, because only the others find its mistakes with leases, sessions, and disks.
+    const std::uint64_t percent_chains = is_for_guest(swarm) ? 40 : 25;
+    if (draws["is chain"].in_percent(percent_chains))
+        return random_chain(draws["chain"], swarm, seed);
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
         return std::move(*game);
     // All other games choose their leaders.

@@ -1,6 +1,8 @@
 // Tests the chains of the swarm, and the steps that only they needed.
 #include <gtest/gtest.h>
 
+#include <sstream>
+
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/search/swarm/chains/chain.hpp"
@@ -39,6 +41,18 @@ TEST(Chains, RaceThroughTermsAndConfigurations) {
     EXPECT_GE(most_changes, 8);
 }
 
+// A share of the messages would let an endless exchange grow exponentially.
+TEST(Chains, DuplicateOnlyAFixedNumberOfMessages) {
+    std::istringstream lines(text_of_many({}));
+    int duplicating = 0;
+    for (std::string line; std::getline(lines, line);) {
+        if (line.find("duplicate") == std::string::npos) continue;
+        ++duplicating;
+        EXPECT_NE(line.find('#'), std::string::npos) << line;
+    }
+    EXPECT_GT(duplicating, 0);
+}
+
 TEST(Chains, HaveOnlyWhatTheRaftSupports) {
     Swarm plain;
     for (const FeatureRow& row : feature_rows) plain.missing.insert(row.feature);
@@ -64,7 +78,7 @@ TEST(Chains, GiveARaftWithALongTimeoutSlowerLinks) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         const scenarios::Setup setup = chain(seed, swarm).setup;
         EXPECT_GE(setup.raft.election.min, seconds(2));
-        EXPECT_LE(setup.raft.election.min, trip_of_chain(setup, swarm) * 7) << seed;
+        EXPECT_LE(setup.raft.election.min, trip_of_chain(setup, swarm) * 14) << seed;
     }
 }
 

@@ -16,24 +16,23 @@ std::vector<std::string> a_few_of(const std::vector<std::string>& names, const D
     return chosen;
 }
 
-// Returns about `percent` of the possible moves. Each is listed up to four times, as its weight.
+// Lists the move several times, so that a uniform choice respects its weight.
+void add_weighted(const Move& move, const Draws& draws, std::vector<Move>& moves) {
+    moves.insert(moves.end(), move.weight * draws[move.name].any_of({1U, 2U, 4U}), move);
+}
+
+// Returns about `percent` of the possible moves.
 std::vector<Move> weighted_subset(const std::vector<Move>& moves, std::uint32_t percent,
                                   const Draws& draws) {
     std::vector<Move> subset;
     for (const Move& move : moves)
         if (move.is_possible && draws[move.name].between(1, 100) <= percent)
-            subset.insert(subset.end(), draws[move.name].any_of({1U, 2U, 4U}), move);
+            add_weighted(move, draws, subset);
     return subset;
 }
 
 void write_one_of(const std::vector<Move>& moves, Chain& chain) {
     if (!moves.empty()) moves[chain.script.draw().index_below(moves.size())].write(chain);
-}
-
-// Without writes, logs never differ. So each chain has this operation.
-void write_values(Chain& chain) {
-    for (int left = chain.script.draw().any_of({1, 1, 2, 3}); left > 0; --left)
-        chain.put(chain.server(85));
 }
 
 void choose_first_leader(Chain& chain) {
@@ -60,9 +59,10 @@ void add_lasting_lag(Chain& chain) {
 
 }  // namespace
 
-Chain::Chain(Script& steps, const Swarm& swarm)
+Chain::Chain(Script& steps, const Swarm& swarm, Leadership leadership)
     : script(steps),
       dials(steps.draw()),
+      is_steady(leadership == Leadership::steady),
       trip(trip_of_chain(steps.setup(), swarm)),
       pace(trip * dials["pace"].any_of({30, 50, 70, 120}) / 100),
       applies_late(swarm.applies_late || !is_for_guest(swarm)),
@@ -83,6 +83,16 @@ std::string Chain::server(std::uint32_t percent_leader) {
     return name_of(script.one_of(script.servers()));
 }
 
+std::string Chain::target(std::uint32_t percent_leader) {
+    return server(is_steady ? percent_leader / 3 : percent_leader);
+}
+
+std::string Chain::name_server(const std::string& selector) {
+    std::string name = fmt::format("server{}", ++names_);
+    script.add("let {} = {}", name, selector);
+    return name;
+}
+
 std::string Chain::timeouts(std::int64_t count) const {
     return to_text(two_digits(script.setup().raft.election.min * count));
 }
@@ -94,7 +104,9 @@ std::string Chain::time_of_freeze() {
 }
 
 void Chain::put(const std::string& via) {
-    add_request(fmt::format("put x {}", requests_ + 1), via);
+    // Limits in bytes go wrong where large and small entries follow each other.
+    const bool is_large = dials["large values"].one_in(4) && happens(30);
+    add_request(fmt::format("put x {:x>{}}", requests_ + 1, is_large ? 150 : 1), via);
 }
 
 void Chain::get(const std::string& via) {
@@ -108,23 +120,28 @@ void Chain::add_request(const std::string& request, const std::string& via) {
 }
 
 Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
-    Setup setup = setup_for_chain(draws["setup"], swarm);
+    const auto leadership = draws["leadership"].any_of({Leadership::contested, Leadership::steady});
+    Setup setup = setup_for_chain(draws["setup"], swarm, leadership);
     setup.seed = seed;
     Script script(draws["steps"], setup, swarm.missing);
-    Chain chain(script, swarm);
+    Chain chain(script, swarm, leadership);
     const Draws& dials = chain.dials;
-    const std::uint32_t share = dials["share"].any_of({60U, 80U});
+    const std::uint32_t share = dials["share"].any_of({50U, 80U});
     std::vector<Move> operations = weighted_subset(operations_for(chain), share, dials);
-    operations.insert(operations.end(), dials["writes"].any_of({1U, 2U, 4U}), {"", write_values});
+    add_weighted(writing_for(chain), dials, operations);
     const std::vector<Move> freezes = weighted_subset(freezes_for(chain), share * 7 / 10, dials);
+    const std::uint32_t percent_freezes = chain.is_steady
+                                              ? dials["freezes"].any_of({10U, 15U, 25U})
+                                              : dials["freezes"].any_of({15U, 30U, 45U});
 
     choose_first_leader(chain);
     add_lasting_lag(chain);
     // Only the end of a run shows a stall, and later operations often free what was stuck. So two
     // chains of five are short.
     for (int left = dials["length"].any_of({4, 10, 40, 60, 100}); left > 0; --left) {
-        if (chain.happens(dials["freezes"].any_of({15U, 30U, 45U}))) write_one_of(freezes, chain);
-        if (dials["awaits"].one_in(2)) script.add("await leader within {}", chain.timeouts(2));
+        if (chain.happens(percent_freezes)) write_one_of(freezes, chain);
+        if (!dials["never awaits"].one_in(5))
+            script.add("await leader within {}", chain.timeouts(2));
         write_one_of(operations, chain);
         if (chain.happens(dials["reads"].any_of({30U, 80U}))) chain.get(chain.server(30));
         script.wait_up_to(chain.pace * 2);

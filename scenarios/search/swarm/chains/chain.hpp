@@ -33,11 +33,18 @@
 
 namespace whitewater::scenarios {
 
+// Each election interrupts the leader's work. So a chain with many of them seldom completes more
+// than two changes of members, and its leaders never get far with a follower that lags.
+enum class Leadership : std::uint8_t {
+    contested,  // short timeouts, and about half of the operations may end a term
+    steady,     // longer timeouts, fewer freezes, and mostly work for the leader
+};
+
 // Returns a chain with all that the swarm's Raft supports. REQUIRES: the base has no steps.
 Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed);
 
 // Returns a small cluster whose election timeout is only a few round trips.
-Setup setup_for_chain(const Draws& draws, const Swarm& swarm);
+Setup setup_for_chain(const Draws& draws, const Swarm& swarm, Leadership leadership);
 
 // Returns how long it takes to replicate an entry: two messages, and a save.
 Duration trip_of_chain(const Setup& setup, const Swarm& swarm);
@@ -46,7 +53,7 @@ Duration trip_of_chain(const Setup& setup, const Swarm& swarm);
 // new random choice, so never make two in one expression.
 class Chain {
   public:
-    Chain(Script& steps, const Swarm& swarm);
+    Chain(Script& steps, const Swarm& swarm, Leadership leadership);
 
     // Returns true if the Raft can meet the row of step_table.hpp with this name.
     bool may_write(std::string_view row) const;
@@ -54,6 +61,10 @@ class Chain {
 
     // Returns a selector: the leader with this chance, and otherwise often the victim.
     std::string server(std::uint32_t percent_leader = 0);
+    // Returns a selector for a fault. A steady chain chooses the leader less often.
+    std::string target(std::uint32_t percent_leader);
+    // Adds a step that picks a server for several later ones, and returns the name that it gets.
+    std::string name_server(const std::string& selector);
     std::string all_servers() const { return names_of(script.servers()); }
     // These return durations as text.
     std::string trips(std::int64_t count) const { return to_text(two_digits(trip * count)); }
@@ -66,6 +77,7 @@ class Chain {
 
     Script& script;
     const Draws dials;  // the choices that hold for the whole chain
+    const bool is_steady;
     const Duration trip;
     const Duration pace;                            // the mean wait after an operation
     const bool applies_late;                        // a slow state machine is more than a pause
@@ -78,6 +90,7 @@ class Chain {
 
     std::set<Feature> lacking_;
     std::uint32_t requests_ = 0;
+    std::uint32_t names_ = 0;
 };
 
 // One kind of operation or freeze.
@@ -85,9 +98,16 @@ struct Move {
     std::string_view name;  // of its random draws
     void (*write)(Chain&);
     bool is_possible = true;
+    std::size_t weight = 1;  // each chain multiplies it by a random factor
 };
 
-// These return all kinds, and say which of them suit the chain's Raft and cluster.
+// Keeps two random halves of the servers from hearing each other. REQUIRES: there are two.
+void split_cluster(Chain& chain);
+
+// Returns the operation that each chain has, because without writes, logs never differ.
+Move writing_for(const Chain& chain);
+
+// These return all other kinds, and say which of them suit the chain's Raft and cluster.
 std::vector<Move> operations_for(const Chain& chain);
 std::vector<Move> freezes_for(const Chain& chain);
 

@@ -12,7 +12,8 @@ namespace {
 // Fixes settings in a copy of the swarm, unless the user has done so.
 class ChainSetup {
   public:
-    ChainSetup(const Draws& draws, Swarm swarm) : draws_(draws), swarm_(std::move(swarm)) {}
+    ChainSetup(const Draws& draws, Swarm swarm, Leadership leadership)
+        : draws_(draws), leadership_(leadership), swarm_(std::move(swarm)) {}
 
     Setup draw() {
         draw_servers();
@@ -23,8 +24,8 @@ class ChainSetup {
             draw_patience();
         if (has(Feature::snapshots)) draw_snapshots();
         fix(Setting::raft_follower_reads, setup_.raft.follower_reads, has(Feature::follower_reads));
-        fix(Setting::network_duplicate, setup_.network.duplicate,
-            Ratio::percent(draws_["duplicate"].any_of({0, 15})));
+        // Only freezes duplicate messages, and freezes.cpp says why.
+        swarm_.fixed.insert(Setting::network_duplicate);
         fix(Setting::network_reorder, setup_.network.reorder,
             Ratio::percent(draws_["reorder"].any_of({0, 15, 15})));
         const bool has_core = draws_["core"].one_in(4);
@@ -69,7 +70,9 @@ class ChainSetup {
         const Times sync = draws_["sync"].one_in(3) || swarm_.has_files
                                ? Times{microseconds(100), microseconds(500)}
                                : Times{milliseconds(1), milliseconds(5)};
-        const std::int64_t trips = draws_["trips"].any_of({3, 6});
+        const std::int64_t trips = leadership_ == Leadership::steady
+                                       ? draws_["trips"].any_of({6, 12})
+                                       : draws_["trips"].any_of({3, 3, 6});
         const auto election_with = [&](std::int64_t factor) {
             if (is_free(Setting::network_latency))
                 setup_.network.latency = {latency.min * factor, latency.max * factor};
@@ -106,14 +109,15 @@ class ChainSetup {
     }
 
     Draws draws_;
+    Leadership leadership_;
     Swarm swarm_;
     Setup& setup_ = swarm_.base.setup;
 };
 
 }  // namespace
 
-Setup setup_for_chain(const Draws& draws, const Swarm& swarm) {
-    return ChainSetup(draws, swarm).draw();
+Setup setup_for_chain(const Draws& draws, const Swarm& swarm, Leadership leadership) {
+    return ChainSetup(draws, swarm, leadership).draw();
 }
 
 Duration trip_of_chain(const Setup& setup, const Swarm& swarm) {

@@ -12,7 +12,7 @@ void add_freeze(const std::string& fault, Chain& chain) {
 
 // Returns the links from one server, or to it.
 std::string links_of_one(Chain& chain) {
-    const std::string server = chain.server(30);
+    const std::string server = chain.target(30);
     if (chain.happens(50)) return fmt::format("from {} to {}", server, chain.all_servers());
     return fmt::format("from {} to {}", chain.all_servers(), server);
 }
@@ -60,12 +60,33 @@ void hold_rare(Chain& chain) {
     add_freeze(fmt::format("hold {} {} {}%", kind, all_links(chain), percent), chain);
 }
 
+// Duplicates a fixed number of messages on each link, and never a share of them. If two stuck
+// servers answer each other without end, a share would make their messages grow exponentially.
+void repeat_next(const std::string& links, const std::string& delay, Chain& chain) {
+    constexpr int messages_per_link = 3;
+    const std::string_view kind = chain.happens(50) ? "any" : kind_of_message(chain);
+    const std::string lasting = chain.time_of_freeze();
+    for (int nth = 1; nth <= messages_per_link; ++nth)
+        chain.script.add("duplicate {} #{} {} by {} for {}", kind, nth, links, delay, lasting);
+}
+
 // The cluster goes on unhindered, and gets the messages of the next operations again much later.
 void repeat_later(Chain& chain) {
-    const std::string_view kind = chain.happens(50) ? "any" : kind_of_message(chain);
     const std::string links = links_of_one(chain);
-    chain.script.add("duplicate {} {} by {} for {}", kind, links, chain.time_of_freeze(),
-                     chain.trips(4));
+    repeat_next(links, chain.time_of_freeze(), chain);
+}
+
+// The copy of a vote or a reply must arrive while it could still be counted twice.
+void repeat_soon(Chain& chain) {
+    const Duration delay = chain.trip / chain.script.draw().any_of({1, 20});
+    repeat_next(all_links(chain), to_text(two_digits(delay)), chain);
+}
+
+// The leader still hears from learners and removed servers, which it must not count.
+void hold_voters(Chain& chain) {
+    chain.script.add("hold any from voters to leader for {}", chain.trips(3));
+    chain.put("leader");
+    chain.get("leader");
 }
 
 void drop_kind(Chain& chain) {
@@ -74,24 +95,38 @@ void drop_kind(Chain& chain) {
 }
 
 void slow_disk(Chain& chain) {
-    const std::string server = chain.server(15);
+    const std::string server = chain.target(15);
     add_freeze(fmt::format("disk {} slow by {}", server, chain.time_of_freeze()), chain);
 }
 
 void slow_state_machine(Chain& chain) {
-    const std::string server = chain.server(30);
+    const std::string server = chain.target(30);
     add_freeze(fmt::format("apply {} slow by {}", server, chain.time_of_freeze()), chain);
 }
 
 void stop_clock(Chain& chain) {
-    add_freeze(fmt::format("clock {} freezes", chain.server(50)), chain);
+    add_freeze(fmt::format("clock {} freezes", chain.target(50)), chain);
 }
 
 void isolate(Chain& chain) {
-    add_freeze("isolate " + chain.server(30), chain);
+    add_freeze("isolate " + chain.target(30), chain);
+}
+
+void pause_server(Chain& chain) {
+    add_freeze("pause " + chain.target(30), chain);
 }
 
 }  // namespace
+
+void split_cluster(Chain& chain) {
+    Script& script = chain.script;
+    const NodeSet servers = script.servers();
+    const NodeSet half = script.random_superset({}, servers, servers.size() / 2);
+    const std::string lasting = chain.time_of_freeze();
+    for (const NodeSet senders : {half, servers - half})
+        script.add("hold any from {} to {} for {}", names_of(senders), names_of(servers - senders),
+                   lasting);
+}
 
 std::vector<Move> freezes_for(const Chain& chain) {
     const bool has_peers = chain.script.servers().size() > 1;
@@ -102,6 +137,10 @@ std::vector<Move> freezes_for(const Chain& chain) {
             {"hold share", hold_share, has_peers},
             {"hold rare", hold_rare, has_kinds},
             {"repeat later", repeat_later, has_peers},
+            {"repeat soon", repeat_soon, has_peers},
+            {"hold voters", hold_voters, has_peers && chain.may_write("add")},
+            {"split", split_cluster, has_peers},
+            {"pause", pause_server},
             {"drop kind", drop_kind, has_peers},
             {"slow disk", slow_disk},
             {"slow state machine", slow_state_machine, chain.applies_late},

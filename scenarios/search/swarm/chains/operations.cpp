@@ -16,16 +16,36 @@ std::string time_of_request(Chain& chain) {
 // only demote servers, if the Raft can do that.
 bool should_remove(Chain& chain) {
     const bool can_demote = chain.may_write("add as learner") && chain.may_write("demotion");
-    return !can_demote || chain.happens(chain.dials["removals"].any_of({0U, 0U, 30U}));
+    return !can_demote || chain.happens(chain.dials["removals"].any_of({0U, 0U, 50U}));
 }
 
 std::string other_voter(Chain& chain) {
     if (chain.happens(25)) return "former leader";
-    return chain.happens(50) ? chain.server() : "one of voters except leader";
+    // A server without a vote would stand in vain, while `elect` keeps all others silent.
+    return chain.happens(35) ? chain.server() + " except learners spares"
+                             : "one of voters except leader";
+}
+
+void write_values(Chain& chain) {
+    for (int left = chain.script.draw().any_of({1, 1, 2, 3}); left > 0; --left)
+        chain.put(chain.server(85));
 }
 
 void transfer(Chain& chain) {
     chain.script.add("transfer leadership to {} for 1ms", other_voter(chain));
+}
+
+// The successor stands late or never, and the leader meanwhile gives up and takes writes again.
+void hinder_transfer(Chain& chain) {
+    Script& script = chain.script;
+    const std::string successor = chain.name_server("one of voters except leader");
+    const std::string lasting = chain.timeouts(script.draw().between(2, 3));
+    const std::string_view fault = script.draw().any_of({"hold", "hold", "drop"});
+    script.add("{} any from leader to {} for {}", fault, successor, lasting);
+    script.add("transfer leadership to {} for 1ms", successor);
+    script.add("wait {}", chain.timeouts(1));
+    script.wait(chain.trip);
+    chain.put("leader");
 }
 
 void change_one_member(Chain& chain) {
@@ -34,10 +54,24 @@ void change_one_member(Chain& chain) {
         const bool as_learner = chain.may_write("add as learner") && chain.happens(20);
         request = as_learner ? "add one of spares as learner" : "add one of learners spares";
     } else {
-        const std::string voter = chain.happens(30) ? "leader" : "one of voters";
+        const std::string voter = chain.happens(50) ? chain.target(50) : "one of voters";
         request = should_remove(chain) ? "remove " + voter : "add " + voter + " as learner";
     }
     chain.script.add("{} for {}", request, time_of_request(chain));
+}
+
+// A server leaves and returns, perhaps with an empty disk, while its last replies are on their way.
+void readmit(Chain& chain) {
+    Script& script = chain.script;
+    const std::string server = chain.name_server("one of voters except leader");
+    script.add("hold any from {} to leader for {}", server, chain.time_of_freeze());
+    chain.put("leader");
+    script.add("remove {} for {}", server, chain.trips(2));
+    script.wait(chain.trip * 2);
+    // A server that is still a member keeps its disk, or the cluster might never work again.
+    if (script.may_use(Feature::replacement) && chain.happens(50))
+        script.add("wipe {} except all", server);
+    script.add("add {} for {}", server, chain.trips(4));
 }
 
 void change_all_members(Chain& chain) {
@@ -53,6 +87,24 @@ void change_all_members(Chain& chain) {
         if (!should_remove(chain)) learners.insert(id);
     const std::string rest = learners.is_empty() ? "" : " learners " + names_of(learners);
     script.add("members {}{} for {}", names_of(voters), rest, time_of_request(chain));
+}
+
+// A joint configuration usually lasts for one round trip. This keeps it for many operations.
+void hinder_change(Chain& chain) {
+    change_all_members(chain);
+    chain.script.add("await leader is in joint configuration within {}", chain.trips(3));
+    if (chain.happens(50))
+        split_cluster(chain);
+    else
+        chain.script.add("hold append_entries from leader to {} for {}", chain.all_servers(),
+                         chain.time_of_freeze());
+    chain.get("leader");
+}
+
+// Unlike `elect`, this silences no rival, and doesn't wait for a log that could win.
+void time_out(Chain& chain) {
+    const std::string who = chain.happens(20) ? chain.all_servers() : chain.server();
+    chain.script.add("clock {} +{}", who, chain.timeouts(2));
 }
 
 void elect(Chain& chain) {
@@ -118,14 +170,14 @@ void leave_behind(Chain& chain) {
 }
 
 void reboot(Chain& chain) {
-    const std::string who = chain.happens(10) ? chain.all_servers() : chain.server(30);
+    const std::string who = chain.happens(10) ? chain.all_servers() : chain.target(30);
     chain.script.add("crash {} for 100us", who);
 }
 
 // The crash waits for a moment of the next operation, at which that is only half done.
 void reboot_halfway(Chain& chain) {
     Script& script = chain.script;
-    const std::string who = chain.server(30);
+    const std::string who = chain.target(30);
     const std::string_view moment =
         script.draw().any_of({"before sync", "after sync", "before send", "after send"});
     const std::uint32_t nth = script.draw().any_of({1U, 1U, 2U, 3U});
@@ -133,7 +185,8 @@ void reboot_halfway(Chain& chain) {
 }
 
 void take_snapshot(Chain& chain) {
-    chain.script.add("snapshot {}", chain.server(60));
+    const std::string who = chain.happens(40) ? chain.all_servers() : chain.server(60);
+    chain.script.add("snapshot {}", who);
 }
 
 void release(Chain& chain) {
@@ -151,24 +204,42 @@ void own_operation(Chain& chain) {
     chain.script.add("do {} on {}", name, chain.server(30));
 }
 
+// Returns the weight of the operations that leave the leader in office.
+std::size_t weight_of_work(const Chain& chain) {
+    return chain.is_steady ? 5 : 1;
+}
+
 }  // namespace
+
+Move writing_for(const Chain& chain) {
+    return {.name = "writes", .write = write_values, .weight = weight_of_work(chain)};
+}
 
 std::vector<Move> operations_for(const Chain& chain) {
     const bool has_peers = chain.script.servers().size() > 1;
     const bool can_elect = has_peers && chain.may_write("elect");
-    return {{"transfer", transfer, has_peers && chain.may_write("transfer")},
-            {"change one", change_one_member, has_peers && chain.may_write("add")},
-            {"change all", change_all_members, has_peers && chain.may_write("members")},
+    const bool can_transfer = has_peers && chain.may_write("transfer");
+    const bool can_change_one = has_peers && chain.may_write("add");
+    const bool can_change_all = has_peers && chain.may_write("members");
+    const std::size_t work = weight_of_work(chain);
+    return {{"change one", change_one_member, can_change_one, work},
+            {"change all", change_all_members, can_change_all, work},
+            {"hinder change", hinder_change, can_change_all && can_elect, work},
+            {"leave behind", leave_behind, has_peers && chain.may_write("snapshot"), work},
+            {"snapshot", take_snapshot, chain.may_write("snapshot"), work},
+            {"own operation", own_operation, !chain.own_operations.empty(), work},
+            {"readmit", readmit, can_change_one && chain.script.may_use(Feature::reused_ids)},
+            {"transfer", transfer, can_transfer},
+            {"hinder transfer", hinder_transfer, can_transfer},
+            // A clock that jumps would break even a correct lease.
+            {"time out", time_out, !chain.script.has_leases()},
             {"elect", elect, can_elect},
             {"depose", depose_leader, can_elect},
             {"strand", strand_leader, has_peers},
-            {"leave behind", leave_behind, has_peers && chain.may_write("snapshot")},
             {"reboot", reboot},
             {"reboot halfway", reboot_halfway},
-            {"snapshot", take_snapshot, chain.may_write("snapshot")},
             {"release", release},
-            {"idle", idle},
-            {"own operation", own_operation, !chain.own_operations.empty()}};
+            {"idle", idle}};
 }
 
 }  // namespace whitewater::scenarios
