@@ -28,6 +28,7 @@ pub struct Store {
     pub members_index: u64,
     keep: u64,
     fetches_later: bool,
+    queues_fetches: bool,
     /// The reads of log entries that run in the background, each with the time at which it ends.
     fetches: RefCell<Vec<(Instant, GetEntriesContext)>>,
 }
@@ -41,7 +42,8 @@ impl Store {
             members: snapshot.as_ref().map_or_else(|| members::initial(&start.members), members_in),
             members_index: 0,
             keep: start.keep,
-            fetches_later: start.option("async-fetch") == "on",
+            fetches_later: start.option("async-fetch") != "off",
+            queues_fetches: start.option("async-fetch") == "queued",
             fetches: RefCell::default(),
         }
     }
@@ -127,7 +129,8 @@ impl Storage for Store {
         }
         assert!(high <= disk::last_index() + 1, "the library reads beyond the log");
         if self.fetches_later && low <= self.commit && context.can_async() {
-            self.fetches.borrow_mut().push((Instant::now() + FETCH_TIME, context));
+            let wait = if self.queues_fetches { whitewater::apply_delay() } else { Duration::ZERO };
+            self.fetches.borrow_mut().push((Instant::now() + wait + FETCH_TIME, context));
             return Err(StorageError::LogTemporarilyUnavailable.into());
         }
         let max_size = max_size.into();
