@@ -64,7 +64,8 @@ class Adapter {
                 .learners_never_stand = supports(WW_LEARNERS_NEVER_STAND),
                 .has_own_state = supports(WW_OWN_STATE),
                 .hides_log = supports(WW_HIDDEN_LOG),
-                .limits_bytes = supports(WW_LIMITS_BYTES)};
+                .limits_bytes = supports(WW_LIMITS_BYTES),
+                .retries_soon = supports(WW_RETRIES_SOON)};
     }
 
     // These call the adapter. An exception that escapes from it becomes a ConsensusFailure.

@@ -16,6 +16,7 @@ struct Traits {
     bool has_own_state = false;  // the Raft has its own state machine, and no client sessions
     bool hides_log = false;      // we see only the server's status, not its log or votes
     bool limits_bytes = false;   // a leader also limits the bytes in flight
+    bool retries_soon = false;   // it never waits for more than 25 election timeouts
 };
 
 // Returns the text with "term (3, n2)" in place of "term 194" if terms are pairs.

@@ -56,6 +56,7 @@ void declare(ww_raft& raft) {
     if (has(paired_terms)) raft.supports |= WW_PAIRED_TERMS;
     if (has(priorities)) raft.supports |= WW_PRIORITIES;
     if (has(only_voters_stand)) raft.supports |= WW_LEARNERS_NEVER_STAND;
+    if (!has(backs_off)) raft.supports |= WW_RETRIES_SOON;
     if (has(leaves)) raft.needs |= WW_NEEDS_NEW_IDS;
     if (has(small_commits)) {
         raft.quorums = std::begin(halves);

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "tests/scenarios/adapters/declared.hpp"
 #include "tests/scenarios/play.hpp"
 
 namespace whitewater::scenarios::liveness_phase_test {
@@ -87,6 +88,36 @@ TEST(LivenessPhase, GivesAnotherRaftTimeToBackOffAndSaysSo) {
     EXPECT_EQ(first_id(result), "recovery.backoff");
     options.fail_on = raft::Gravity::advice;
     EXPECT_EQ(play("nodes 1\nlimit 300s\nwait 200s\n", options).verdict, Verdict::liveness);
+}
+
+// The usual limit is 12 s.
+RunResult with_writes_ignored_until(Duration end, std::uint64_t traits) {
+    const auto ignore = [end](LocalTime now, const raft::Input& input) {
+        const bool is_write = std::holds_alternative<raft::Propose>(input);
+        return is_write && now < LocalTime{} + end ? raft::DeadlinePassed{} : input;
+    };
+    const Scenario scenario = scenario_of("nodes 1\nclient timeout 300ms\nwait 1s\n");
+    return run_as(declaring(traits), scenario, with_habit({.replaces = ignore}));
+}
+
+TEST(AStandstill, EndsTheRecoveryOnlyOfARaftThatRetriesSoon) {
+    EXPECT_EQ(complaint(with_writes_ignored_until(seconds(20), 0)), "");
+    const RunResult result = with_writes_ignored_until(seconds(20), WW_RETRIES_SOON);
+    ASSERT_EQ(first_id(result), "recovery.no_service");
+    EXPECT_LT(result.findings.front().at, Time{} + seconds(14));
+}
+
+TEST(AStandstill, IsNotProlongedByClientsThatHaveSlowedDown) {
+    for (const int end : {10'000, 11'000, 12'000, 12'500})
+        EXPECT_EQ(complaint(with_writes_ignored_until(milliseconds(end), WW_RETRIES_SOON)), "");
+}
+
+TEST(AStandstill, DoesNotBeginWhileTheClusterCommits) {
+    const RunResult result =
+        run_as(declaring(WW_SUPPORTS_READS | WW_RETRIES_SOON), scenario_of("nodes 1\nwait 1s\n"),
+               ignoring_reads_until(seconds(30)));
+    EXPECT_EQ(complaint(result), "");
+    EXPECT_GT(result.figures.recovery, seconds(25));
 }
 
 TEST(LivenessPhase, NeedsOnlyTheMembersToRun) {

@@ -232,6 +232,10 @@ void LivenessPhase::tend() {
     stop_removed_servers();
     if (clients_.are_done() && cluster_.has_idle_leader()) clients_.write_again();
     clients_.watch_commits();
+    // Clients that have slowed down may be why nothing happens. They can be hurried only after
+    // their initial read.
+    if (!clients_.lack_first_read()) limit_.watch_progress();
+    if (limit_.suspects_standstill()) clients_.hurry(limit_.usual());
     const bool is_late = cluster_.world().now() >= deadline() && !is_over();
     if (is_late && clients_.relieve_cluster(limit_.usual())) limit_.allow_for_overload();
 }

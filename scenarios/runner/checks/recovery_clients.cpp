@@ -12,9 +12,8 @@ namespace {
 
 // Gives the task times that depend only on the cluster's speed, which the `usual` limit reflects.
 void fit_to_limit(Duration usual, kv::Task& task) {
-    constexpr std::int64_t attempts_in_limit = 40;
     constexpr std::int64_t operations_in_limit = 4;
-    task.attempt = usual / attempts_in_limit;
+    task.attempt = usual / attempts_in_usual_limit;
     task.timeout = usual / operations_in_limit;
     task.patience = 1;
 }
@@ -65,7 +64,16 @@ void RecoveryClients::watch_commits() {
         if (committed <= committed_) continue;
         committed_ = committed;
         last_commit_ = cluster_.world().now();
+        hurry_.reset();
     }
+}
+
+void RecoveryClients::hurry(Duration usual) {
+    if (hurry_) return;
+    hurry_ = usual;
+    cluster_.abandon_operations();
+    for (Worker& worker : workers_)
+        if (!worker.is_done && !worker.awaits_turn) write(worker);
 }
 
 // A cluster that still commits at its deadline may only be slower than its clients. Twenty of them
@@ -135,6 +143,7 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     task.patience = std::max(patience_of(worker), worker.restraint);
     task.has_long_pauses = true;
     if (relief_) fit_to_limit(relief_->usual, task);
+    if (hurry_) fit_to_limit(*hurry_, task);
     task.done = [this, &worker, is_read](const kv::OperationResult& result) {
         if (result.ending != kv::OperationResult::Ending::answered) {
             if (is_overloaded())

@@ -28,6 +28,9 @@ class RecoveryClients {
     // Returns true if the clients themselves may be why the cluster has missed its deadline. They
     // then ask as little as they can, and the cluster must get the `usual` time once more.
     bool relieve_cluster(Duration usual);
+    // Ends the long waits of clients that have slowed down. Until the next commit, their timeouts
+    // fit the `usual` limit. REQUIRES: !lack_first_read().
+    void hurry(Duration usual);
 
     bool are_done() const;
     // Returns true if all clients that still try have had a write answered.
@@ -76,6 +79,7 @@ class RecoveryClients {
     raft::Index committed_;
     Time last_commit_;
     std::optional<Relief> relief_;
+    std::optional<Duration> hurry_;  // the usual limit, while the clients hurry
 };
 
 }  // namespace whitewater::scenarios

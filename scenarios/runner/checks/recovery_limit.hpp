@@ -1,6 +1,7 @@
 // How long a cluster may take to recover.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -11,6 +12,10 @@
 
 namespace whitewater::scenarios {
 
+// The usual limit allows for at least this many attempts of a client, which loses a whole attempt
+// whenever it asks a server that stays down, or a message is lost.
+inline constexpr std::int64_t attempts_in_usual_limit = 40;
+
 // How much time a recovery gets. A slow recovery is only wasteful, so it must not be mistaken for a
 // stall if the Raft may back off.
 enum class Patience : std::uint8_t {
@@ -20,6 +25,11 @@ enum class Patience : std::uint8_t {
 
 // The deadline of a recovery: a usual time limit, plus extensions for delays, backlogs, and
 // snapshots.
+//
+// Most of a generous limit is for a Raft that may be asleep, and simulating that time makes a stall
+// cost as much as dozens of other runs. But a Raft may declare that it retries soon. Its recovery
+// then also ends after a standstill: a usual limit in which no server's term, commit index, or
+// applied index has risen. While it makes progress, however slowly, it keeps the whole time.
 class RecoveryLimit {
   public:
     // Starts now, before the faults are repaired. `cluster` must outlive this object.
@@ -32,6 +42,10 @@ class RecoveryLimit {
     void allow_for_overload() { for_overload_ = for_overload_ + usual_; }
     // Restarts the limit at the current time, with the same length.
     void restart() { began_ = cluster_.world().now(); }
+    // Call this after each event. Without it, no standstill shortens the limit.
+    void watch_progress();
+    // Returns true if the cluster has stood still for half of the usual limit.
+    bool suspects_standstill() const;
     Time deadline() const;
     // Returns a note for each extension of the time limit, but only if the usual limit has passed
     // and they were needed.
@@ -40,6 +54,7 @@ class RecoveryLimit {
   private:
     void add(const char* variant, Duration time, const std::string& reason);
     Duration time_for_snapshots() const;
+    void note_progress();
 
     const kv::Cluster& cluster_;
     Time began_;
@@ -49,6 +64,14 @@ class RecoveryLimit {
     std::uint64_t chunk_;
     Duration time_per_chunk_;
     std::vector<Exemption> extensions_;
+
+    bool ends_at_standstill_;
+    Duration time_per_entry_;
+    Time delays_end_;
+    // The highest sum so far of each server's term, commit index, and applied index.
+    std::array<std::uint64_t, max_nodes + 1> records_{};
+    Time last_progress_ = Time::never();
+    Duration for_repairs_;
 };
 
 }  // namespace whitewater::scenarios

@@ -65,7 +65,8 @@ func main() {
 		Supports: ww.SupportsReads | ww.SupportsFollowerReads | ww.SupportsPreVote |
 			ww.SupportsCheckQuorum | ww.SupportsSnapshots | ww.SupportsTransfer |
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsJointConsensus |
-			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying | ww.LimitsBytes,
+			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying | ww.LimitsBytes |
+			ww.RetriesSoon,
 		Needs:      ww.NeedsNewIDs | ww.NeedsRetirement,
 		Obeys:      ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options:    options,

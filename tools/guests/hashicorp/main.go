@@ -32,7 +32,7 @@ func main() {
 			Supports: ww.SupportsReads | ww.SupportsSnapshots | ww.SupportsTransfer |
 				ww.SupportsMembership | ww.SupportsLearners | ww.PlannedChanges |
 				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | ww.LearnersNeverStand | preVote |
-				ww.SupportsFiles | ww.SupportsShutdown | ww.Retransmits,
+				ww.SupportsFiles | ww.SupportsShutdown | ww.Retransmits | ww.RetriesSoon,
 			Obeys:       ww.ObeysBatch | ww.ObeysKeep,
 			Options:     append(append(options, newerOptions...), storeOption),
 			Operations:  operationNames(),

@@ -19,7 +19,7 @@ BEGIN {
     renamed["PLAIN"] = "PLAIN_MESSAGE"
     renamed["UNKNOWN"] = "UNKNOWN_ROLE"
     traits = "^(APPLIES|ALWAYS|NEVER|PLANNED|RESUMES|PAIRED|PRIORITIES|LEARNERS_NEVER|OWN|" \
-        "FORMS|RETRANSMITS|LIMITS)"
+        "FORMS|RETRANSMITS|LIMITS|RETRIES)"
 }
 
 /^}/ { type = set = is_enum = "" }

@@ -70,7 +70,8 @@ impl Server for Adapter {
                 | Supports::APPLIES_MEMBERS
                 | Supports::PLANNED_CHANGES
                 | Supports::LATE_APPLYING
-                | Supports::PRIORITIES,
+                | Supports::PRIORITIES
+                | Supports::RETRIES_SOON,
             needs: Needs::NEW_IDS | Needs::RETIREMENT,
             obeys: Obeys::INFLIGHT | Obeys::KEEP,
             options: [options::OPTIONS, version::OPTIONS].concat(),

@@ -97,6 +97,9 @@ const (
 	Retransmits
 	// LimitsBytes says that a leader also limits the bytes in flight to a follower.
 	LimitsBytes
+	// RetriesSoon says that a server retries within 25 election timeouts, so stalls are found
+	// sooner. A Whitewater that doesn't know this flag ignores it.
+	RetriesSoon
 )
 
 // Term returns the term number for a round and a candidate, for a Raft with the feature

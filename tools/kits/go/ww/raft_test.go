@@ -6,7 +6,8 @@ import "testing"
 
 func TestOnlyAnAdapterThatNeedsVersion8DeclaresIt(t *testing.T) {
 	expectEqual(t, Raft{Supports: FormsCluster - 1}.headerVersion(), uint64(7))
-	for flag, bit := range map[Features]int{FormsCluster: 27, Retransmits: 28, LimitsBytes: 29} {
+	bits := map[Features]int{FormsCluster: 27, Retransmits: 28, LimitsBytes: 29, RetriesSoon: 30}
+	for flag, bit := range bits {
 		expectEqual(t, uint64(flag), uint64(1)<<bit)
 		expectEqual(t, Raft{Supports: flag}.headerVersion(), uint64(8))
 	}

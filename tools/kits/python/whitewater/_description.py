@@ -44,6 +44,7 @@ class Supports(Flag):
     FORMS_CLUSTER = 1 << 27  # the servers first join each other, and then call formed()
     RETRANSMITS = 1 << 28  # the transport repeats messages, and sets Message.is_retransmission
     LIMITS_BYTES = 1 << 29
+    RETRIES_SOON = 1 << 30  # a server retries within 25 election timeouts
 
 
 class Needs(Flag):

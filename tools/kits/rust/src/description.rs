@@ -165,6 +165,8 @@ flags! {
         RETRANSMITS = 268435456,
         /// A leader also limits the bytes in flight to a follower.
         LIMITS_BYTES = 536870912,
+        /// A server retries within 25 election timeouts, so stalls are found sooner.
+        RETRIES_SOON = 1073741824,
     }
 }
 

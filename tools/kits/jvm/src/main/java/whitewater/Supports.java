@@ -57,7 +57,9 @@ public enum Supports {
   /** The library marks messages with {@link Message#retransmission}. */
   RETRANSMITS(28),
   /** A leader also limits the bytes in flight to a follower. */
-  LIMITS_BYTES(29);
+  LIMITS_BYTES(29),
+  /** A server retries within 25 election timeouts, so stalls are found sooner. */
+  RETRIES_SOON(30);
 
   final long flag;
 
