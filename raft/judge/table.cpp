@@ -241,6 +241,11 @@ constexpr JudgeRow all[] = {
      "because a candidate may be waiting for its vote",
      "CommittedConfiguration.ALearnerMayStandAfterItHasRefusedACandidate"},
 
+    // n1 demotes n3, and is then asked to hand over to it. openraft lets a learner lead that way.
+    {"committed_configuration", chosen_as_learner, advice,
+     "if a leader may hand over to a learner on purpose",
+     "CommittedConfiguration.ALeaderMayChooseALearnerAsItsSuccessor"},
+
     // n2 applies the entry that leaves it as the only voter. In the same call, it wins an election,
     // and commits more. No status shows the members in between.
     {"committed_configuration", is_sole_voter, lawful, "because it is the only voter",

@@ -82,8 +82,9 @@ enum class Fact : std::uint8_t {
     never_stalled,          // a crash waits for a stall of a Raft that declares no threads, in vain
     had_the_votes,          // a majority has voted for the sender, and no status showed a winner
     replies_left_earlier,   // a quorum's messages arrived after the read, but were sent before it
+    chosen_as_learner,      // its leader has handed over to it, and knew that it is a learner
 };
-static_assert(static_cast<int>(Fact::replies_left_earlier) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(Fact::chosen_as_learner) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -47,7 +47,8 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     const ConfigurationEntry& latest = configuration_at(s.log, s.log.last().index);
     const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
     if (!voters.contains(s.self) && !s.began_term_as_voter && knows_to_be_committed(s, latest)) {
-        const Facts facts{{Fact::refused_a_candidate, s.refused_in >= s.followed_in}};
+        const Facts facts{{Fact::refused_a_candidate, s.refused_in >= s.followed_in},
+                          {Fact::chosen_as_learner, s.chosen_as_learner_in >= s.followed_in}};
         return report_with(Check::committed_configuration, facts, [&] {
             return details({"no_vote", {s.self}},
                            "{} began an election for term {}, although it has no vote in the "

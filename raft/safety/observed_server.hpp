@@ -149,6 +149,9 @@ struct ObservedServer {
     std::uint64_t led_until = 0;  // the event at which it last stopped leading
     std::vector<FormerConfiguration> former_configurations{};  // the oldest first
 
+    // The latest term whose leader has handed over to it, and had it as a learner then.
+    std::optional<Term> chosen_as_learner_in{};
+
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;
     }

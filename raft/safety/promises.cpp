@@ -81,6 +81,8 @@ void Checkers::sent(const SentMessage& m) {
     const bool answers_candidate =
         m.kind == MessageKind::request_vote_reply || m.kind == MessageKind::pre_vote_reply;
     if (answers_candidate && !m.grants) s.refused_in = s.term;
+    if (m.kind == MessageKind::timeout_now && s.configuration.learners().contains(m.to))
+        server(m.to).chosen_as_learner_in = m.term;
     if (!is_from_leader && m.kind != MessageKind::request_vote) return;
     if (m.kind == MessageKind::append_entries) entries_from_winner(s, m);
     if (is_from_leader && s.elected_in == m.term) s.sent_up_to = std::max(s.sent_up_to, m.index);

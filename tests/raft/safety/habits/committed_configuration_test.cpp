@@ -118,6 +118,17 @@ TEST(CommittedConfiguration, ALearnerMayStandAfterItHasRefusedACandidate) {
     }
 }
 
+TEST(CommittedConfiguration, ALeaderMayChooseALearnerAsItsSuccessor) {
+    for (const NodeId successor : {n2, n3}) {
+        CheckerHarness h = after_change(n3_learns);
+        h.use(n3, n3_learns, 2);
+        h.commit(n3, 2);
+        h.safety.sent({n1, successor, MessageKind::timeout_now, {1}}, h.now, 0);
+        stand(h, n3);
+        EXPECT_EQ(h.failures(), successor == n3 ? "" : "committed_configuration.no_vote ");
+    }
+}
+
 TEST(CommittedConfiguration, AServerThatSwitchesLateMayStandOnlyWhileNoCommittedChangeWaits) {
     for (const std::uint64_t commit : {1, 2})
         for (const bool is_applied : {false, true}) {
