@@ -4,6 +4,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -19,14 +20,27 @@ type logStore struct {
 	snapshots   *snapshotStore
 	entries     map[uint64]*raft.Log
 	first, last uint64
+	hidesFirst  bool // Whitewater's disk has entry 1, but the library must get it from a leader
 }
 
 func newLogStore(n *sim.Node, faults *storeErrors, snapshots *snapshotStore) *logStore {
 	s := &logStore{node: n, faults: faults, snapshots: snapshots, entries: map[uint64]*raft.Log{}}
+	if s.hidesFirst = joinsEmpty(n); s.hidesFirst {
+		return s
+	}
 	for i, entry := range n.Entries {
 		s.put(logOf(n.FirstIndex+uint64(i), entry))
 	}
 	return s
+}
+
+// joinsEmpty returns true if the server should start without the entry that Whitewater writes to
+// every disk. After term 1, a leader may have sent it that entry, unless it has sent a snapshot.
+func joinsEmpty(n *sim.Node) bool {
+	isFounder := slices.ContainsFunc(n.Members, func(m ww.Member) bool { return m.ID == n.ID })
+	hasOnlyFirst := n.FirstIndex == 1 && len(n.Entries) == 1
+	mayHaveGotIt := n.Term > 1 && n.Snapshot.Index == 0
+	return n.Options["joiners"] == "empty" && !isFounder && hasOnlyFirst && !mayHaveGotIt
 }
 
 func (s *logStore) put(entry raft.Log) {
@@ -60,7 +74,13 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	if s.last != 0 && first != s.last+1 && s.IsMonotonic() {
 		return fmt.Errorf("entry %d can't follow entry %d in a monotonic store", first, s.last)
 	}
-	s.node.Save(appending(entries))
+	unsaved := entries
+	if s.hidesFirst && first == 1 {
+		unsaved, s.hidesFirst = entries[1:], false
+	}
+	if len(unsaved) > 0 {
+		s.node.Save(appending(unsaved))
+	}
 	for _, entry := range entries {
 		s.put(*entry)
 	}

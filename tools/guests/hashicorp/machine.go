@@ -38,11 +38,16 @@ func (m *machine) wait() {
 
 func (m *machine) StoreConfiguration(index uint64, members raft.Configuration) {
 	m.applied = index
-	if entry := m.server.log.entries[index]; entry != nil && m.server.promises.areChecked {
-		m.server.require(entry.Type == raft.LogConfiguration &&
-			slices.Equal(members.Servers, raft.DecodeConfiguration(entry.Data).Servers),
-			"StoreConfiguration differs from its entry")
+	if m.server.promises.areChecked {
+		m.server.require(m.fitsEntry(index, members), "StoreConfiguration differs from its entry")
 	}
+}
+
+// fitsEntry returns true if the entry at this index has these members, or is no longer in the log.
+func (m *machine) fitsEntry(index uint64, members raft.Configuration) bool {
+	entry := m.server.log.entries[index]
+	return entry == nil || entry.Type == raft.LogConfiguration &&
+		slices.Equal(members.Servers, raft.DecodeConfiguration(entry.Data).Servers)
 }
 
 func (m *machine) apply(entry *raft.Log) {
@@ -132,8 +137,21 @@ func (f frozenState) Persist(sink raft.SnapshotSink) error {
 	if !ok {
 		return fmt.Errorf("there is no state for index %d", index)
 	}
+	f.checkMembers(sink)
 	_, err := sink.Write(sim.Encode(savedState{index, state}))
 	return err
+}
+
+// checkMembers checks the members that the library has given to a snapshot of the adapter's own
+// store. An entry that an earlier snapshot covers proves nothing, because the library keeps stale
+// entries when it installs one.
+func (f frozenState) checkMembers(sink raft.SnapshotSink) {
+	taken, ok := sink.(*snapshot)
+	if !ok || taken.ConfigurationIndex <= taken.store.saved {
+		return
+	}
+	isRight := f.machine.fitsEntry(taken.ConfigurationIndex, taken.Configuration)
+	f.machine.server.requireAlways(isRight, "a snapshot has other members than its entry")
 }
 
 func (f frozenState) Release() { f.machine.hasOpenSnapshot = false }

@@ -50,6 +50,9 @@ var options = []ww.Option{
 	{Name: "handover", Values: "off on"},
 	// BootstrapCluster is called before the first start, or also after each start.
 	{Name: "bootstrap", Values: "once always"},
+	// A server that joins later has the first entry already, or an empty log. With real stores, it
+	// always has that entry.
+	{Name: "joiners", Values: "bootstrapped empty"},
 	// Whether a learner is promoted only once it has caught up.
 	{Name: "autopilot", Values: "off on"},
 	// Whether the adapter makes calls that must fail, and checks the API's results (promises.go).

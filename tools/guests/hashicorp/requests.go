@@ -56,16 +56,28 @@ func (s *server) Read() (index uint64, ok bool) {
 func (s *server) verifyLeader() error { return s.await("VerifyLeader", s.raft.VerifyLeader) }
 
 // barrier calls Barrier, and checks that it succeeds only after the state machine has applied the
-// last command that was committed before the call.
+// last command before it.
 func (s *server) barrier() error {
-	last := s.log.entries[*commitIndexOf(s.raft)]
+	var future raft.Future
+	earlier, restores := *commitIndexOf(s.raft), s.machine.restores
+	err := s.await("Barrier", func() raft.Future {
+		future = s.raft.Barrier(s.ElectionTimeoutMin)
+		return future
+	})
+	// An old snapshot may have taken the state machine back meanwhile.
+	if err != nil || s.machine.restores != restores {
+		return err
+	}
+	if logged, ok := future.(raft.IndexFuture); ok {
+		earlier = max(earlier, logged.Index())
+	}
+	last := s.log.entries[earlier]
 	for last != nil && last.Type != raft.LogCommand {
 		last = s.log.entries[last.Index-1]
 	}
-	err := s.await("Barrier", func() raft.Future { return s.raft.Barrier(s.ElectionTimeoutMin) })
-	s.require(err != nil || last == nil || s.machine.applied >= last.Index,
+	s.requireAlways(last == nil || s.machine.applied >= last.Index,
 		"Barrier has returned before an earlier command was applied")
-	return err
+	return nil
 }
 
 func (s *server) hasCommittedIn(term uint64) bool {
