@@ -54,7 +54,9 @@ void change_one_member(Chain& chain) {
         const bool as_learner = chain.may_write("add as learner") && chain.happens(20);
         request = as_learner ? "add one of spares as learner" : "add one of learners spares";
     } else {
-        const std::string voter = chain.happens(50) ? chain.target(50) : "one of voters";
+        // If the step names a server, and leaves too few voters, the whole chain is not applicable.
+        const bool is_aimed = chain.happens(50) && chain.script.fewest_voters() == 1;
+        const std::string voter = is_aimed ? chain.target(50) : "one of voters";
         request = should_remove(chain) ? "remove " + voter : "add " + voter + " as learner";
     }
     chain.script.add("{} for {}", request, time_of_request(chain));
