@@ -92,12 +92,16 @@ TEST(LivenessPhase, GivesAnotherRaftTimeToBackOffAndSaysSo) {
 
 // The usual limit is 12 s.
 RunResult with_writes_ignored_until(Duration end, std::uint64_t traits) {
-    const auto ignore = [end](LocalTime now, const raft::Input& input) {
-        const bool is_write = std::holds_alternative<raft::Propose>(input);
-        return is_write && now < LocalTime{} + end ? raft::DeadlinePassed{} : input;
+    bool is_ignored = false;
+    const auto ignore = [&](LocalTime now, const raft::Input& input) {
+        is_ignored = std::holds_alternative<raft::Propose>(input) && now < LocalTime{} + end;
+        return is_ignored ? raft::DeadlinePassed{} : input;
+    };
+    const auto put_off = [&](NodeId, raft::Effects& effects) {
+        if (is_ignored) effects.proposed = {raft::Proposed::Answer::later, {}, nobody};
     };
     const Scenario scenario = scenario_of("nodes 1\nclient timeout 300ms\nwait 1s\n");
-    return run_as(declaring(traits), scenario, with_habit({.replaces = ignore}));
+    return run_as(declaring(traits), scenario, with_habit({.replaces = ignore, .edits = put_off}));
 }
 
 TEST(AStandstill, EndsTheRecoveryOnlyOfARaftThatRetriesSoon) {

@@ -32,7 +32,7 @@ TEST(Chains, RaiseNoAlarmForOurRaft) {
 TEST(Chains, RaceThroughTermsAndConfigurations) {
     std::uint64_t most_elections = 0;
     std::ptrdiff_t most_changes = 0;
-    for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 80; ++seed) {
         const TracedRun run(chain(seed), seed);
         most_elections = std::max(most_elections, run.result.figures.elections);
         most_changes = std::max(most_changes, run.count(kv::TraceKind::members, 0));

@@ -25,8 +25,10 @@ TEST(SwarmWithFiles, HasFaultsThatOtherGuestsNeverGetButNoRot) {
     const std::string with_files = text_of_many(swarm);
     swarm.has_files = false;
     const std::string without = text_of_many(swarm);
-    for (const char* words : {"\nkill ", "\n    kill ", "\nstop       n", "before rename",
-                              "after rename", "fails read once", "fails read  ", "xxxxxxxx"}) {
+    const std::string large_value(250, 'x');
+    for (const char* words :
+         {"\nkill ", "\n    kill ", "\nstop       n", "before rename", "after rename",
+          "fails read once", "fails read  ", large_value.c_str()}) {
         EXPECT_NE(with_files.find(words), std::string::npos) << words;
         EXPECT_EQ(without.find(words), std::string::npos) << words;
     }
