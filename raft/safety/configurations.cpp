@@ -79,15 +79,14 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
     auto place = std::partition_point(configurations_.begin(), configurations_.end(),
                                       [&o](const auto& each) { return each.id < o.entry; });
     if (place != configurations_.end() && place->id == o.entry) {
-        if (is_in_doubt || std::erase(configurations_in_doubt_, o.entry) == 0 ||
-            place->configuration == o.configuration)
-            return;
+        // n1 removes its entry 5, returns to the members of entry 1, and gets entries 5 to 7. Once
+        // it has saved them, it corrects our guess about entry 7, even if that changes nothing.
+        const bool is_correction = s.disk.holds(o.entry) && place->configuration != o.configuration;
+        if (is_in_doubt && !is_correction) return;
+        const bool was_guess = std::erase(configurations_in_doubt_, o.entry) > 0;
+        if (!was_guess || place->configuration == o.configuration) return;
         place = configurations_.erase(place);
     }
-    // n1 removes its entry 5, returns to the members of entry 1, and gets entries 5 to 7. If entry
-    // 7 brought those members back, its leader would tell us. It may only repeat those of entry 6.
-    const bool is_hearsay = is_in_doubt && s.role != Role::leader && !s.disk.holds(o.entry);
-    if (is_hearsay && has({Evidence::changes})) return;
     if (is_in_doubt) configurations_in_doubt_.push_back(o.entry);
     const ConfigurationEntry before = configuration_at(s.log, o.entry.index);
     if (s.role == Role::leader || !is_in_doubt) overlapping_quorums(s, before.configuration);

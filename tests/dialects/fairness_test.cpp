@@ -189,6 +189,14 @@ TEST(ALateSwitch, DoesNotShowWhatAnUnsavedEntryHolds) {
         "await members = n1..n4 within 5s\nelect n4\nwait 100ms\nheal\nwait 1s\nelect n1\n");
 }
 
+// n1 crashes before it shows its new members, so only n2 tells that entry 3 undoes entry 2.
+TEST(AFollower, ShowsWhatTheEntryOfACrashedLeaderHolds) {
+    speak({blocking_saves});
+    exemptions_of(
+        "nodes 3\nlearners 1\nelect n1\npromote n4\nwait 1010ms\ncrash n1 after send #1\n"
+        "add n4 as learner\nwait 2s\n");
+}
+
 TEST(ALateSwitch, PrecedesAnElectionThatTheSameSaveDecides) {
     speak({switches_when_saved, two_terms, more_syncs});
     exemptions_of(
