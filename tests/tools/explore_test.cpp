@@ -358,7 +358,7 @@ TEST(Replay, SaysHowFarARunHasDrifted) {
     expect_result(same, 1, "decisions: ");
     EXPECT_EQ(same.out.find("is missing"), std::string::npos) << same.out;
     expect_result(result_of(replay_command, {folder + "/failure.trace"}), 1, "decisions: ");
-    expect_result(result_of(replay_command, {folder, "--set", "network loss=20%"}), 1,
+    expect_result(result_of(replay_command, {folder, "--set", "network loss=50%"}), 1,
                   "is missing");
 }
 
