@@ -264,6 +264,7 @@ class Checkers {
     void one_change_at_a_time_of_terms(const ObservedServer& s, EntryId entry,
                                        const Configuration& before);
     bool may_use_earlier_entry(const ObservedServer& s, EntryId entry) const;
+    bool has_leader_with(EntryId entry) const;
     bool uses_removed_configuration(const ObservedServer& s) const;
     void latest_configuration(const ObservedServer& s, Facts facts);
     // Returns the configuration whose voters the server has to count.

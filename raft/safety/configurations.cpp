@@ -68,6 +68,12 @@ bool Checkers::may_use_earlier_entry(const ObservedServer& s, EntryId entry) con
             std::any_of(configurations_.begin(), configurations_.end(), is_in_use));
 }
 
+bool Checkers::has_leader_with(EntryId entry) const {
+    return std::any_of(servers_.begin(), servers_.end(), [entry](const ObservedServer& other) {
+        return other.role == Role::leader && other.log.holds(entry);
+    });
+}
+
 // The first server to use an entry tells what it holds. If that is in doubt, a later one does.
 void Checkers::configured(ObservedServer& s, const Observation& o) {
     for (const NodeId id : s.configuration.members() - o.configuration.members())
@@ -87,8 +93,12 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
         if (!was_guess || place->configuration == o.configuration) return;
         place = configurations_.erase(place);
     }
-    if (is_in_doubt) configurations_in_doubt_.push_back(o.entry);
     const ConfigurationEntry before = configuration_at(s.log, o.entry.index);
+    // n1 removes its entry 2, returns to the first members, and gets entries 2 to 5 from n4. If
+    // entry 5 changes the members, n4 shows that. A guess would have n4 count the first members.
+    const bool is_guess_of_change = is_in_doubt && o.configuration != before.configuration;
+    if (is_guess_of_change && s.role != Role::leader && has_leader_with(o.entry)) return;
+    if (is_in_doubt) configurations_in_doubt_.push_back(o.entry);
     if (s.role == Role::leader || !is_in_doubt) overlapping_quorums(s, before.configuration);
     if (s.role == Role::leader) {
         one_change_at_a_time(s, o.entry, before.id);

@@ -189,6 +189,15 @@ TEST(ALateSwitch, DoesNotShowWhatAnUnsavedEntryHolds) {
         "await members = n1..n4 within 5s\nelect n4\nwait 100ms\nheal\nwait 1s\nelect n1\n");
 }
 
+// n4 commits while n1 still saves its entries, and uses the first members.
+TEST(ALateSwitch, DoesNotChangeWhomTheLeaderMustCount) {
+    speak({switches_when_saved, repeats_members});
+    exemptions_of(
+        "nodes 3\nlearners 1\nseed 2\nliveness off\nwait 1s\ncut n1 <-> n2 n3\npromote n4\nwait "
+        "1s\n"
+        "add n1 as learner\ndisk n1 slow by 500ms\ncrash n3\nwait 1s\nc1 put x 1\nwait 1s\n");
+}
+
 // n1 crashes before it shows its new members, so only n2 tells that entry 3 undoes entry 2.
 TEST(AFollower, ShowsWhatTheEntryOfACrashedLeaderHolds) {
     speak({blocking_saves});
