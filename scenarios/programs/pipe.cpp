@@ -20,14 +20,14 @@ namespace whitewater::programs {
 
 namespace {
 
-// The functions of an adapter don't know what they belong to. So there are two sets of them, one
-// for a change and one for its base.
+// The functions of an adapter don't know what they belong to. So there are three sets of them:
+// for a change, for its base, and for the change as it is built for coverage.
 struct Slot {
     std::shared_ptr<Program> program;
     ww_raft raft{};
 };
-std::array<Slot, 2> slots;
-std::size_t latest_slot = 1;
+std::array<Slot, 3> slots;
+std::size_t latest_slot = slots.size() - 1;
 std::uint64_t servers_started = 0;
 std::string counters_folder;  // empty: nobody wants the coverage
 
@@ -188,7 +188,7 @@ void save_coverage(const std::string& folder) {
 }
 
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name) {
-    const std::size_t slot = 1 - latest_slot;
+    const std::size_t slot = (latest_slot + 1) % slots.size();
     auto& [running, raft] = slots[slot];
     running = std::make_shared<Program>(command, name.empty() ? command : name);
     try {
@@ -198,13 +198,13 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     }
     running->stop();
     raft = running->described().raft();
-    raft.start = slot == 0 ? start<0> : start<1>;
+    raft.start = std::array{&start<0>, &start<1>, &start<2>}[slot];
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
     if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
     if (running->described().has_first_entry())
-        raft.bootstrap_entry = slot == 0 ? first_entry<0> : first_entry<1>;
+        raft.bootstrap_entry = std::array{&first_entry<0>, &first_entry<1>, &first_entry<2>}[slot];
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         return Diagnostic{{"--raft-command"}, fmt::format("'{}': {}", command, problem), ""};
     latest_slot = slot;

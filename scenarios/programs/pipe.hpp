@@ -9,7 +9,7 @@
 namespace whitewater::programs {
 
 // Starts the command to ask for its name, and returns an adapter for it. Each process that uses the
-// adapter starts the command again, once for all servers. Only the last two adapters stay valid.
+// adapter starts the command again, once for all servers. Only the last three adapters stay valid.
 // Findings call the program `name` or, if that is empty, by its command.
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name = "");
 

@@ -84,7 +84,7 @@ std::string describe(const Scenario& scenario, const RunResult& result, const Re
     PropertyExecutor executor(test.property);
     const auto shrunk =
         test.handling == Handling::shrink || finding.id != scenarios::failed_property
-            ? scenarios::Shrinker(executor).shrink(scenario)
+            ? scenarios::Shrinker(executor).shrink(scenario, scenarios::symptom_in)
             : scenarios::Shrunk{scenario, finding};
     if (!shrunk) return text + "It passes if it runs again, so the code keeps some state.\n";
     return text + save_counterexample({scenario, result}, *shrunk, test.name, executor);

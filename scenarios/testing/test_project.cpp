@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "scenarios/failure/triage/known_causes.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "scenarios/testing/counterexample.hpp"
 
@@ -32,6 +33,16 @@ scenarios::RetryRunner runner_with(const scenarios::RunOptions& options) {
         return std::make_unique<scenarios::LocalExecutor>(with_known_ids(options, known));
     };
     return {executor, options.guest};
+}
+
+// A known failure's rate is that of the project's swarm. A test with its own generator, or with
+// use_option(), may meet that bug far more often.
+bool is_drawn_as_usual(const scenarios::Scenario& scenario, const TestProject& project) {
+    if (!scenario.source.is_random) return false;
+    scenarios::Swarm usual;
+    project.apply_settings(usual);
+    if (run_options().guest != nullptr) fit_to_guest(usual, *run_options().guest);
+    return print(scenario) == print(random_scenario(scenario.setup.seed, usual));
 }
 
 }  // namespace
@@ -65,6 +76,7 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
     Result<std::vector<KeptFailure>> kept = read_kept_failures(project);
     if (!kept) return kept.errors();
     kept_ = std::move(kept.value());
+    causes_ = std::make_shared<scenarios::KnownCauses>();
     for (const auto& [name, value] : project.options) options_[name] = value.text;
     for (const scenarios::ProjectValue& each : project.settings) settings_.push_back(each.text);
     for (const scenarios::Project::Known& each : project.known)
@@ -89,25 +101,27 @@ const scenarios::RetryResult& TestProject::retry_result_of(const KeptExample& ex
 }
 
 const KeptFailure* TestProject::kept_failure_for(const scenarios::FailedRun& failed) {
-    const auto explains_it = [&failed](const std::optional<scenarios::Cause>& cause) {
-        return cause && has_cause(failed.pattern, *cause);
-    };
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
             // Retry a known failure only if it could match, because a known crash would kill this
             // process.
-            const bool may_fit =
-                explains_it(example.cause) || ids_of(failed).contains(example.finding.id);
-            if (kept.entry && may_fit && explains_it(retry_result_of(example).cause)) return &kept;
+            const bool may_fit = (example.cause && has_cause(failed.pattern, *example.cause)) ||
+                                 ids_of(failed).contains(example.finding.id);
+            if (!kept.entry || !may_fit || retry_results_.contains(example.folder)) continue;
+            if (const auto& cause = retry_result_of(example).cause) causes_->add(kept, *cause);
         }
-    return nullptr;
+    return causes_->owner_of(failed, "");
 }
 
 std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
                                           scenarios::RunResult& result) {
-    if (result.findings.empty() || kept_.empty()) return {};
+    if (kept_.empty()) return {};
+    const bool is_drawn = is_drawn_as_usual(scenario, *this);
+    if (is_drawn) causes_->count_random_run();
+    if (result.findings.empty()) return {};
     const KeptFailure* owner = nullptr;
-    for (const auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
+    for (auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
+        failed.is_drawn = is_drawn;
         owner = kept_failure_for(failed);
         if (owner == nullptr) return failed.behind;
         result.exemptions.push_back(exemption_for(failed.finding, *owner));
@@ -123,7 +137,8 @@ std::string TestProject::retry_kept() {
             if (kept.entry) continue;
             const scenarios::RetryResult& trial = retry_result_of(example);
             for (const scenarios::JudgedRun& run : trial.runs)
-                for (const scenarios::FailedRun& failed : run.failures) {
+                for (scenarios::FailedRun failed : run.failures) {
+                    failed.is_drawn = false;
                     const bool is_back = trial.cause && has_cause(failed.pattern, *trial.cause);
                     if (!is_back && kept_failure_for(failed) != nullptr) continue;
                     scenarios::RunResult alone = run.result;

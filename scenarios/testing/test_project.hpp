@@ -2,12 +2,17 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "scenarios/failure/project/retry.hpp"
 #include "scenarios/testing/scenario_test.hpp"
+
+namespace whitewater::scenarios {
+class KnownCauses;
+}
 
 namespace whitewater::testing {
 
@@ -24,8 +29,8 @@ class TestProject {
     void apply_settings(scenarios::Swarm& swarm) const;
 
     // Marks the run as ended by a known failure if each of its failures has a known cause.
-    // Otherwise, returns the IDs to ignore so that the new failure sets the verdict. A single run
-    // can't show that a cause has become more frequent, so only `whitewater test` finds that.
+    // Otherwise, returns the IDs to ignore so that the new failure sets the verdict.
+    // As in `whitewater test`, a cause that has become much more frequent in the swarm is new.
     std::set<std::string> excuse(const scenarios::Scenario& scenario, scenarios::RunResult& result);
     // Runs the kept failures that should be fixed. Returns the project's mistakes and the findings
     // of those runs as text, or "" if there are none.
@@ -41,6 +46,7 @@ class TestProject {
     std::vector<std::string> settings_;
     std::vector<scenarios::KeptFailure> kept_;
     std::map<std::string, scenarios::RetryResult> retry_results_;  // by folder
+    std::shared_ptr<scenarios::KnownCauses> causes_;               // null if there is no project
 };
 
 }  // namespace whitewater::testing

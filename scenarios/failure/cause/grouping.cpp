@@ -93,8 +93,10 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
         }
         const std::string core =
             groups.size() == most_causes_per_symptom ? "" : commonest_ingredient(group, rest);
+        Cause cause{.symptoms = {symptom}};
+        if (!core.empty()) cause.needs = {core};
         for (const FailedRun* run : std::exchange(rest, {}))
-            (core.empty() || has_ingredient(run, core) ? group.runs : rest).push_back(run);
+            (has_cause(run->pattern, cause) ? group.runs : rest).push_back(run);
     }
     return groups;
 }

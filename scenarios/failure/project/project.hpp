@@ -51,6 +51,7 @@ struct Project {
     std::map<std::string, ProjectValue> options;
     std::map<std::string, Profile> profiles;
     std::vector<Known> known;
+    ProjectValue base_fallback{};
 
     // Returns a path that the file names, as seen from the working directory.
     std::string path_of(const std::string& path) const;

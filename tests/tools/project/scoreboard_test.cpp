@@ -1,12 +1,10 @@
 // The rule that says whose failure it is, with runs that would be slow or rare to simulate.
 #include <gtest/gtest.h>
 
-#include "tools/whitewater/campaign/base/suspect.hpp"
+#include "scenarios/failure/triage/suspect.hpp"
 
-namespace whitewater::tools::scoreboard_test {
+namespace whitewater::scenarios::scoreboard_test {
 namespace {
-
-using scenarios::RunResult;
 
 constexpr const char* stall = "recovery.no_service";
 
@@ -64,4 +62,4 @@ TEST_F(ThreeStalls, ARareFailureKeepsFreshSeedsWhileOnlyTheChangeHasIt) {
 }
 
 }  // namespace
-}  // namespace whitewater::tools::scoreboard_test
+}  // namespace whitewater::scenarios::scoreboard_test

@@ -21,21 +21,12 @@ bool counts_statements(const SimulationOptions& options) {
     return options.guest != nullptr && options.guest->built();
 }
 
-// An adapter saves its counters after each run, because the next one may kill it. A program learns
-// the folder before its first run, so that it can also save them when it panics.
 Task with_coverage(const Runs& runs, const std::string& counters) {
     // The folder also tells --resume to go on counting.
     std::error_code reported_at_the_end;
     std::filesystem::create_directory(counters, reported_at_the_end);
     if (!counts_statements(runs.options())) return runs.task();
-    return
-        [run = runs.task(), counters, guest = runs.options().guest](const Assignment& assignment) {
-            if (guest->is_program() && activity().program == Activity::Program::none)
-                guest->save_coverage(counters);
-            Bytes answer = run(assignment);
-            guest->save_coverage(counters);
-            return answer;
-        };
+    return saving_coverage(runs.task(), runs.options().guest, counters);
 }
 
 void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& digest) {
@@ -49,21 +40,20 @@ void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& dige
 
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options) {
-    PipelineOptions how = pipeline_options_for(plan, folder.path());
-    how.scenario_of = [&runs](const RunId& run) { return runs.scenario(run); };
-    how.options_of = [&runs](const RunId&) { return runs.options(); };
+    const SearchSource source(plan, folder.path(), &runs);
+    PipelineOptions how{.has_fixed_folder_names = true};
     how.is_resumed = folder.has_plan();
     how.shrinks = options.shrinks;
     how.page.emplace(folder.page_file(), PageFile::Name::by_default);
-    Pipeline pipeline(plan, how);
+    Pipeline pipeline(plan, source, how);
     Summary& summary = pipeline.summary();
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);
 
     Search search(runs, folder, pipeline, Search::Shrinking::meanwhile);
-    if (const auto code = search.run(
-            options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task()))
-        return *code;
+    const Task task =
+        options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
+    if (const auto code = search.run(task, pipeline)) return *code;
     const std::string resume =
         fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
                     options.guest ? " " + options.guest->option() : "");

@@ -3,9 +3,9 @@
 
 #include "scenarios/search/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -24,53 +24,55 @@ SimulationOptions outlasting_interrupts(SimulationOptions options) {
 
 }  // namespace
 
-PipelineOptions pipeline_options_for(const Plan& plan, const std::string& folder) {
-    return {.command_for =
-                [&plan](const FailedRun& failed) {
-                    return command_to_repeat(plan, failed.run, failed.behind);
-                },
-            .folder_for =
-                [&folder](const scenarios::Finding& finding) {
-                    return scenarios::failure_in(folder, finding.id).path();
-                },
-            .has_fixed_folder_names = true};
+void Pipeline::count(RunRecord record) {
+    label_failures(record);
+    admit(std::move(record));
 }
 
-void Pipeline::count(RunRecord record) {
+void Pipeline::label_failures(RunRecord& record) const {
     if (!record.has_failed()) record.failures.clear();
-    for (FailedRun& each : record.failures) {
-        each.run = record.run;
-        each.is_drawn = summary_.plan().is_all_drawn(record.run.scenario);
-        each.command = options_.command_for(each);
+    for (FailedRun& failed : record.failures) {
+        failed.run = record.run;
+        failed.is_drawn = summary_.plan().is_all_drawn(record.run.scenario);
+        failed.command = source_.command_for(failed);
     }
-    options_.apply_known(record);
-    if (!options_.should_defer(record)) admit(std::move(record));
 }
 
 void Pipeline::admit(RunRecord record) {
-    for (FailedRun& each : record.failures) {
-        if (each.is_kept) continue;
-        const auto [first, is_first] = first_folders_.try_emplace(
-            {each.finding.id, options_.has_causes ? each.pattern.symptom : ""});
-        if (options_.has_fixed_folder_names) each.folder = fixed_folder(each);
-        if (!is_first) continue;
-        if (!options_.has_fixed_folder_names) first->second = each.folder = unused_folder(each);
-        unsaved_.push_back(each);
-    }
+    for (FailedRun& failed : record.failures) queue_if_first(failed);
     summary_.add(record);
+}
+
+void Pipeline::admit_further(FailedRun failed) {
+    queue_if_first(failed);
+    summary_.add_failure(failed);
+}
+
+void Pipeline::queue_if_first(FailedRun& failed) {
+    if (failed.is_kept) return;
+    const auto [first, is_first] = first_folders_.try_emplace(
+        {failed.finding.id, options_.has_causes ? failed.pattern.symptom : ""});
+    if (options_.has_fixed_folder_names) failed.folder = fixed_folder(failed);
+    if (!is_first) return;
+    if (!options_.has_fixed_folder_names) first->second = failed.folder = unused_folder(failed);
+    unsaved_.push_back(failed);
+}
+
+bool Pipeline::has_saved_one_like(const FailedRun& failed) const {
+    return first_folders_.contains({failed.finding.id, failed.pattern.symptom});
 }
 
 // Returns the folder for a failure of a search. The first run with an ID gets failures/ID, and
 // later ones get their seed as a suffix.
 std::string Pipeline::fixed_folder(const FailedRun& failed) {
-    std::string path = options_.folder_for(failed.finding);
+    std::string path = source_.folder_for(failed.finding);
     if (taken_folders_.insert(path).second) return path;
     return fmt::format("{}-seed-{}{}", path, failed.run.seed,
                        failed.run.scenario == 0 ? "" : fmt::format("-{}", failed.run.scenario));
 }
 
 std::string Pipeline::unused_folder(const FailedRun& failed) {
-    return unused_folder(failed, options_.folder_for(failed.finding));
+    return unused_folder(failed, source_.folder_for(failed.finding));
 }
 
 std::string Pipeline::unused_folder(const FailedRun& failed, const std::string& stem) {
@@ -100,14 +102,14 @@ std::string Pipeline::folder_of_example(const FailedRun& failed) {
 
 bool Pipeline::has_scenario_of(const FailureFolder& folder, const FailedRun& failed) const {
     return folder.is_complete() && folder.text_of(failure_files::scenario)
-                                       .ends_with(print(options_.scenario_of(failed.run)));
+                                       .ends_with(print(source_.original(failed.run).scenario));
 }
 
 Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
     if (const auto known = examples_.find(failed.folder); known != examples_.end())
         return known->second;
-    Example example{options_.scenario_of(failed.run),
-                    with_known_ids(options_.options_of(failed.run), failed.behind)};
+    const OriginalRun original = source_.original(failed.run);
+    Example example{original.scenario, with_known_ids(original.options, failed.behind)};
     return examples_.emplace(failed.folder, std::move(example)).first->second;
 }
 
@@ -146,17 +148,23 @@ void Pipeline::save_and_announce(const RunResult* found) {
     }
 }
 
-std::string Pipeline::save_without_counting(FailedRun failed, const std::string& stem) {
-    failed.folder = unused_folder(failed, stem);
+void Pipeline::save_without_counting(const FailedRun& failed) {
     save(failed, nullptr);
-    return failed.folder;
+    examples_.erase(failed.folder);
 }
 
-void Pipeline::announce(const FailedRun& failed) {
+void Pipeline::discard(const std::string& folder) {
+    // Somebody may have shrunk the failure, and edited that, before the test was resumed.
+    if (FailureFolder(folder).has(failure_files::shrunk)) return;
+    remove_at_once(folder);
+    taken_folders_.erase(folder);
+}
+
+void Pipeline::announce(const FailedRun& failed, const char* opening) {
     line_.clear();
     const Plan& plan = summary_.plan();
     const std::size_t index = failed.run.scenario;
-    print_err("seed {}{} fails: {}\n", failed.run.seed,
+    print_err("{}seed {}{} fails: {}\n", opening, failed.run.seed,
               plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
               failed.finding.id);
     last_announced_id_ = failed.finding.id;
@@ -243,7 +251,7 @@ void Pipeline::note_recording_error(const WorkerFolderWriter& writer) {
 
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
     const auto folder_of = [&](FailedRun failed) {
-        if (!options_.scenario_of) return FailureFolder(failed.folder);
+        if (!source_.can_repeat()) return FailureFolder(failed.folder);
         if (!options_.has_fixed_folder_names && !has_time())
             return FailureFolder(first_folders_.at({failed.finding.id, failed.pattern.symptom}));
         if (!options_.has_fixed_folder_names) failed.folder = folder_of_example(failed);
@@ -260,7 +268,7 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
         causes_in(summary_, folder_of,
                   options_.has_fixed_folder_names || !has_time() ? ExamplePreference::saved
                                                                  : ExamplePreference::short_runs);
-    if (!options_.scenario_of) return causes;
+    if (!source_.can_repeat()) return causes;
     for (const FoundCause& each : causes) {
         add_report(each.folder.path());
         save_cause(each);

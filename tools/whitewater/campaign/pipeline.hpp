@@ -1,8 +1,8 @@
 // Counts the judged runs of `run`, `explore`, `test`, and `merge`, saves and shrinks their
 // failures, and prints the summary.
 //
-//     plan -> runs -> judge -> record -> group -> examples -> digest -> printers
-//             `- engine.hpp -'  `------------- this file -------------'
+//     plan -> runs -> judge -> triage -> record -> group -> examples -> digest -> printers
+//             `- engine.hpp -'           `------------- this file -------------'
 //
 // A new failure is saved before it is announced, with only the few files that repeat it. Only the
 // examples that the summary names get a full report. Grouping by cause labels and orders the
@@ -18,28 +18,15 @@
 
 #include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
+#include "tools/whitewater/campaign/run_source.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
 
 class WorkerFolderWriter;
 
-// The callbacks and switches with which each command configures its Pipeline.
+// The switches with which each command configures its Pipeline.
 struct PipelineOptions {
-    // Returns the command that repeats a failure.
-    std::function<std::string(const scenarios::FailedRun&)> command_for;
-    // Returns the folder for a failure, or an empty string if it should not be saved.
-    std::function<std::string(const scenarios::Finding&)> folder_for{};
-    // These return what is needed to repeat a run. They are empty for `merge`, which only reads
-    // logs.
-    std::function<scenarios::Scenario(const RunId&)> scenario_of{};
-    std::function<SimulationOptions(const RunId&)> options_of{};
-    // Takes the failures that a project knows out of a run, before it is counted.
-    std::function<void(RunRecord&)> apply_known = [](RunRecord&) {};
-    // Returns true if the run must not be counted until a comparison with the version before the
-    // change has shown which failures are new. The caller passes it to Pipeline::admit() later.
-    std::function<bool(const RunRecord&)> should_defer = [](const RunRecord&) { return false; };
-
     // True if a folder's name follows from its failure alone, so that `merge` can find it.
     // Otherwise, a name that is taken gets a number, so that an earlier command's folder stays.
     bool has_fixed_folder_names = false;
@@ -49,25 +36,24 @@ struct PipelineOptions {
     std::optional<PageFile> page{};
 };
 
-// Returns the options for a search, or one of its shards, whose results are in `folder`. Both
-// arguments must outlive the result. `merge` changes `folder` for each shard.
-PipelineOptions pipeline_options_for(const Plan& plan, const std::string& folder);
-
-class Pipeline {
+class Pipeline final : public RunCounter {
   public:
-    // `plan` must outlive the pipeline.
-    Pipeline(const Plan& plan, PipelineOptions pipeline_options)
-        : summary_(plan), options_(std::move(pipeline_options)) {}
+    // `plan` and `source` must outlive the pipeline.
+    Pipeline(const Plan& plan, const RunSource& source, PipelineOptions pipeline_options)
+        : summary_(plan), source_(source), options_(std::move(pipeline_options)) {}
 
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
 
-    // Adds the commands that repeat the run's failures, and takes out the known ones. Then calls
-    // admit(), unless PipelineOptions::should_defer postpones that.
-    void count(RunRecord record);
+    // Calls label_failures() and admit(). `test` has its triage between the two.
+    void count(RunRecord record) override;
+    // Gives each failure its run, and the command that repeats it.
+    void label_failures(RunRecord& record) const;
     // Adds the run to the summary. Queues a failure for save_new() if its ID is new, or the ID of
     // the finding with which it began.
     void admit(RunRecord record);
+    // Does the same for one more failure of a run that has already been counted as failed.
+    void admit_further(scenarios::FailedRun failed);
     // Saves the failures that admit() has queued, and returns them. `found` is the result of the
     // run that was counted last, or null if that run came from a log.
     std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
@@ -76,10 +62,18 @@ class Pipeline {
     // Writes the report, the replay page, and the calls to the Raft for each saved failure, without
     // waiting for the campaign's end.
     void add_reports();
-    // Saves a failure that doesn't count for the verdict, such as one that may be older than the
-    // change under test. Returns its folder, whose path begins with `stem`.
-    std::string save_without_counting(scenarios::FailedRun failed, const std::string& stem);
-    void announce(const scenarios::FailedRun& failed);
+    void announce(const scenarios::FailedRun& failed, const char* opening = "");
+    // Returns true if admit() has had a failure with this ID that began in the same way.
+    bool has_saved_one_like(const scenarios::FailedRun& failed) const;
+
+    // These are for a failure that doesn't count for the verdict, such as one that may be older
+    // than the change under test. It gets no report.
+
+    // Reserves a folder whose path begins with `stem`.
+    std::string unused_folder(const scenarios::FailedRun& failed, const std::string& stem);
+    // Replaces what `failed.folder` has.
+    void save_without_counting(const scenarios::FailedRun& failed);
+    void discard(const std::string& folder);
 
     // Returns how many saved failures wait to be shrunk. At most one for each ID does.
     std::size_t unshrunk() const { return unshrunk_.size(); }
@@ -101,9 +95,9 @@ class Pipeline {
         std::optional<scenarios::RunResult> unreported{};
     };
 
+    void queue_if_first(scenarios::FailedRun& failed);
     std::string fixed_folder(const scenarios::FailedRun& failed);
     std::string unused_folder(const scenarios::FailedRun& failed);
-    std::string unused_folder(const scenarios::FailedRun& failed, const std::string& stem);
     std::string folder_of_example(const scenarios::FailedRun& failed);
     bool has_scenario_of(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     Example& example_of(const scenarios::FailedRun& failed);
@@ -115,6 +109,7 @@ class Pipeline {
     void note_recording_error(const WorkerFolderWriter& writer);
 
     Summary summary_;
+    const RunSource& source_;
     PipelineOptions options_;
     ProgressLine line_;
     // By a failure's ID and the ID with which it began: the folder of the first such failure. It

@@ -34,7 +34,7 @@ RunResult without_skipped(RunResult result) {
     return result;
 }
 
-class Runner {
+class Runner final : RunSource {
   public:
     explicit Runner(const RunCommandOptions& options) : options_(options) {}
 
@@ -54,21 +54,16 @@ class Runner {
     }
 
   private:
-    PipelineOptions pipeline_options() const {
-        const auto folder_for = [this](const scenarios::Finding& finding) {
-            const bool has_none =
-                options_.out_folder.empty() || finding.verdict == Verdict::vacuous;
-            return has_none ? "" : scenarios::failure_in(options_.out_folder, finding.id).path();
-        };
-        const auto command_for = [this](const scenarios::FailedRun& failed) {
-            return reproduction(failed.run.seed, failed.finding, failed.behind);
-        };
-        return {.command_for = command_for,
-                .folder_for = folder_for,
-                .scenario_of = [this](const RunId& run) { return scenario_of(run); },
-                .options_of = [this](const RunId&) -> SimulationOptions { return options_; },
-                .has_causes = false};
+    std::string command_for(const scenarios::FailedRun& failed) const override {
+        return reproduction(failed.run.seed, failed.finding, failed.behind);
     }
+
+    std::string folder_for(const scenarios::Finding& finding) const override {
+        const bool has_none = options_.out_folder.empty() || finding.verdict == Verdict::vacuous;
+        return has_none ? "" : scenarios::failure_in(options_.out_folder, finding.id).path();
+    }
+
+    OriginalRun original(const RunId& run) const override { return {scenario_of(run), options_}; }
 
     // Returns the summary with a suggested command for its first failure, and a note on --twice.
     Digest completed(Digest digest) const {
@@ -321,7 +316,7 @@ class Runner {
 
     const RunCommandOptions& options_;
     const Plan plan_ = plan_of(options_, options_.scenarios);
-    Pipeline pipeline_{plan_, pipeline_options()};
+    Pipeline pipeline_{plan_, *this, {.has_causes = false}};
     Summary& summary_ = pipeline_.summary();
     ProgressLine& progress_ = pipeline_.line();
     RunFiles files_{options_};

@@ -120,6 +120,19 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
     return record;
 }
 
+// An adapter saves its counters after each run, because the next one may kill it. A program learns
+// the folder before its first run, so that it can also save them when it panics.
+Task saving_coverage(const Task& task, const std::shared_ptr<Guest>& guest,
+                     const std::string& counters) {
+    return [task, guest, counters](const Assignment& assignment) {
+        if (guest->is_program() && activity().program == Activity::Program::none)
+            guest->save_coverage(counters);
+        Bytes answer = task(assignment);
+        guest->save_coverage(counters);
+        return answer;
+    };
+}
+
 Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
     Runs runs(plan, options);
     for (const ScenarioText& file : plan.scenarios) {

@@ -47,6 +47,10 @@ struct RunRecord {
 // Returns the record of a run outside a search, such as one of `whitewater run`.
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
+// Returns a task that also lets the guest save its coverage in the folder `counters`.
+Task saving_coverage(const Task& task, const std::shared_ptr<Guest>& guest,
+                     const std::string& counters);
+
 class Runs {
   public:
     // Returns the runs that `plan` lists, or the mistakes in its scenarios and settings. Both

@@ -25,7 +25,8 @@ constexpr Duration shrink_grace_period =
 
 }  // namespace
 
-std::optional<int> Search::run(const Task& task) {
+std::optional<int> Search::run(const Task& task, RunCounter& next_stage) {
+    next_stage_ = &next_stage;
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
     if (!earlier) return report_errors(earlier.errors());
@@ -67,7 +68,7 @@ bool Search::has_time_to_shrink() const {
 
 void Search::count(RunRecord& record) {
     if (runs_.counts_situations) situations_.add_run(record.run, record.situations);
-    pipeline_.count(record);
+    next_stage_->count(record);
 }
 
 // Counts, logs, and saves the result of a run. Returns false if the search ends here.

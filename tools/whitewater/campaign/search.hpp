@@ -23,9 +23,9 @@ class Search {
         : runs_(runs), folder_(folder), pipeline_(pipeline), shrinking_(shrinking) {}
 
     // Counts the results that the folder has already logged, and executes the remaining runs.
-    // `task` is Runs::task(), or a wrapper of it. Returns an exit code if the folder can't be read
-    // or written.
-    std::optional<int> run(const Task& task);
+    // `task` is Runs::task(), or a wrapper of it. `next_stage` is the pipeline, or a stage before
+    // it. Returns an exit code if the folder can't be read or written.
+    std::optional<int> run(const Task& task, RunCounter& next_stage);
 
     bool is_complete() const { return progress_.is_complete(plan_); }
     bool has_time_to_shrink() const;
@@ -43,6 +43,7 @@ class Search {
     const SimulationOptions& options_ = runs_.options();
     CampaignFolder& folder_;
     Pipeline& pipeline_;
+    RunCounter* next_stage_ = nullptr;
     Shrinking shrinking_;
     SituationGrowth situations_;
     ShardProgress progress_;

@@ -33,6 +33,7 @@ class Summary {
 
     // Counts a run, and lists each of its failures.
     void add(const RunRecord& record);
+    void add_failure(const scenarios::FailedRun& failed);
     std::vector<Diagnostic> add_times_of(const CampaignFolder& folder) {
         return folder.add_times_to(times_);
     }
@@ -88,7 +89,6 @@ class Summary {
     };
     using IsExceeded = bool (BudgetTotals::*)(const scenarios::Budget&) const;
 
-    void add_failure(const scenarios::FailedRun& failed);
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;

@@ -76,12 +76,13 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
     std::string shard;
-    PipelineOptions how = pipeline_options_for(first.value(), shard);
+    const SearchSource source(first.value(), shard, nullptr);
+    PipelineOptions how{.has_fixed_folder_names = true};
     if (const std::string file = text_of(parsed, "html"); file.empty())
         how.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
     else
         how.page.emplace(file, PageFile::Name::given);
-    Pipeline pipeline(first.value(), how);
+    Pipeline pipeline(first.value(), source, how);
     Summary& summary = pipeline.summary();
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     SituationGrowth situations;

@@ -132,6 +132,7 @@ int replay_as_parsed(Parsed parsed) {
     if (!errors.empty()) return report_errors(errors);
     // People copy a seed from the output of `test`, so use the project's Raft, as `test` did.
     if (seed) prefer_project(parsed);
+    if (parsed.has("base")) Guest::keep_versions_apart();
     RunCommandOptions options;
     errors = read_options_and_project(parsed, options);
     if (!errors.empty()) return report_errors(errors);

@@ -6,7 +6,6 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
@@ -22,6 +21,7 @@ po::options_description test_options() {
         "fail only for what this version doesn't have, too: a git revision, a folder, a released "
         "version of the library, or 'none'");
     add("fail-unattributed", "also fail if it stays open whether the base has a failure");
+    add("no-coverage", "with a base, don't look for changed functions that no run reaches");
     add("profile", text_value("NAME"), "use this profile of whitewater.toml instead of 'default'");
     add("seeds", text_value("A..B"), "search these seeds instead");
     add("for", text_value("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
@@ -48,18 +48,6 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
     fs::current_path(project.path_of("."));
     project.file = scenarios::project_file;
     print_err("entering {}\n", fs::current_path().string());
-}
-
-// Returns an error if --junit or --markdown would replace a file of the project, such as a scenario
-// or a failure that `whitewater keep` has saved.
-std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan) {
-    Words inputs{plan.project.file, baseline_file};
-    for (const scenarios::Scenario& each : plan.scenarios) inputs.push_back(each.source.file);
-    std::error_code none;
-    for (const scenarios::KeptFailure& kept : plan.kept)
-        for (const auto& file : fs::recursive_directory_iterator(kept.folder, none))
-            inputs.push_back(file.path());
-    return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
 
 // Returns true if the folder has a report or failures that `test` didn't write, or is where

@@ -50,8 +50,8 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
     const std::string folder = project.path_of(".");
     if (project.build) {
         print_err_lines(project.build.text + "\n");
-        if (!run_build(project.build.text, folder))
-            return {project.build.mistake("this command has failed")};
+        if (const BuildOutcome build = run_build(project.build.text, folder); !build)
+            return {project.build.mistake("this command has failed" + build.places_text())};
     }
     const bool is_all_of_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);

@@ -8,10 +8,10 @@
 
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
@@ -150,7 +150,27 @@ class TestPlanner {
                 baseline_file, "somebody has edited this file; to replace it, remove it first"));
     }
 
-    void open_raft() { errors_ = open_raft_of(project_, parsed_, plan_.options); }
+    bool has_base() const { return base_ && base_.text != no_base; }
+
+    void open_raft() {
+        if (has_base()) Guest::keep_versions_apart();
+        const Mistakes errors = open_raft_of(project_, parsed_, plan_.options);
+        if (errors.empty()) return;
+        // The summary must not replace a scenario, so it needs to know them.
+        read_scenarios();
+        if (errors_.empty()) summarize_failed_build("the change", errors.front());
+        errors_ = errors;
+    }
+
+    // A pull request shows only its summary, so that has to say why there are no results.
+    void summarize_failed_build(const char* version, const Diagnostic& error) const {
+        if (!errors_in_outputs(parsed_, plan_).empty()) return;
+        const Digest digest{.title = fmt::format("{}: {}", error.place.file, error.message),
+                            .notes = {"the log of the job has the output of the build"},
+                            .verdict = scenarios::Verdict::usage,
+                            .totals = fmt::format("{} can't be built or loaded; 0 runs", version)};
+        write_markdown(digest, plan_.options);
+    }
 
     void check_with_raft() {
         errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
@@ -160,12 +180,13 @@ class TestPlanner {
         plan_.fails_unattributed = parsed_.has("fail-unattributed");
         if (parsed_.has("base") && !base_)
             return errors_.push_back(base_.mistake("its value is empty"));
-        if (!base_ || base_.text == no_base) return;
+        if (!has_base()) return;
         const Guest* guest = plan_.options.guest.get();
         const Project change = uses_raft_of_project(parsed_) || guest == nullptr
                                    ? project_
                                    : project_for_raft(guest->source());
-        Result<Base> base = open_base(base_.text, change, plan_.options.terms);
+        Result<Base> base = open_base(base_.text, change, plan_.options);
+        if (!base) summarize_failed_build("the base", base.errors().front());
         if (!base && base.errors().front().place.line != 0) {
             errors_ = base.errors();
             return;
@@ -178,8 +199,8 @@ class TestPlanner {
                 errors_.push_back(
                     base_.mistake("a part of the lab that works in the base has stopped working"));
             plan_.options.base = opened->guest;
-            plan_.base_name = base_.text;
-            plan_.base_title = opened->title;
+            plan_.base = *opened;
+            plan_.counts_statements = !parsed_.has("no-coverage");
         }
     }
 
@@ -192,8 +213,18 @@ class TestPlanner {
 
 }  // namespace
 
-std::optional<int> complete(TestPlan& plan, Parsed parsed) {
-    if (const Mistakes errors = TestPlanner(plan, std::move(parsed)).read(); !errors.empty())
+std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan) {
+    Words inputs{plan.project.file, baseline_file};
+    for (const scenarios::Scenario& each : plan.scenarios) inputs.push_back(each.source.file);
+    std::error_code none;
+    for (const scenarios::KeptFailure& kept : plan.kept)
+        for (const auto& file : std::filesystem::recursive_directory_iterator(kept.folder, none))
+            inputs.push_back(file.path());
+    return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
+}
+
+std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
+    if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty())
         return report_errors(errors);
     if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
     // Each random scenario has clients, which a student's Raft serves only from part B on.

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/failure/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/project/baseline.hpp"
 
@@ -27,13 +28,17 @@ struct TestPlan {
     bool is_resumed = false;
 
     // These describe `options.base`, the version to compare with, if there is one.
-    std::string base_name;  // as for --base
-    std::string base_title;
+    Base base;
     bool fails_unattributed = false;
+    bool counts_statements = false;  // to name the changed functions that no run has reached
 };
 
 // Reads all files, builds the adapter, and opens it. Returns the exit code if that fails.
 // REQUIRES: `plan.project` is set, and its folder is the working directory.
-std::optional<int> complete(TestPlan& plan, Parsed parsed);
+std::optional<int> complete(TestPlan& plan, const Parsed& parsed);
+
+// Returns an error if --junit or --markdown would replace a file of the project, such as a scenario
+// or a failure that `whitewater keep` has saved.
+std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan);
 
 }  // namespace whitewater::tools

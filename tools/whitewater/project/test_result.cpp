@@ -6,10 +6,11 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "raft/safety/findings.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
-#include "tools/whitewater/project/test_runs.hpp"
+#include "tools/whitewater/project/change_summary.hpp"
+#include "tools/whitewater/project/reach/unreached.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -22,7 +23,7 @@ using Status = ListedFailure::Status;
 std::string title_of_test(const TestPlan& plan) {
     const Seeds seeds = *plan.search.seeds;
     std::string title = plan.options.guest ? plan.options.guest->title() : "Whitewater's own Raft";
-    if (plan.options.base) title += " against " + plan.base_title;
+    if (plan.options.base) title += " against " + plan.base.title;
     title += fmt::format(": {}, {}", counted(plan.kept.size(), "kept failure"),
                          counted(plan.scenarios.size(), "scenario"));
     if (!plan.searches) return title;
@@ -34,39 +35,28 @@ std::string title_of_test(const TestPlan& plan) {
 // has saved. It first shrinks an example of each new cause, except after Ctrl-C.
 std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns& runs) {
     Pipeline& pipeline = runs.pipeline();
+    const KeptList& kept = runs.stage().kept();
     const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
     std::vector<ListedFailure> entries = listed_causes(found, pipeline.summary());
     for (std::size_t i = 0; i < found.size(); ++i) {
-        const scenarios::FailurePattern& pattern = found[i].example->pattern;
-        Words reasons;  // why it is new, which comes first
-        for (const std::string& note : {runs.new_failures().evidence_that_new(pattern.symptom),
-                                        runs.known().difference_from_kept(pattern)})
-            if (!note.empty()) reasons.push_back(note);
-        entries[i].notes.insert(entries[i].notes.begin(), reasons.begin(), reasons.end());
+        const scenarios::FailedRun& example = *found[i].example;
+        Words& notes = entries[i].notes;
+        const std::string difference = kept.causes().difference_from_kept(example.pattern);
+        if (!difference.empty()) notes.insert(notes.begin(), difference);
+        if (plan.options.base) ChangeSummary(plan, runs).explain_new(example, entries[i]);
     }
-    for (const ListedFailure& each : runs.known().listed()) entries.push_back(each);
+    for (const ListedFailure& each : kept.listed()) entries.push_back(each);
     return entries;
 }
 
-// Returns the summary's lines about the comparison with the version before the change.
-Words notes_on_base(const TestPlan& plan, const NewFailureFilter& new_failures,
-                    const std::vector<ListedFailure>& excused) {
-    if (plan.options.base == nullptr) return {};
-    Words notes;
-    if (!plan.options.is_interrupted()) notes.push_back(new_failures.changed_runs_text());
-    std::set<std::string> harm;
-    for (const ListedFailure& each : excused) {
-        if (each.status != Status::unattributed) continue;
-        if (gravity_of(each.finding) == "harm") harm.insert(each.finding.id);
-        for (const std::string& id : each.other_ids)
-            if (const auto check = raft::check_named(raft::check_in(id));
-                !check || check_row(*check).gravity == raft::Gravity::harm)
-                harm.insert(id);
-    }
-    if (!harm.empty())
-        notes.push_back(
-            fmt::format("warning: the change may have brought harm: {}", fmt::join(harm, ", ")));
-    return notes;
+// A later Whitewater searches harder, and finds old bugs in a project that was green. A nightly
+// search is meant to find those, and a student has to fix them all.
+void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) {
+    const Guest* guest = plan.options.guest.get();
+    if (summary.total().failed == 0 || guest == nullptr || plan.has_fresh_seeds) return;
+    if (scenarios::is_course_lab(guest->title())) return;
+    digest.notes.emplace_back(
+        "to fail only for what a change brings, add a base, such as --base HEAD^");
 }
 
 // Adds the reason and the link from whitewater.toml to each failure that is known by its ID.
@@ -122,8 +112,9 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
             ? ""
             : fmt::format("{} unattributed, {} old, ", counts[Status::unattributed],
                           counts[Status::old]);
+    const std::string since = plan.base.in_place_of.empty() ? "" : " since " + plan.base.name;
     digest.totals =
-        fmt::format("{} new, {}{} known, {} gone; {}", counts[Status::is_new], compared,
+        fmt::format("{} new{}, {}{} known, {} gone; {}", counts[Status::is_new], since, compared,
                     counts[Status::known], counts[Status::gone], counted(digest.runs, "run"));
     if (plan.options.is_interrupted() && digest.verdict != scenarios::Verdict::interrupted)
         digest.totals += "; interrupted";
@@ -147,7 +138,8 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     }
     Summary& summary = runs.pipeline().summary();
     std::vector<ListedFailure> entries = new_and_kept_failures(plan, runs);
-    const std::vector<ListedFailure> excused = runs.list_excused();
+    std::vector<ListedFailure> excused;
+    if (plan.options.base) excused = ChangeSummary(plan, runs).list_excused();
     entries.insert(entries.end(), excused.begin(), excused.end());
     summary.list_causes(std::move(entries));
     const auto is_open = [](const ListedFailure& each) {
@@ -159,11 +151,14 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
             "it is open whether the base has all failures, and --fail-unattributed asks for that"));
 
     Digest digest = summary.digest();
-    const Words on_base = notes_on_base(plan, runs.new_failures(), excused);
-    digest.notes.insert(digest.notes.begin(), on_base.begin(), on_base.end());
     explain_known_words(plan, digest.failures);
     compare_advice(plan, runs.advice(), digest);
+    if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
     conclude_test(plan, digest);
+    if (plan.options.base)
+        ChangeSummary(plan, runs).add_effects(digest);
+    else
+        suggest_base(plan, summary, digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
     const int code = runs.pipeline().finish(digest, plan.options);
     // Delete the log of a finished test. We can't tell whether the code behind --raft-command has

@@ -50,35 +50,52 @@ SimulationOptions options_of_example(const TestPlan& test, const KeptExample& ex
 
 }  // namespace
 
-TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
-    : test_(plan), folder_(folder), search_(runs_of_search(plan)), plan_(plan_of_test(plan)) {}
+TestRuns::Versions::Versions(TestRuns& runs)
+    : change(runs.trials_with(runs.test_.options.guest, [&runs] { runs.show_comparison(); })),
+      base(runs.trials_with(runs.test_.options.base, [&runs] { runs.show_comparison(); })),
+      triage(change, base, events_to_compare(*runs.test_.options.guest)) {}
 
-PipelineOptions TestRuns::pipeline_options() {
-    const auto command_for = [this](const FailedRun& failed) {
-        const RunId run = failed.run;
-        if (run.scenario < first_file_) return command_to_repeat(test_.search, run, failed.behind);
-        return command_to_run(with_known_ids(options_of(run), failed.behind),
-                              scenario_of(run).source.file, {run.seed, run.seed});
-    };
-    return {.command_for = command_for,
-            .folder_for =
-                [this](const scenarios::Finding& finding) {
-                    return folder_named_after(finding, folder_.path() + "/failures");
-                },
-            .scenario_of = [this](const RunId& run) { return scenario_of(run); },
-            .options_of = [this](const RunId& run) { return options_of(run); },
-            .apply_known =
-                [this](RunRecord& record) {
-                    if (record.is_of_search) advice_.add(record);
-                    known_.apply_to(record);
-                },
-            .should_defer =
-                [this](const RunRecord& record) {
-                    return test_.options.base != nullptr && new_failures_.should_defer(record);
-                },
-            .is_resumed = test_.is_resumed,
-            .shrinks = test_.options.shrinks,
-            .page = PageFile(folder_.page_file(), PageFile::Name::by_default)};
+void TestRuns::Versions::end_workers() {
+    change.end_workers();
+    base.end_workers();
+}
+
+TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
+    : test_(plan),
+      folder_(folder),
+      search_(runs_of_search(plan)),
+      plan_(plan_of_test(plan)),
+      pipeline_(plan_, *this,
+                {.is_resumed = plan.is_resumed,
+                 .shrinks = plan.options.shrinks,
+                 .page = PageFile(folder.page_file(), PageFile::Name::by_default)}),
+      versions_(plan.options.base ? std::make_unique<Versions>(*this) : nullptr),
+      stage_(pipeline_, versions_ ? &versions_->triage : nullptr, folder.path()) {}
+
+Trials TestRuns::trials_with(const std::shared_ptr<Guest>& version,
+                             std::function<void()> show_progress) {
+    const auto original_of = [this](const RunId& run) { return original(run); };
+    return {version, original_of, test_.options, std::move(show_progress)};
+}
+
+std::string TestRuns::command_for(const FailedRun& failed) const {
+    const RunId run = failed.run;
+    if (run.scenario < first_file_) return command_to_repeat(test_.search, run, failed.behind);
+    return command_to_run(with_known_ids(options_of(run), failed.behind),
+                          scenario_of(run).source.file, {run.seed, run.seed});
+}
+
+std::string TestRuns::folder_for(const scenarios::Finding& finding) const {
+    return folder_named_after(finding, folder_.path() + "/failures");
+}
+
+OriginalRun TestRuns::original(const RunId& run) const {
+    return {scenario_of(run), options_of(run)};
+}
+
+void TestRuns::count(RunRecord record) {
+    if (record.is_of_search) advice_.add(record);
+    stage_.count(std::move(record));
 }
 
 std::optional<int> TestRuns::run_all() {
@@ -89,8 +106,8 @@ std::optional<int> TestRuns::run_all() {
     if (test_.searches && folder_.has_results())
         print_err("the runs that {} has logged aren't repeated\n", folder_.path());
     if (test_.searches && !is_interrupted())
-        if (const auto code = search.run(search_.task())) return code;
-    if (test_.options.base != nullptr) compare_with_base();
+        if (const auto code = search.run(search_.task(), *this)) return code;
+    if (versions_ != nullptr) finish_comparison();
     pipeline_.line().clear();
     if (is_interrupted())
         pipeline_.summary().note_early_end(scenarios::Verdict::interrupted,
@@ -111,7 +128,7 @@ void TestRuns::retry_kept() {
         for (const KeptExample& example : kept.examples) {
             const scenarios::RetryResult trial = retry(i, example);
             if (is_interrupted()) break;
-            known_.add(kept, example, trial);
+            stage_.kept().add(kept, example, trial);
             for (const auto& each : trial.runs) runs.emplace_back(first_kept_ + i, &example, each);
             if (trial.cause && !kept.entry)
                 pipeline_.announce(
@@ -122,6 +139,8 @@ void TestRuns::retry_kept() {
     for (const auto& [position, example, judged] : runs) {
         const RunId run{judged.result.seed, position};
         kept_reruns_.insert_or_assign(run, std::pair(judged.scenario, example));
+        // The workers for trials are forks of this process, so the old ones don't know this run.
+        if (versions_ != nullptr) versions_->end_workers();
         take(run, {.result = judged.result, .failures = judged.failures});
     }
 }
@@ -188,45 +207,18 @@ void TestRuns::run_scenarios() {
     run_campaign(part, test_.options, summary);
 }
 
-void TestRuns::compare_with_base() {
+void TestRuns::finish_comparison() {
     pipeline_.line().clear();
-    print_err("comparing with the base {}\n", test_.base_title);
+    print_err("comparing with the base {}\n", test_.base.title);
     // End the search's workers, to free their memory for those of the comparison.
     if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
-    VersionComparison comparison(
-        test_.options,
-        [this](const RunId& run) {
-            return OriginalRun{scenario_of(run), options_of(run)};
-        },
-        [this](double done) { show_progress(done, "comparing with the base"); });
-    for (RunRecord& record :
-         new_failures_.decide(comparison, events_to_compare(*test_.options.guest)))
-        pipeline_.admit(std::move(record));
-    pipeline_.save_and_announce(nullptr);
-}
-
-std::vector<ListedFailure> TestRuns::list_excused() {
-    std::vector<ListedFailure> entries;
-    for (auto& [example, evidence, entry] : new_failures_.excused()) {
-        entry.first_run = pipeline_.summary().run_name(example.run);
-        entry.command = without_comment(plan_, entry.command);
-        // If it is undecided whether the failure is new, save it for a closer look. Don't after
-        // Ctrl-C, when --resume may still decide it.
-        if (entry.status == ListedFailure::Status::unattributed &&
-            !test_.options.is_interrupted()) {
-            entry.folder = pipeline_.save_without_counting(
-                example, folder_named_after(example.finding, folder_.path() + "/unattributed"));
-            entry.notes = {evidence,
-                           fmt::format("whitewater replay {} --base {}", shell_word(entry.folder),
-                                       shell_word(test_.base_name))};
-        }
-        entries.push_back(std::move(entry));
-    }
-    return entries;
+    stage_.finish();
+    versions_->triage.find_effects();
+    versions_->end_workers();
 }
 
 void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {
-    pipeline_.count(record_of(run, answer));
+    count(record_of(run, answer));
     pipeline_.save_and_announce(&answer.result);
 }
 
@@ -242,6 +234,10 @@ SimulationOptions TestRuns::options_of(const RunId& run) const {
     if (run.scenario < first_file_) return test_.search_options;
     if (run.scenario >= first_kept_) return options_of_example(test_, *kept_reruns_.at(run).second);
     return static_cast<const SimulationOptions&>(test_.options);
+}
+
+void TestRuns::show_comparison() {
+    show_progress(versions_->triage.progress(), "comparing with the base");
 }
 
 void TestRuns::show_progress(double done, const std::string& part) {

@@ -1,7 +1,6 @@
 // Orders and words the entries of a command's final summary, and writes it as JSON.
 #include "tools/whitewater/report/digest.hpp"
 
-#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -35,7 +35,8 @@ nlohmann::ordered_json text_or_null(std::string_view text) {
 }
 
 nlohmann::ordered_json failure_json(const ListedFailure& failure) {
-    constexpr std::array statuses = {"found", "new", "unattributed", "old", "known", "gone"};
+    constexpr std::array statuses = {"found", "new",  "unattributed", "old",
+                                     "known", "gone", "fixed"};
     const scenarios::Finding& finding = failure.finding;
     return {{"status", statuses[static_cast<std::size_t>(failure.status)]},
             {"id", finding.id},
@@ -92,13 +93,39 @@ std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
 }
 
 std::string label_of(const ListedFailure& failure) {
-    constexpr std::array labels = {"FAIL", "NEW", "unattributed", "old", "known", "gone"};
+    constexpr std::array labels = {"FAIL", "NEW", "unattributed", "old", "known", "gone", "fixed"};
     return labels[static_cast<std::size_t>(failure.status)];
 }
 
 std::string title_of(const ListedFailure& failure) {
     const scenarios::Finding& finding = failure.finding;
     return finding.verdict == Verdict::passed ? finding.id : common_name(finding);
+}
+
+std::string id_or_files_of(const ListedFailure& failure) {
+    if (failure.scenario_files.empty()) return failure.finding.id;
+    return fmt::to_string(fmt::join(failure.scenario_files, ", "));
+}
+
+std::string old_failures_line(const std::vector<ListedFailure>& failures) {
+    constexpr std::size_t room_for_files = 60;
+    std::vector<ListedFailure> old = worst_first(failures);
+    std::erase_if(old,
+                  [](const auto& entry) { return entry.status != ListedFailure::Status::old; });
+    if (old.size() == 1)
+        return fmt::format("{}: {}   in {}", title_of(old[0]), id_or_files_of(old[0]),
+                           counted(old[0].runs, "run"));
+    Words names;
+    std::set<std::string> files;
+    for (const ListedFailure& failure : old) {
+        const std::string title = title_of(failure);
+        files.insert(failure.scenario_files.begin(), failure.scenario_files.end());
+        if (failure.scenario_files.empty() && std::count(names.begin(), names.end(), title) == 0)
+            names.push_back(title);
+    }
+    if (!files.empty())
+        names.push_back(abbreviated_list({files.begin(), files.end()}, room_for_files));
+    return fmt::to_string(fmt::join(names, ", "));
 }
 
 std::string verdict_line(const Digest& digest) {
@@ -159,8 +186,15 @@ Words untried_lines(const Digest& digest, Length length) {
 
 nlohmann::ordered_json to_json(const Digest& digest) {
     auto failures = nlohmann::ordered_json::array();
-    for (const ListedFailure& each : worst_first(digest.failures))
-        failures.push_back(failure_json(each));
+    // Programs for earlier versions may take any status that they don't know for a failure.
+    auto fixed = nlohmann::ordered_json::array();
+    for (const ListedFailure& failure : worst_first(digest.failures)) {
+        auto& list = failure.status == ListedFailure::Status::fixed ? fixed : failures;
+        list.push_back(failure_json(failure));
+    }
+    auto unreached = nlohmann::ordered_json::array();
+    for (const auto& [file, line, name] : digest.unreached)
+        unreached.push_back({{"file", file}, {"line", line}, {"function", name}});
     Words notes = digest.notes;
     // Programs for earlier versions may expect that there is always a note.
     notes.push_back(fmt::format("ran {} of {} checks", digest.checked.size(), raft::check_count));
@@ -175,6 +209,8 @@ nlohmann::ordered_json to_json(const Digest& digest) {
             {"runs", digest.runs},
             {"failed", digest.failed},
             {"failures", std::move(failures)},
+            {"fixed", std::move(fixed)},
+            {"unreached", std::move(unreached)},
             {"advice", remarks_json(digest.advice)},
             {"exemptions", remarks_json(digest.exemptions)},
             {"not_applicable", remarks_json(digest.not_applicable)},

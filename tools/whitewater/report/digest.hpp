@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -17,9 +18,9 @@ namespace whitewater::tools {
 // One entry of the summary: the failed runs with one cause. Several entries may have the same ID.
 struct ListedFailure {
     // `found` is for commands such as `run` and `explore`, which can't tell new failures from
-    // earlier ones. Only a comparison with the version before a change gives `old`, or
-    // `unattributed` if it can't decide.
-    enum class Status : std::uint8_t { found, is_new, unattributed, old, known, gone };
+    // earlier ones. Only a comparison with the version before a change gives `old` and
+    // `fixed`, or `unattributed` if it can't decide.
+    enum class Status : std::uint8_t { found, is_new, unattributed, old, known, gone, fixed };
     Status status{};
     scenarios::Finding finding{};  // for an ID from --known: only the ID, and Verdict::passed
     Words other_ids{};             // of findings that follow from the same cause
@@ -37,6 +38,7 @@ struct ListedFailure {
     bool was_printed = false;        // the terminal already shows its sentence
     std::string first_difference{};  // where the version before the change first acts differently
     Words resembles{};               // a sentence for each similar known bug of the library
+    std::set<std::string> scenario_files{};  // if it is a step of these that fails, with a base
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
@@ -57,6 +59,13 @@ struct UntriedFeature {
     std::string sentence;  // what is missing, and what the user can do
 };
 
+// A function that the change under test has touched, and that no run has called.
+struct UnreachedFunction {
+    std::string file;
+    std::uint64_t line = 0;
+    std::string name;
+};
+
 // The summary that a command prints at its end.
 struct Digest {
     std::string title{};
@@ -75,6 +84,7 @@ struct Digest {
     std::vector<ListedRemark> advice{};
     std::vector<ListedRemark> exemptions{};
     std::vector<ListedRemark> not_applicable{};
+    std::vector<UnreachedFunction> unreached{};
 };
 
 // A key for sorting failures. The lowest is the one to look at first: one that a client has seen,
@@ -85,10 +95,14 @@ Urgency urgency_of(const scenarios::Finding& finding);
 // Returns the failures sorted by their status, and then by their urgency.
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures);
 
-// Returns "FAIL", "NEW", "unattributed", "old", "known", or "gone".
+// Returns "FAIL", "NEW", "unattributed", "old", "known", "gone", or "fixed".
 std::string label_of(const ListedFailure& failure);
 // Returns the failure's common name, such as "stale read". For an ID from --known, returns that ID.
 std::string title_of(const ListedFailure& failure);
+// Returns the failure's `scenario_files`, or else its ID.
+std::string id_or_files_of(const ListedFailure& failure);
+// Returns the names of all old failures as one line, or an empty string if there are none.
+std::string old_failures_line(const std::vector<ListedFailure>& failures);
 // Returns "FAILED  safety: " or "passed: ", and the totals.
 std::string verdict_line(const Digest& digest);
 

@@ -44,7 +44,7 @@ std::string with_link(const std::string& sentence) {
 std::string markdown_section(const ListedFailure& failure) {
     std::string text =
         fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
-                    markdown_escaped(title_of(failure)), markdown_escaped(failure.finding.id));
+                    markdown_escaped(title_of(failure)), markdown_escaped(id_or_files_of(failure)));
     if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
     if (!failure.first_run.empty()) text += ", first with " + markdown_escaped(failure.first_run);
     text += ": " + markdown_escaped(failure.finding.sentence) + "\n\n";
@@ -66,8 +66,8 @@ std::string markdown_row(const ListedFailure& failure) {
     for (const std::string& note : failure.notes) why += " " + markdown_escaped(note);
     for (const std::string& each : failure.resembles) why += " " + with_link(each);
     return fmt::format("| {} | {} | {} | {} | {} |\n", label_of(failure),
-                       markdown_escaped(title_of(failure)), markdown_escaped(failure.finding.id),
-                       failure.runs, why);
+                       markdown_escaped(title_of(failure)),
+                       markdown_escaped(id_or_files_of(failure)), failure.runs, why);
 }
 
 // Joins as many of the parts as fit, and counts the others.
@@ -90,10 +90,12 @@ std::string to_markdown(const Digest& digest) {
     for (const ListedFailure& each : worst_first(digest.failures)) {
         if (each.needs_attention())
             sections.push_back(markdown_section(each));
-        else
+        else if (each.status != ListedFailure::Status::old)
             rows.push_back(markdown_row(each));
     }
     Words notes;
+    if (const std::string old = old_failures_line(digest.failures); !old.empty())
+        notes.push_back(markdown_line("old, because the base has it, too: " + old));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
     for (const std::string& line : untried_lines(digest, Length::complete))
         notes.push_back(markdown_line(line));

@@ -1,6 +1,8 @@
 // Lays out the final summary for a terminal: the failures, the notes, and the verdict.
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "scenarios/failure/files.hpp"
 #include "scenarios/runner/judge/loss.hpp"
 #include "sim/base/lines.hpp"
@@ -42,9 +44,12 @@ class DigestText {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
         const std::vector<ListedFailure> failures =
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
+        std::string old_failures = old_failures_line(failures);
         for (const ListedFailure& each : failures) {
             if (each.needs_attention() || !is_brief())
                 add_paragraph(each);
+            else if (each.status == ListedFailure::Status::old)
+                add(std::exchange(old_failures, ""), label_of(each));
             else
                 add_one_line(each);
         }
@@ -73,7 +78,7 @@ class DigestText {
     void add_one_line(const ListedFailure& failure) {
         const std::string runs = failure.runs == 0 ? "" : "   " + in_runs(failure);
         const std::string title = title_of(failure);
-        const std::string& why = failure.reason.empty() ? failure.finding.id : failure.reason;
+        const std::string why = failure.reason.empty() ? id_or_files_of(failure) : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
         add(scenarios::cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
         for (const std::string& fact :
@@ -84,7 +89,8 @@ class DigestText {
 
     void add_heading(const ListedFailure& failure) {
         std::string name = title_of(failure);
-        if (name != failure.finding.id) name += " (" + failure.finding.id + ")";
+        const std::string id = is_brief() ? id_or_files_of(failure) : failure.finding.id;
+        if (name != id) name += " (" + id + ")";
         std::string runs = in_runs(failure);
         // In the brief form, a failure with a command names its first run beside that command
         // instead.

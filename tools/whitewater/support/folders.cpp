@@ -119,4 +119,12 @@ Result<Words> files_in_folder(const std::string& folder) {
     return sorted;
 }
 
+void remove_at_once(const std::filesystem::path& folder) {
+    const auto hidden = folder.parent_path() / ("." + folder.filename().string() + ".removed");
+    std::error_code stays;
+    std::filesystem::remove_all(hidden, stays);
+    std::filesystem::rename(folder, hidden, stays);
+    std::filesystem::remove_all(hidden, stays);
+}
+
 }  // namespace whitewater::tools

@@ -30,4 +30,8 @@ Result<Words> files_below(const std::string& folder, std::string_view extension)
 // and jepsen.log, so its folders give only the first of these that isn't empty.
 Result<Words> files_in_folder(const std::string& folder);
 
+// Removes a folder in such a way that a killed process leaves all or nothing under its name. A
+// folder that can't be removed stays.
+void remove_at_once(const std::filesystem::path& folder);
+
 }  // namespace whitewater::tools

@@ -6,7 +6,7 @@
 #include <array>
 #include <cstdio>
 
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -29,6 +29,10 @@ std::optional<std::string> git_output(const std::filesystem::path& folder,
         folder, fmt::format("{} && git 2> /dev/null {}", unset_git_variables, arguments));
     if (output && output->ends_with('\n')) output->pop_back();
     return output;
+}
+
+Words git_list(const std::filesystem::path& folder, const std::string& arguments) {
+    return split_at_each(git_output(folder, arguments).value_or(""), '\0');
 }
 
 }  // namespace whitewater::tools

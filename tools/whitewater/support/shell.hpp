@@ -5,6 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "tools/whitewater/support/words.hpp"
+
 namespace whitewater::tools {
 
 // Returns what the command prints in the folder, or nullopt if it fails.
@@ -19,5 +21,8 @@ inline constexpr const char* unset_git_variables = "unset GIT_DIR GIT_WORK_TREE 
 // Git's standard error is dropped.
 std::optional<std::string> git_output(const std::filesystem::path& folder,
                                       const std::string& arguments);
+
+// Returns the items that git lists for these arguments, which include -z; none if it fails.
+Words git_list(const std::filesystem::path& folder, const std::string& arguments);
 
 }  // namespace whitewater::tools

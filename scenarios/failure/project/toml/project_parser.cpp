@@ -22,8 +22,9 @@ namespace {
 
 using Keys = std::vector<std::string_view>;
 
-const Keys top_keys = {"raft",      "command", "source",  "version", "build", "fail-on",
-                       "scenarios", "set",     "options", "profile", "known", "format"};
+const Keys top_keys = {"raft",    "command",   "source",       "version", "build",
+                       "fail-on", "scenarios", "set",          "options", "profile",
+                       "known",   "format",    "base-fallback"};
 const Keys profile_keys = {"seeds", "search", "scenario-seeds", "base"};
 const Keys known_keys = {"failure", "id", "reason", "link"};
 
@@ -137,6 +138,10 @@ class ProjectParser {
         project_.fail_on = text_in(top.get("fail-on"), "advice");
         if (project_.fail_on && raft::gravity_named(project_.fail_on.text) <= raft::Gravity::harm)
             refuse(project_.fail_on, R"(write "advice" or "hazard")");
+        const ProjectValue fallback = text_in(top.get("base-fallback"), "release");
+        if (fallback && fallback.text != "release" && fallback.text != "none")
+            refuse(fallback, R"(write "release" or "none")");
+        project_.base_fallback = fallback;
         project_.scenarios = texts_in(top.get("scenarios"), "@all");
         project_.settings = texts_in(top.get("set"), "nodes=3");
         for (const auto& [name, node] : table_in(top.get("options"), "[options]"))

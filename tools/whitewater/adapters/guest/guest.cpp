@@ -20,6 +20,8 @@ namespace whitewater::tools {
 
 namespace {
 
+bool keeps_versions_apart = false;
+
 std::string digits_of(std::uint64_t hash) {
     return fmt::format("{:08x}", hash >> 32);
 }
@@ -81,8 +83,31 @@ void Guest::Terms::add(const Words& flags) {
     }
 }
 
-Guest::Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source, Terms terms)
-    : raft_(on_terms(raft, terms)),
+struct Guest::Adapter {
+    const ww_raft* declared = nullptr;
+    std::shared_ptr<DeferredObject> deferred{};
+
+    static Result<Adapter> from(const Result<const ww_raft*>& opened) {
+        if (!opened) return opened.errors();
+        return Adapter{opened.value()};
+    }
+};
+
+void Guest::keep_versions_apart() {
+    keeps_versions_apart = true;
+}
+
+Result<Guest::Adapter> Guest::adapter_in_object(const std::string& file) {
+    if (!keeps_versions_apart) return Adapter::from(programs::load_shared_object(file));
+    const Result<std::shared_ptr<DeferredObject>> object = DeferredObject::describe(file);
+    if (!object) return object.errors();
+    return Adapter{&object.value()->declared(), object.value()};
+}
+
+Guest::Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource source, Terms terms)
+    : raft_(on_terms(*adapter.declared, terms)),
+      terms_(terms),
+      deferred_(adapter.deferred),
       hash_(std::move(hash).append(terms.saves_first ? saves_first_mark : "")),
       source_(std::move(source)),
       option_(raft_words(source_)) {
@@ -94,10 +119,10 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
     if (!content && manifest_of("@" + file))
         return about("--raft", fmt::format("there is no file {0}; did you mean '@{0}'?", file));
     if (!content) return content.errors();
-    const Result<const ww_raft*> raft = programs::load_shared_object(file);
+    const Result<Adapter> raft = adapter_in_object(file);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
-        new Guest(*raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
+        new Guest(raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
                   {.file = file}, terms));
 }
 
@@ -116,16 +141,16 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     if (!built)
         return about(built.errors().front().place.file, caveat + built.errors().front().message);
     const std::filesystem::path& file = built.value().file;
-    const Result<const ww_raft*> raft = programs::is_shared_object(file)
-                                            ? programs::load_shared_object(file)
-                                            : programs::open_pipe(shell_word(file), name);
+    const Result<Adapter> raft = programs::is_shared_object(file)
+                                     ? adapter_in_object(file)
+                                     : Adapter::from(programs::open_pipe(shell_word(file), name));
     if (!raft) return about("--raft", caveat + raft.errors().front().message);
     const scenarios::RaftSource source{
         .file = name,
-        .version = version_to_save(manifest.value(), request, *raft.value()),
+        .version = version_to_save(manifest.value(), request, *raft.value().declared),
         .checkout = request.checkout};
     std::shared_ptr<Guest> guest(
-        new Guest(*raft.value(), digits_of(built.value().hash), source, terms));
+        new Guest(raft.value(), digits_of(built.value().hash), source, terms));
     guest->built_ = built.value();
     return guest;
 }
@@ -138,12 +163,26 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
     const Result<const ww_raft*> raft = programs::open_pipe(whole);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
-        new Guest(*raft.value(), hash_of_files_in(command, directory), {.command = whole}, terms));
+        new Guest({raft.value()}, hash_of_files_in(command, directory), {.command = whole}, terms));
+}
+
+kv::ConsensusFactory Guest::factory() {
+    return [this, create = raft_.factory()](const raft::Settings& settings) {
+        load();
+        return create(settings);
+    };
+}
+
+void Guest::load() {
+    if (deferred_ == nullptr || has_loaded_) return;
+    raft_ = scenarios::GuestRaft(on_terms(deferred_->load(), terms_));
+    has_loaded_ = true;
 }
 
 void Guest::save_coverage(const std::string& folder) const {
     if (is_program()) return programs::save_coverage(folder);
-    void* object = dlopen(built_->file.c_str(), RTLD_NOW | RTLD_NOLOAD);
+    const auto file = built_ ? built_->file : std::filesystem::absolute(source_.file);
+    void* object = dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD);
     const auto save =
         reinterpret_cast<int (*)(const char*)>(dlsym(object, "whitewater_save_coverage"));
     if (const int error = save == nullptr ? 0 : save(folder.c_str()))

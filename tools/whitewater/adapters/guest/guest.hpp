@@ -12,6 +12,7 @@
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/result.hpp"
+#include "tools/whitewater/adapters/guest/deferred_object.hpp"
 #include "tools/whitewater/adapters/libraries/builder.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -30,6 +31,10 @@ class Guest {
         void add(const Words& flags);
         friend bool operator==(const Terms&, const Terms&) = default;
     };
+
+    // From now on, only workers load shared objects, so that two versions of a Raft share nothing.
+    // That isn't the default, because it costs each worker about a millisecond.
+    static void keep_versions_apart();
 
     // Opens a shared object with an adapter. Returns an error if there is none, or if it was built
     // for a newer whitewater.h.
@@ -57,21 +62,31 @@ class Guest {
         return built_ ? !programs::is_shared_object(built_->file) : source_.file.empty();
     }
     const std::optional<BuiltAdapter>& built() const { return built_; }
-    // Lets the adapter of this process save its counters in the folder. REQUIRES: built().
+    // Lets the adapter of this process save its counters in the folder.
     void save_coverage(const std::string& folder) const;
 
     const scenarios::GuestRaft& raft() const { return raft_; }
     // Creates its servers. The guest must outlive them.
-    kv::ConsensusFactory factory() { return raft_.factory(); }
+    kv::ConsensusFactory factory();
+    // Makes the functions of raft() ready for calls in this process. factory() does that itself.
+    void load();
+    // Returns null unless the adapter is a shared object that is kept apart.
+    DeferredObject* deferred_object() const { return deferred_.get(); }
 
     // Removes the scenarios that this Raft can't run, and returns an exemption for each. Removes
     // the planted bugs of the others, and prints what changes for them.
     std::vector<scenarios::Exemption> keep_runnable(std::vector<scenarios::Scenario>& all) const;
 
   private:
-    Guest(const ww_raft& raft, std::string hash, scenarios::RaftSource source, Terms terms);
+    struct Adapter;
+    static Result<Adapter> adapter_in_object(const std::string& file);
+
+    Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource source, Terms terms);
 
     scenarios::GuestRaft raft_;
+    Terms terms_;
+    std::shared_ptr<DeferredObject> deferred_;
+    bool has_loaded_ = false;
     std::string hash_;
     scenarios::RaftSource source_;
     std::string option_;

@@ -3,19 +3,72 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
+#include <charconv>
 #include <chrono>
 #include <cstdlib>
+#include <map>
 
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+std::uintmax_t limit_of_cache() {
+    std::uint32_t mebibytes = 1'024;
+    const char* const variable = std::getenv("WHITEWATER_CACHE_MIB");
+    const std::string_view text = variable == nullptr ? "" : variable;
+    if (text.find_first_not_of("0123456789") == std::string_view::npos)
+        std::from_chars(text.data(), text.data() + text.size(), mebibytes);
+    else
+        print_err("warning: ignoring WHITEWATER_CACHE_MIB, which is no number such as 1024\n");
+    return std::uintmax_t{mebibytes} << 20U;
+}
+
+// Returns false for a lock, and for a builder's own folder such as `cargo`. Nothing tells us when
+// that is in use.
+bool is_entry(const fs::path& path) {
+    std::error_code is_gone;
+    for (const char* content : {"adapter", "adapter.so", "files"})
+        if (fs::exists(path / content, is_gone)) return true;
+    return false;
+}
+
+std::uintmax_t size_of_tree(const fs::path& folder) {
+    std::uintmax_t bytes = 0;
+    std::error_code is_gone;
+    for (fs::recursive_directory_iterator file(folder, is_gone), end; file != end;
+         file.increment(is_gone)) {
+        struct stat status {};
+        if (::lstat(file->path().c_str(), &status) == 0)
+            bytes += static_cast<std::uintmax_t>(status.st_blocks) * 512;
+    }
+    return bytes;
+}
+
+// Takes a shared lock that lasts as long as this process, because workers load adapters late.
+void mark_as_in_use(const fs::path& entry) {
+    const int folder = ::open(entry.c_str(), O_RDONLY | O_CLOEXEC);
+    if (folder >= 0) ::flock(folder, LOCK_SH);
+}
+
+void remove_unless_in_use(const fs::path& entry) {
+    const int folder = ::open(entry.c_str(), O_RDONLY | O_CLOEXEC);
+    if (folder < 0) return;
+    if (::flock(folder, LOCK_EX | LOCK_NB) == 0) remove_at_once(entry);
+    ::close(folder);
+}
+
+}  // namespace
 
 BuildCache::~BuildCache() {
     std::error_code next_time;
@@ -33,6 +86,7 @@ fs::path BuildCache::folder() {
 
 std::optional<fs::path> BuildCache::find(const std::string& name) const {
     const fs::path entry = folder_ / name;
+    mark_as_in_use(entry);
     std::error_code may_be_read_only;
     // A tool that deletes old files from ~/.cache may have left the folder empty.
     if (!fs::exists(entry) || fs::is_empty(entry)) return std::nullopt;
@@ -58,6 +112,7 @@ fs::path BuildCache::begin_entry() {
     std::string name = (write_error_ ? fs::temp_directory_path() : folder_) / "unfinished-XXXXXX";
     if (::mkdtemp(name.data()) == nullptr) throw std::system_error(errno, std::generic_category());
     build_folder_ = name;
+    mark_as_in_use(build_folder_);
     if (!write_error_) fs::permissions(build_folder_, fs::status(folder_).permissions());
     return build_folder_;
 }
@@ -74,10 +129,18 @@ fs::path BuildCache::end_entry(const std::string& name) const {
 // campaign takes more than 12 days.
 void BuildCache::remove_unused() const {
     const auto oldest = fs::file_time_type::clock::now() - std::chrono::hours(14 * 24);
-    std::error_code next_time;
+    std::multimap<fs::file_time_type, fs::path, std::greater<>> latest_first;
+    std::error_code is_gone;
     for (const fs::directory_entry& entry : fs::directory_iterator(folder_))
-        if (entry.last_write_time(next_time) < oldest && !next_time)
-            fs::remove_all(entry, next_time);
+        if (const auto time = entry.last_write_time(is_gone); !is_gone)
+            latest_first.emplace(time, entry);
+    const std::uintmax_t limit = limit_of_cache();
+    std::uintmax_t bytes = 0;
+    for (const auto& [time, entry] : latest_first) {
+        const bool counts = is_entry(entry);
+        if (counts) bytes += size_of_tree(entry);
+        if (time < oldest || (counts && bytes > limit)) remove_unless_in_use(entry);
+    }
 }
 
 // Adds up the hashes of the files, so the order in which the file system lists them doesn't matter.

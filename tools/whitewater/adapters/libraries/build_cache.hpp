@@ -8,7 +8,7 @@
 
 namespace whitewater::tools {
 
-// Each entry of the cache is a folder, which appears only when it is complete, and never changes.
+// Each entry of the cache is a folder, which appears only when it is complete, and goes at once.
 // Any function may throw std::system_error.
 class BuildCache {
   public:
@@ -19,8 +19,8 @@ class BuildCache {
 
     static std::filesystem::path folder();
 
-    // Returns the folder of the entry with this name, and marks it as recently used. Returns
-    // nullopt if there is none.
+    // Returns the folder of the entry with this name, and marks it as recently used. It stays
+    // in the cache while this process lives. Returns nullopt if there is none.
     std::optional<std::filesystem::path> find(const std::string& name) const;
 
     // Takes the lock with this name, so that two processes don't build the same adapter at once.
@@ -30,12 +30,13 @@ class BuildCache {
     // because the build may show that the cache has its result already.
     std::filesystem::path begin_entry();
     // Renames the folder of begin_entry() to `name`, unless another build was faster, and returns
-    // the entry. Also removes the entries that weren't used for two weeks.
+    // the entry. Also calls remove_unused().
     std::filesystem::path end_entry(const std::string& name) const;
-
-  private:
+    // Removes the entries that weren't used for two weeks. Then removes the least recently used
+    // ones, until the rest fits into WHITEWATER_CACHE_MIB.
     void remove_unused() const;
 
+  private:
     std::filesystem::path folder_ = folder();
     std::filesystem::path build_folder_;
     int lock_ = -1;

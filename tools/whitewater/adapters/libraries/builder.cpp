@@ -56,6 +56,16 @@ std::optional<std::uint64_t> hash_of_sources(const Manifest& manifest,
     return hash_text(without_v(request.version), files);
 }
 
+std::string builder_command(const Manifest& manifest, const Words& arguments) {
+    std::error_code none;
+    const fs::path program = fs::read_symlink("/proc/self/exe", none);
+    const std::string variables = limit_of_builds() + build_environment();
+    std::string command = fmt::format("{} WHITEWATER={} {}", variables, shell_word(program),
+                                      shell_word(manifest.builder));
+    for (const std::string& argument : arguments) command += " " + shell_word(argument);
+    return command;
+}
+
 // Builds the adapter in the folder, and returns the hash of its file.
 Result<std::uint64_t> build_in(const fs::path& out, const Manifest& manifest,
                                const BuildRequest& request) {
@@ -71,8 +81,9 @@ Result<std::uint64_t> build_in(const fs::path& out, const Manifest& manifest,
     if (request.has_coverage) arguments.emplace_back("--coverage");
     print_err("building {} with {} {}{}\n", manifest.name, manifest.library, origin,
               request.has_coverage ? ", for coverage" : "");
-    if (!run_builder(manifest, arguments))
-        return about("--raft", fmt::format("cannot build {}", manifest.name));
+    const std::string command = builder_command(manifest, arguments) + " > /dev/null";
+    if (const BuildOutcome build = run_build_command(manifest.folder, command); !build)
+        return about("--raft", "cannot build " + manifest.name + build.places_text());
     const Result<Bytes> file = read_file(adapter_in(out));
     if (!file) return file.errors();
     return hash_bytes(file.value());
@@ -94,22 +105,13 @@ std::string build_environment() {
                        shell_word(guests));
 }
 
-// Standard output may be JSON, so the build prints to standard error. system() would keep Ctrl-C
-// from this process, and a tool such as Maven answers it with an ordinary exit code.
-bool run_build(const std::string& script, const fs::path& folder) {
+BuildOutcome run_build(const std::string& script, const fs::path& folder) {
     const std::string variables = limit_of_builds() + build_environment();
-    const std::string command = fmt::format("(export {}; set -e\n{}\n) >&2", variables, script);
-    return command_output_in(folder, command).has_value();
+    return run_build_command(folder, fmt::format("(export {}; set -e\n{}\n)", variables, script));
 }
 
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
-    std::error_code none;
-    const fs::path program = fs::read_symlink("/proc/self/exe", none);
-    const std::string variables = limit_of_builds() + build_environment();
-    std::string command = fmt::format("{} WHITEWATER={} {}", variables, shell_word(program),
-                                      shell_word(manifest.builder));
-    for (const std::string& argument : arguments) command += " " + shell_word(argument);
-    return command_output_in(manifest.folder, command);
+    return command_output_in(manifest.folder, builder_command(manifest, arguments));
 }
 
 Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request) {

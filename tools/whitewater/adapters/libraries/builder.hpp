@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "tools/whitewater/adapters/libraries/build_process.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
 
 namespace whitewater::tools {
@@ -33,8 +34,8 @@ bool is_exact_version(const std::string& version);
 // Returns assignments for a shell, which tell a build where whitewater.h and the kits are.
 std::string build_environment();
 
-// Runs the `build` script of whitewater.toml in the folder. Returns false if it fails.
-bool run_build(const std::string& script, const std::filesystem::path& folder);
+// Runs the `build` script of whitewater.toml in the folder.
+BuildOutcome run_build(const std::string& script, const std::filesystem::path& folder);
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
 std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments);

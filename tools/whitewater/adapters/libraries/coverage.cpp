@@ -15,14 +15,6 @@ namespace whitewater::tools {
 
 namespace {
 
-struct CoveredFunction {
-    std::string file;
-    std::uint64_t line = 0;
-    std::string name;
-    std::uint64_t statements = 0;
-    std::uint64_t executed = 0;
-};
-
 std::optional<CoveredFunction> function_in(const std::string& row) {
     CoveredFunction function;
     std::istringstream fields(row);
@@ -38,26 +30,49 @@ bool matches_any(const Words& patterns, const std::string& file) {
     });
 }
 
+Result<std::vector<CoveredFunction>> functions_in(std::string_view table) {
+    std::vector<CoveredFunction> functions;
+    std::istringstream rows{std::string(table)};
+    for (std::string row; std::getline(rows, row);) {
+        const std::optional<CoveredFunction> function = function_in(row);
+        if (!function)
+            return about("--coverage", fmt::format("the builder printed the wrong line '{}'", row));
+        functions.push_back(*function);
+    }
+    return functions;
+}
+
+Result<std::string> table_of_counters(const BuiltAdapter& adapter, const std::string& counters) {
+    const std::optional<std::string> table =
+        run_builder(adapter.manifest, {"coverage", adapter.file.parent_path(), counters});
+    if (!table) return about("--coverage", fmt::format("cannot read the counters in {}", counters));
+    return *table;
+}
+
 }  // namespace
+
+Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
+                                                   const std::string& counters) {
+    const Result<std::string> table = table_of_counters(adapter, counters);
+    return table ? functions_in(table.value()) : table.errors();
+}
 
 Result<std::string> coverage_summary(std::string_view table, const Words& replaced) {
     std::uint64_t statements = 0;
     std::uint64_t executed = 0;
     std::uint64_t left_out = 0;
     std::map<std::string, Words> never_ran;  // the functions that never ran, by file
-    std::istringstream rows{std::string(table)};
-    for (std::string row; std::getline(rows, row);) {
-        const std::optional<CoveredFunction> function = function_in(row);
-        if (!function)
-            return about("--coverage", fmt::format("the builder printed the wrong line '{}'", row));
-        if (matches_any(replaced, function->file)) {
-            left_out += function->statements;
+    const Result<std::vector<CoveredFunction>> functions = functions_in(table);
+    if (!functions) return functions.errors();
+    for (const CoveredFunction& function : functions.value()) {
+        if (matches_any(replaced, function.file)) {
+            left_out += function.statements;
             continue;
         }
-        statements += function->statements;
-        executed += function->executed;
-        if (function->executed == 0 && function->statements > 0)
-            never_ran[function->file].push_back(function->name);
+        statements += function.statements;
+        executed += function.executed;
+        if (function.executed == 0 && function.statements > 0)
+            never_ran[function.file].push_back(function.name);
     }
     if (statements == 0) return about("--coverage", "no statement of the library was counted");
 
@@ -76,11 +91,11 @@ Result<std::string> coverage_summary(std::string_view table, const Words& replac
 
 Result<std::string> report_coverage(const BuiltAdapter& adapter, const std::string& counters,
                                     const std::string& table_file) {
-    const std::optional<std::string> table =
-        run_builder(adapter.manifest, {"coverage", adapter.file.parent_path(), counters});
-    if (!table) return about("--coverage", fmt::format("cannot read the counters in {}", counters));
-    Result<std::string> summary = coverage_summary(*table, adapter.manifest.replaced);
-    if (summary && write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + *table))
+    const Result<std::string> table = table_of_counters(adapter, counters);
+    if (!table) return table.errors();
+    Result<std::string> summary = coverage_summary(table.value(), adapter.manifest.replaced);
+    if (summary &&
+        write_file(table_file, "file\tline\tfunction\tstatements\texecuted\n" + table.value()))
         summary.value() += fmt::format("  {} has each function\n", table_file);
     return summary;
 }

@@ -3,10 +3,23 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/whitewater/adapters/libraries/builder.hpp"
 
 namespace whitewater::tools {
+
+struct CoveredFunction {
+    std::string file;
+    std::uint64_t line = 0;
+    std::string name;
+    std::uint64_t statements = 0;
+    std::uint64_t executed = 0;
+};
+
+// Adds up the counters that runs have saved in the folder, and returns each function's counts.
+Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
+                                                   const std::string& counters);
 
 // Returns the share of the statements that ran, and the functions that never did. `table` has a
 // line for each function, with tabs between its file, line, name, statements, and those that ran.

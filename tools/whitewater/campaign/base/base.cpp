@@ -3,13 +3,15 @@
 #include "tools/whitewater/campaign/base/base.hpp"
 
 #include <fmt/format.h>
-#include <link.h>
 
+#include <algorithm>
+#include <array>
 #include <cctype>
 
 #include "tools/whitewater/adapters/libraries/build_cache.hpp"
-#include "tools/whitewater/campaign/base/base_files.hpp"
+#include "tools/whitewater/campaign/base/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/shell.hpp"
 
@@ -26,26 +28,36 @@ using OpenedRaft = Result<std::shared_ptr<Guest>>;
 bool looks_like_version(std::string_view name) {
     name.remove_prefix(name.starts_with('v') ? 1 : 0);
     return !name.empty() && std::isdigit(static_cast<unsigned char>(name[0])) != 0 &&
-           name.find('.') != std::string_view::npos && !name.ends_with("...");
+           name.find('.') != std::string_view::npos && name.find("...") == std::string_view::npos;
 }
 
-// Returns a shared library from `folder`, other than the adapter, that this process has loaded; or
-// else an empty string. A process loads each library only once. So if the change's adapter links
-// libraft.so, the base's adapter would silently run the change's libraft.so, too.
-std::string shared_library_in(const fs::path& folder, const fs::path& adapter) {
-    Words loaded;
-    ::dl_iterate_phdr(
-        [](dl_phdr_info* object, std::size_t, void* names) {
-            static_cast<Words*>(names)->emplace_back(object->dlpi_name);
-            return 0;
-        },
-        &loaded);
+// Returns a shared library in `folder` that both versions would load, or else an empty string. That
+// happens if LD_LIBRARY_PATH leads the base to the change's libraft.so.
+std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
+    if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
     std::error_code none;
-    for (const std::string& file : loaded)
-        if (fs::is_regular_file(file, none) && !fs::equivalent(file, adapter, none) &&
-            !fs::proximate(file, folder, none).string().starts_with("../"))
-            return file;
+    for (const std::string& file : change.deferred_object()->libraries())
+        for (const std::string& other : base.deferred_object()->libraries())
+            if (fs::equivalent(file, other, none) &&
+                !fs::proximate(file, folder, none).string().starts_with("../"))
+                return file;
     return {};
+}
+
+// Returns the name of the shipped adapter of which this one is a copy, or an empty string.
+std::string shipped_original_of(const std::string& adapter) {
+    const Result<Manifest> copy = manifest_of(adapter);
+    const Result<Words> names = shipped_libraries();
+    if (!copy || !names || copy.value().is_shipped()) return {};
+    for (const std::string& name : names.value())
+        if (const auto shipped = manifest_of(name);
+            shipped && shipped.value().library == copy.value().library)
+            return name;
+    return {};
+}
+
+std::string title_of_commit(const std::string& name, const std::string& commit) {
+    return fmt::format("{} ({:.7})", name, commit);
 }
 
 class BaseOpener {
@@ -55,24 +67,66 @@ class BaseOpener {
 
     Result<Base> open() const {
         std::error_code none;
-        if (const auto commit = commit_named(name_, folder_)) {
-            warn_of_later_commits(*commit);
-            const Result<BaseFiles> files = files_of_commit(*commit, folder_);
-            if (!files) return files.errors();
-            return base_from(open_in(files.value()), fmt::format("{} ({:.7})", name_, *commit));
-        }
+        if (const auto commit = commit_named(name_, folder_)) return open_revision(*commit);
         if (fs::equivalent(name_, folder_, none) || fs::equivalent(name_, change_.file, none))
             return about("--base", fmt::format("{} is the change itself", name_));
-        if (fs::is_directory(name_, none)) return base_from(open_in(files_of_folder()), name_);
+        if (fs::is_directory(name_, none)) {
+            const BaseFiles files = files_of_folder();
+            return with_sources(base_from(open_in(files), name_), files);
+        }
         if (fs::is_regular_file(name_, none)) return base_from(Guest::open(name_, terms_), name_);
         if (is_library_ && looks_like_version(name_))
             return base_from(Guest::build(change_.file, {.version = name_}, terms_), name_);
         return about("--base", why_unknown());
     }
 
+    // Returns the changed Raft's sources: the library's checkout, or else the project's folder.
+    const fs::path& folder() const { return folder_; }
+
   private:
+    Result<Base> open_revision(const std::string& commit) const {
+        warn_of_later_commits(commit);
+        const Result<BaseFiles> files = files_of_commit(commit, folder_);
+        if (!files) return files.errors();
+        Result<Base> base = base_from(open_in(files.value()), title_of_commit(name_, commit));
+        if (base)
+            base.value().is_unchanged_head =
+                commit == commit_named("HEAD", folder_) &&
+                git_output(folder_, "--no-optional-locks status --porcelain -uno") == "";
+        else if (const std::optional<Base> release = open_release_before(commit))
+            base = *release;
+        return with_sources(std::move(base), files.value());
+    }
+
+    // Returns the newest release before the commit that can be built, if the project asks for that.
+    std::optional<Base> open_release_before(const std::string& commit) const {
+        constexpr std::size_t most_tries = 5;
+        if (project_.base_fallback.text != "release") return std::nullopt;
+        Words tags = releases_before(commit, folder_);
+        if (tags.empty())
+            print_err("there is no release to fall back to; 'git fetch --tags' may bring one\n");
+        tags.resize(std::min(tags.size(), most_tries));
+        for (const std::string& tag : tags) {
+            if (is_interrupted()) break;
+            print_err("the base {} can't be built; trying the release {}\n", name_, tag);
+            const std::string release = commit_named("refs/tags/" + tag, folder_).value_or("");
+            const Result<BaseFiles> files = files_of_commit(release, folder_);
+            if (!files) continue;
+            if (const OpenedRaft raft = open_in(files.value()))
+                return Base{raft.value(), tag, title_of_commit(tag, release), name_};
+        }
+        return std::nullopt;
+    }
+
+    Result<Base> with_sources(Result<Base> base, const BaseFiles& files) const {
+        const std::optional<std::string> top = git_output(folder_, "rev-parse --show-toplevel");
+        const BaseFiles change{top && !files.below.empty() ? fs::path(*top) : folder_, files.below};
+        if (base) base.value().sources = {files, change};
+        return base;
+    }
+
     Result<Base> base_from(const OpenedRaft& raft, const std::string& title) const {
-        if (raft) return Base{raft.value(), title};
+        if (raft) return Base{raft.value(), name_, title};
         const Diagnostic& error = raft.errors().front();
         if (error.place.file == "--base" || error.place.line != 0) return raft.errors();
         const bool is_option = error.place.file.starts_with("--");
@@ -118,54 +172,70 @@ class BaseOpener {
         const bool has_project = fs::exists(own_file);
         const bool is_release_or_checkout =
             is_library_ && change_.checkout.empty() && files.commit.empty() && !has_project;
-        if (is_checkout_ || is_release_or_checkout) return open_checkout(files.folder());
+        if (is_checkout_ || is_release_or_checkout) return open_checkout(files);
 
         Result<Project> base = has_project ? scenarios::read_project(own_file) : project_;
         if (!base) return base.errors();
-        if (const auto mistake = absolute_path_in(base.value())) return *mistake;
+        if (names_absolute_path_in(folder_, base.value()))
+            return about(fs::weakly_canonical(folder_),
+                         "the base names this folder of the change; use relative paths");
         // If the version to compare with has no whitewater.toml, it is older than the adapter. It
         // then borrows the adapter of the changed version.
-        const auto copy =
-            built_copy(files, base.value().build.text, has_project ? fs::path() : folder_);
-        if (!copy) return copy.errors();
-        // Build the changed version again. If both builds install to one place, the older version
-        // has just overwritten it, and the test would never run the change.
-        if (copy.value().is_fresh && project_.build && !run_build(project_.build.text, folder_))
-            return project_.build.mistake("this command has failed");
-        base.value().file = copy.value().folder / scenarios::project_file;
+        CopyPlan plan = files_of(files);
+        if (!has_project) add_missing_adapter(folder_, files.below, plan);
+        const ProjectCopy copy(plan, files.below, base.value().build.text,
+                               ProjectCopy::Purpose::base);
+        if (base.value().build && !copy.is_whole())
+            if (const auto mistake = build(copy)) return *mistake;
+        base.value().file = copy.folder() / scenarios::project_file;
         const RaftSource raft = raft_of(base.value());
         if (raft.is_empty()) return about(own_file, "it names no Raft");
-        if (is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty())
-            return open_library(raft);
         if (const auto mistake = shares_code_with(raft)) return *mistake;
-        return open_raft_of(base.value(), terms_);
+        const bool is_built_library =
+            is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
+        OpenedRaft guest =
+            is_built_library ? open_library(raft) : open_raft_of(base.value(), terms_);
+        if (guest) copy.mark_whole();
+        return guest;
     }
 
-    OpenedRaft open_checkout(const fs::path& checkout) const {
-        const bool is_shipped = change_.file.starts_with('@');
-        const fs::path adapter = checkout / fs::proximate(change_.file, folder_);
-        return open_library(
-            {.file = is_shipped ? change_.file : adapter.string(), .checkout = checkout});
+    std::optional<Diagnostic> build(const ProjectCopy& copy) const {
+        print_err("building the base in {}\n", copy.folder().string());
+        if (const BuildOutcome outcome = copy.build(); !outcome)
+            return about("--base", fmt::format("its build has failed in {}{}; name a base that "
+                                               "builds, or test without one: --base none",
+                                               copy.folder().string(), outcome.places_text()));
+        // Build the changed version again. If both builds install to one place, the older version
+        // has just overwritten it, and the test would never run the change.
+        if (project_.build && !run_build(project_.build.text, folder_))
+            return project_.build.mistake("this command has failed");
+        return std::nullopt;
     }
 
-    // Builds the older version of the library with the changed version's adapter, if they fit. A
-    // newer adapter may report more, so with two different adapters, an old bug could look new.
+    OpenedRaft open_checkout(const BaseFiles& files) const {
+        const fs::path adapter = fs::proximate(change_.file, folder_);
+        const bool has_adapter = !adapter.string().starts_with("..") &&
+                                 fs::exists(files.folder() / adapter / "library.json");
+        if (!has_adapter) return open_library({.file = change_.file, .checkout = files.folder()});
+        // A builder may write into its adapter's folder.
+        const ProjectCopy copy(files_of(files), files.below, "", ProjectCopy::Purpose::base);
+        OpenedRaft guest =
+            open_library({.file = copy.folder() / adapter, .checkout = copy.folder()});
+        if (guest) copy.mark_whole();
+        return guest;
+    }
+
+    // Builds the older version of the library with the first adapter that fits. A pull request may
+    // repair the project's adapter, or be the one that has copied the shipped adapter to port it.
     OpenedRaft open_library(const RaftSource& raft) const {
         const BuildRequest request{raft.version, raft.checkout};
-        OpenedRaft guest = Guest::build(change_.file, request, terms_);
-        if (guest || raft.file == change_.file || !names_library(raft.file)) return guest;
-        print_err("the change's adapter doesn't fit the base, so that gets its own\n");
-        return Guest::build(raft.file, request, terms_);
-    }
-
-    // Returns an error if the settings of `base`, the version to compare with, have an absolute
-    // path into the changed version's folder. It would then build or run the changed files.
-    std::optional<Diagnostic> absolute_path_in(const Project& base) const {
-        const std::string here = (fs::weakly_canonical(folder_) / "").string();
-        for (const scenarios::ProjectValue& each : {base.build, base.command, base.raft})
-            if (each.text.find(here) != std::string::npos && !names_library(each.text))
-                return about(here, "the base names this folder of the change; use relative paths");
-        return std::nullopt;
+        OpenedRaft guest = Guest::build(raft.file, request, terms_);
+        for (const std::string& adapter : {change_.file, shipped_original_of(change_.file)}) {
+            if (guest || adapter.empty() || adapter == raft.file) continue;
+            print_err("that adapter doesn't fit the base; trying {}\n", adapter);
+            guest = Guest::build(adapter, request, terms_);
+        }
+        return guest;
     }
 
     std::optional<Diagnostic> shares_code_with(const RaftSource& raft) const {
@@ -177,8 +247,6 @@ class BaseOpener {
         if (!project_.build && !fs::exists(raft.file, none))
             return about(change_.file,
                          "nothing builds this for the base; whitewater.toml needs a 'build'");
-        if (const std::string shared = shared_library_in(folder_, change_.file); !shared.empty())
-            return about(shared, "the base would run this library, too; link it statically");
         return std::nullopt;
     }
 
@@ -190,11 +258,18 @@ class BaseOpener {
     // True if the changed Raft is a library's checkout without a `build` script. The version to
     // compare with is then another checkout of that library.
     const bool is_checkout_ = is_library_ && !change_.checkout.empty() && !project_.build;
-    // The changed Raft's sources: the library's checkout, or else the project's folder.
     const fs::path folder_ = fs::absolute(is_checkout_ ? change_.checkout : project_.path_of("."));
 };
 
 }  // namespace
+
+bool names_absolute_path_in(const fs::path& folder, const Project& project) {
+    const std::string path = (fs::weakly_canonical(folder) / "").string();
+    const std::array values{project.build.text, project.command.text, project.raft.text};
+    return std::any_of(values.begin(), values.end(), [&path](const std::string& value) {
+        return value.find(path) != std::string::npos && !names_library(value);
+    });
+}
 
 Project project_for_raft(const RaftSource& raft) {
     Project project;
@@ -214,12 +289,25 @@ Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Guest::Terms
     return Guest::build(raft.file, {raft.version, raft.checkout}, terms);
 }
 
-Result<Base> open_base(const std::string& name, const Project& project, Guest::Terms terms) {
+Result<Base> open_base(const std::string& name, const Project& project,
+                       const SimulationOptions& options) {
     if (raft_of(project).is_empty())
         return about("--base",
                      "Whitewater's own Raft has no other version; name yours with --raft");
     try {
-        return BaseOpener(name, project, terms).open();
+        const BaseOpener opener(name, project, options.terms);
+        Result<Base> base = opener.open();
+        if (!base) return base;
+        const Guest& change = *options.guest;
+        const std::string shared = shared_library_in(opener.folder(), change, *base.value().guest);
+        if (!shared.empty())
+            return about(
+                "--base",
+                fmt::format(
+                    "the base would run {}, too; find it through $ORIGIN, or link it statically",
+                    shared));
+        if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
+        return base;
     } catch (const std::system_error& error) {
         return about("--base", fmt::format("cannot copy the base to {}: {}; XDG_CACHE_HOME chooses "
                                            "another folder",

@@ -5,7 +5,8 @@
 #include <string>
 
 #include "scenarios/failure/project/project.hpp"
-#include "tools/whitewater/adapters/guest/guest.hpp"
+#include "tools/whitewater/campaign/base/base_files.hpp"
+#include "tools/whitewater/campaign/simulation_options.hpp"
 
 namespace whitewater::tools {
 
@@ -13,9 +14,23 @@ namespace whitewater::tools {
 inline constexpr std::string_view no_base = "none";
 
 struct Base {
+    struct Sources {
+        BaseFiles base;
+        BaseFiles change;
+    };
+
     std::shared_ptr<Guest> guest;
-    std::string title;  // "origin/main (1a2b3c4)"
+    std::string name;           // as for --base
+    std::string title;          // "origin/main (1a2b3c4)"
+    std::string in_place_of{};  // the base that the user has named, if that can't be built
+    // Those of the named base. A shared object or a release from a registry has none.
+    std::optional<Sources> sources{};
+    bool is_unchanged_head = false;  // the base is HEAD, and no tracked file has changed
 };
+
+// Returns true if the project's settings have an absolute path into the folder. A copy of the
+// project would then build or run the original files.
+bool names_absolute_path_in(const std::filesystem::path& folder, const scenarios::Project& project);
 
 // Returns a project that names this Raft and has no `build`, as if ./whitewater.toml said only
 // that.
@@ -27,8 +42,9 @@ Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, G
 // Opens the base, the version to compare the project's Raft with, and builds it unless the cache
 // has it. `name` is a git revision, a folder, a shared object, or a released version, in this order
 // of preference.
-// REQUIRES: the project's own Raft is open.
+// REQUIRES: `options` has the project's own Raft, which was opened after
+// Guest::keep_versions_apart().
 Result<Base> open_base(const std::string& name, const scenarios::Project& project,
-                       Guest::Terms terms);
+                       const SimulationOptions& options);
 
 }  // namespace whitewater::tools

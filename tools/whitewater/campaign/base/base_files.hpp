@@ -8,10 +8,11 @@
 #include <string>
 
 #include "sim/base/result.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
-// The sources of the version that a change is compared with. No build may modify them.
+// The sources of one version of a project. No build may modify them.
 struct BaseFiles {
     std::filesystem::path top;
     std::filesystem::path below{};  // the project's folder, relative to `top`
@@ -21,23 +22,14 @@ struct BaseFiles {
 };
 
 // Returns the commit that the revision names in the folder's repository. As for `git checkout`,
-// "main..." is the last commit that main and HEAD share.
+// "main..." is the last commit that main and HEAD share, and "A...B" that of A and B.
 std::optional<std::string> commit_named(const std::string& revision,
                                         const std::filesystem::path& folder);
 
 // Returns the files of a commit of the folder's repository, with those of its submodules.
 Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesystem::path& folder);
 
-struct BuiltCopy {
-    std::filesystem::path folder;
-    bool is_fresh = false;  // the build has run just now
-};
-
-// Copies `base`, the version to compare with, into the cache, and runs `build` there once. Returns
-// the project's folder in the copy. If that version has no adapter yet, `donor` may name the
-// changed version's folder. The copy then also gets the text files from there that it lacks, if
-// their paths contain "whitewater" or "adapter".
-Result<BuiltCopy> built_copy(const BaseFiles& base, const std::string& build,
-                             const std::filesystem::path& adapter_source);
+// Returns the tags of the releases before the commit, such as "v3.6.0", with the highest first.
+Words releases_before(const std::string& commit, const std::filesystem::path& folder);
 
 }  // namespace whitewater::tools

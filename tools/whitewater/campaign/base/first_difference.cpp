@@ -7,6 +7,7 @@
 
 #include <algorithm>
 
+#include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/programs/captured_output.hpp"
 #include "sim/base/check.hpp"
@@ -85,6 +86,7 @@ class SideBySideRun {
         FirstDifference difference;
         std::uint64_t call = 0;  // counted from 1
         bool is_tick = false;
+        Time time{};
     };
 
     // Returns the first call that the two versions answer differently, or nullopt. From the call
@@ -103,7 +105,8 @@ class SideBySideRun {
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
         Reader from(outcome.answer);
         auto difference = read_value<FirstDifference>(from);
-        return DifferingCall{std::move(difference), counter_.count(), read_value<bool>(from)};
+        return DifferingCall{std::move(difference), counter_.count(), read_value<bool>(from),
+                             read_value<Time>(from)};
     }
 
   private:
@@ -121,6 +124,8 @@ class SideBySideRun {
             return calls < lenient_from ? SideBySideAdapter::Turn::both
                                         : SideBySideAdapter::Turn::both_ignoring_timing;
         };
+        options_.guest->load();
+        options_.base->load();
         SideBySideAdapter twins(options_.guest->raft(), options_.base->raft(), turn);
         scenarios::RunOptions how = run_options(options_);
         how.seed = scenario_.setup.seed;
@@ -129,7 +134,7 @@ class SideBySideRun {
         scenarios::run(scenario_, how);
         if (!twins.difference()) return {};
         return serialized(describe_difference(*twins.difference(), event),
-                          twins.difference()->is_tick);
+                          twins.difference()->is_tick, event.time);
     }
 
     const scenarios::Scenario& scenario_;
@@ -143,12 +148,19 @@ class SideBySideRun {
 // If the first difference is in a tick, the change may only have moved a timeout. So a second run
 // forgives such differences, and looks for a later one. If it finds none, the tick is the answer.
 std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
+                                                   const scenarios::RunResult& failed,
                                                    const SimulationOptions& options) {
     if (!options.base->raft().obstacle(scenario).empty()) return std::nullopt;
     SideBySideRun run(scenario, options);
     const auto exact = run.find(UINT64_MAX);
     if (!exact) return std::nullopt;
-    return (exact->is_tick ? run.find(exact->call) : exact).value_or(*exact).difference;
+    // A run goes on after its failure. A finding from a search's log has no time.
+    const Time failure = failed.findings.empty() ? Time{} : earliest_finding(failed).at;
+    const auto is_too_late = [failure](Time time) { return failure != Time{} && time > failure; };
+    if (is_too_late(exact->time))
+        return FirstDifference{0, "none: both versions act alike up to the failure\n", ""};
+    const auto later = exact->is_tick ? run.find(exact->call) : std::nullopt;
+    return later && !is_too_late(later->time) ? later->difference : exact->difference;
 }
 
 }  // namespace whitewater::tools

@@ -16,12 +16,17 @@ struct FirstDifference {
     sim::Seq event = 0;    // in the change's trace: the call's input, or the event before it
     std::string lines;     // the input, and what each version did and logged; printable
     std::string sentence;  // `lines` as a sentence, without the logs
+
+    // Returns false if no call differs in time. `lines` then says so.
+    bool exists() const { return !sentence.empty(); }
 };
 
-// Returns the first call that the old and the changed version answer differently. Returns nullopt
-// if there is none, or if the old one can't run the scenario.
+// Returns the first call that the old and the changed version answer differently, up to the
+// earliest finding of `failed`. Returns nullopt if the old one can't run the scenario, or if no
+// call of the whole run differs.
 // REQUIRES: the options have both versions, `guest` and `base`.
 std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
+                                                   const scenarios::RunResult& failed,
                                                    const SimulationOptions& options);
 
 }  // namespace whitewater::tools

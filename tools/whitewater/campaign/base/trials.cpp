@@ -3,20 +3,17 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/hash.hpp"
+#include "tools/whitewater/campaign/base/lacking.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
 
 using scenarios::RunResult;
-using scenarios::Scenario;
-
-inline auto fields_of(Trial& of) {
-    return std::tie(of.run, of.known, of.most_events, of.seeding, of.number);
-}
+using scenarios::SeedChoice;
+using scenarios::Trial;
 
 namespace {
 
@@ -27,32 +24,33 @@ void lengthen_delays(Range<Duration>& delays, std::uint64_t draw) {
     delays.max.us += 1 + delays.max.us * share / 1'024;
 }
 
-// Removes the options that the Raft lacks.
-void drop_unknown_options(Scenario& scenario, const Guest& guest) {
-    std::erase_if(scenario.setup.options, [&guest](const auto& option) {
-        return !scenarios::option_mistake(&guest.raft().adapter(), option.first, option.second)
-                    .empty();
-    });
-}
-
 }  // namespace
 
-std::string why_cannot_run(const Guest& guest, const Scenario& scenario) {
-    if (std::string obstacle = guest.raft().obstacle(scenario); !obstacle.empty()) return obstacle;
-    const std::vector<Diagnostic> mistakes = option_mistakes(&guest.raft().adapter(), scenario);
-    return mistakes.empty() ? "" : mistakes[0].message.substr(0, mistakes[0].message.find(';'));
+Trials::Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
+               const SimulationOptions& options, std::function<void()> show_progress)
+    : version_(std::move(version)),
+      original_of_(std::move(original_of)),
+      options_(options),
+      show_progress_(std::move(show_progress)),
+      task_([this](const Assignment& assignment) { return answer(assignment); }) {
+    persistent_.set_task(task_);
 }
 
-Trials::Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
-               const SimulationOptions& options)
-    : version_(std::move(version)), original_of_(std::move(original_of)), options_(options) {
-    persistent_.set_task(task());
+void Trials::count_statements_in(const std::string& folder) {
+    task_ = saving_coverage(task_, version_, folder);
+    persistent_.set_task(task_);
+}
+
+std::string Trials::lack_in(const RunId& run) const {
+    return why_cannot_run(version_->raft(), original_of_(run).scenario);
 }
 
 Trials::Prepared Trials::prepare(const Trial& trial) const {
     auto [scenario, options] = original_of_(trial.run);
     options.guest = version_;
-    drop_unknown_options(scenario, *version_);
+    drop_unknown_options(version_->raft(), scenario);
+    const bool lacks_steps = !why_cannot_run(version_->raft(), scenario).empty();
+    if (lacks_steps) drop_lacking_features(version_->raft(), scenario);
     scenarios::RunOptions how = scenarios::with_known_ids(run_options(options), trial.known);
     how.max_events = std::min(how.max_events, trial.most_events);
     const std::uint64_t draw = combine(scenario.setup.seed, trial.number);
@@ -66,41 +64,42 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
             settings.seed = draw;
             return create(settings);
         };
-    return {std::move(scenario), std::move(how)};
+    return {std::move(scenario), std::move(how), lacks_steps};
 }
 
-Task Trials::task() const {
-    return [this](const Assignment& assignment) {
-        Reader from(assignment.input);
-        const auto [scenario, options] = prepare(read_value<Trial>(from));
-        if (!why_cannot_run(*version_, scenario).empty()) return to_bytes(ScenarioAnswer());
-        return to_bytes(
-            simulate(scenario, {options}, {0, scenario.setup.seed, assignment.should_stop}));
-    };
+Bytes Trials::answer(const Assignment& assignment) const {
+    Reader from(assignment.input);
+    const auto [scenario, options, lacks_steps] = prepare(read_value<Trial>(from));
+    if (!why_cannot_run(version_->raft(), scenario).empty()) return to_bytes(ScenarioAnswer());
+    ScenarioAnswer answer =
+        simulate(scenario, {options}, {0, scenario.setup.seed, assignment.should_stop});
+    // Without `add n4`, the base waits for n4 in vain. That doesn't excuse a change that does so.
+    if (lacks_steps) std::erase_if(answer.result.findings, scenarios::is_about_steps);
+    return to_bytes(answer);
 }
 
-std::vector<RunResult> Trials::run(const std::vector<Trial>& trials,
-                                   const std::function<void()>& report) {
-    if (trials.empty()) return {};
+std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
+    if (trials.empty() || options_.is_interrupted()) return {};
     const std::vector<SeedRange> work{{0, 0, trials.size() - 1}};
     const PoolOptions how{.jobs = options_.jobs,
                           .is_interrupted = options_.is_interrupted,
-                          .report = [&report](const Activity&) { report(); },
+                          .report = [this](const Activity&) { show_progress_(); },
                           .input_of = [&trials](std::uint64_t i) { return serialized(trials[i]); }};
-    Pool pool = version_->is_program() ? Pool(work, persistent_, how) : Pool(work, task(), how);
+    Pool pool = version_->is_program() ? Pool(work, persistent_, how) : Pool(work, task_, how);
     std::vector<RunResult> results;
     while (const std::optional<Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result) || options_.is_interrupted()) break;
         if (outcome->death) {
-            const auto [scenario, options] = prepare(trials[outcome->seed]);
+            has_lost_worker_ = true;
+            const auto [scenario, options, lacks_steps] = prepare(trials[outcome->seed]);
             recover_lost_findings(scenario, options,
                                   {0, scenario.setup.seed, options_.is_interrupted}, result);
             judge_for(options).conclude(result);
         }
         result.standard_error.clear();
         results.push_back(std::move(result));
-        report();
+        show_progress_();
     }
     return results;
 }

@@ -1,61 +1,59 @@
-// Repeats runs with one of two versions of a Raft, and with other seeds.
+// Repeats runs in workers, with one version of a Raft, and with other seeds.
 #pragma once
 
 #include <functional>
 #include <memory>
 #include <vector>
 
-#include "tools/whitewater/campaign/base/suspect.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "scenarios/failure/triage/version.hpp"
+#include "tools/whitewater/campaign/run_source.hpp"
 
 namespace whitewater::tools {
 
-// A run of the changed Raft, as it first happened.
-struct OriginalRun {
-    scenarios::Scenario scenario;  // with its seed
-    SimulationOptions options;
-};
-// Looks up a run's scenario and options. Forked workers call it, so it must know all runs before
-// the first trial starts.
+// Looks up a run's scenario and options. A forked worker calls it, and knows only the runs that
+// were known at the first trial.
 using OriginalRunLookup = std::function<OriginalRun(const scenarios::RunId&)>;
 
-// One repetition of a run of the change, with either version.
-struct Trial {
-    scenarios::RunId run{};
-    std::set<std::string> known{};  // further words for --known
-    std::uint64_t most_events = 0;
-    SeedChoice seeding{};
-    std::uint64_t number = 0;  // makes the seed or the delays differ from trial to trial
-};
+// Returns how many simulated events `test` may spend on comparing two versions. That takes up to a
+// minute of one core.
+inline std::uint64_t events_to_compare(const Guest& guest) {
+    return guest.is_program() ? 4'000'000 : 24'000'000;
+}
 
-// Returns why this Raft can't run the scenario as it is, such as a missing feature or option.
-// Returns an empty string if it can.
-std::string why_cannot_run(const Guest& guest, const scenarios::Scenario& scenario);
-
-class Trials {
+class Trials final : public scenarios::RaftVersion {
   public:
     // `options` gives the number of workers, and says if the user has interrupted.
     Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
-           const SimulationOptions& options);
+           const SimulationOptions& options, std::function<void()> show_progress);
 
-    // Returns the results in order. After Ctrl-C, the last ones are missing. A scenario that this
-    // version can't run has a result without events.
-    std::vector<scenarios::RunResult> run(const std::vector<Trial>& trials,
-                                          const std::function<void()>& report);
+    // Lets each run save its coverage in this folder. REQUIRES: there was no run yet.
+    void count_statements_in(const std::string& folder);
+
+    std::vector<scenarios::RunResult> run(const std::vector<scenarios::Trial>& trials) override;
+    std::string lack_in(const RunId& run) const override;
+
+    // Returns true if a run has killed its worker.
+    bool has_lost_worker() const { return has_lost_worker_; }
+    // Ends the programs that wait for further trials, which frees their memory.
+    void end_workers() { persistent_.set_task(task_); }
 
   private:
     struct Prepared {
         scenarios::Scenario scenario;
         scenarios::RunOptions options;
+        bool lacks_steps = false;
     };
 
-    Prepared prepare(const Trial& trial) const;
-    Task task() const;
+    Prepared prepare(const scenarios::Trial& trial) const;
+    Bytes answer(const Assignment& assignment) const;
 
     std::shared_ptr<Guest> version_;
     OriginalRunLookup original_of_;
     const SimulationOptions& options_;
+    std::function<void()> show_progress_;
+    Task task_;
     PersistentWorkers persistent_;  // used only if the version is a separate program
+    bool has_lost_worker_ = false;
 };
 
 }  // namespace whitewater::tools

@@ -5,9 +5,10 @@
 
 #include <array>
 
+#include "scenarios/failure/triage/comparison.hpp"
 #include "tools/whitewater/campaign/base/base.hpp"
-#include "tools/whitewater/campaign/base/comparison.hpp"
 #include "tools/whitewater/campaign/base/first_difference.hpp"
+#include "tools/whitewater/campaign/base/trials.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
@@ -15,6 +16,7 @@ namespace whitewater::tools {
 
 using scenarios::Project;
 using scenarios::Scenario;
+using scenarios::Suspect;
 
 namespace {
 
@@ -39,13 +41,17 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
     const std::uint64_t events = events_to_compare(*options.guest);
     const std::uint64_t budget = found == nullptr ? events / 16 : budgets * events;
     ProgressLine line;
-    VersionComparison(
-        options,
-        [&](const scenarios::RunId&) {
-            return OriginalRun{original, options};
-        },
-        [&line](double done) { line.show(fmt::format("comparing, {:.0f}%", 100 * done)); })
-        .attribute({&suspect}, budget);
+    const auto original_of = [&](const RunId&) { return OriginalRun{original, options}; };
+    std::optional<scenarios::VersionComparison> comparison;
+    const auto show_progress = [&] {
+        const double done = std::min(1.0, fraction_of(comparison->events_spent(), budget));
+        line.show(fmt::format("comparing, {:.0f}%", 100 * done));
+    };
+    Trials change(options.guest, original_of, options, show_progress);
+    Trials base(options.base, original_of, options, show_progress);
+    comparison.emplace(change, base, budget);
+    comparison->add({&suspect});
+    comparison->decide_rest();
     line.clear();
     return suspect;
 }
@@ -97,7 +103,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     const Project project = project_of(source).value_or(project_for_raft(source));
     if (project.build)
         print_err("note: only 'whitewater test' runs your build, so this uses its last result\n");
-    const Result<Base> opened = open_base(base, project, options.terms);
+    const Result<Base> opened = open_base(base, project, options);
     if (!opened) return opened.errors();
     options.base = opened.value().guest;
     print_err("comparing with the base {}\n", opened.value().title);
@@ -107,8 +113,9 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     print_wrapped(printable_lines(
         fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
                     evidence_for(suspect))));
-    if (suspect.attribution != Attribution::is_new) return {};
-    if (const auto difference = first_difference_in(original, options))
+    if (suspect.attribution != scenarios::Attribution::is_new) return {};
+    const scenarios::RunResult result = result_in_new_process(original, options);
+    if (const auto difference = first_difference_in(original, result, options))
         print_lines("the first difference in the original run:\n" + difference->lines + "\n");
     return {};
 }

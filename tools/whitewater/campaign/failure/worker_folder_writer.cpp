@@ -8,8 +8,9 @@
 #include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
+#include "scenarios/failure/triage/same_failure.hpp"
 #include "scenarios/failure/words.hpp"
-#include "tools/whitewater/campaign/base/trials.hpp"
+#include "tools/whitewater/campaign/base/lacking.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
@@ -96,7 +97,8 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
 // Returns true, and says so, if the version before the change fails the shrunk run, too. Shrinking
 // has then slipped from the new bug to an old one with the same ID.
 bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
-    if (!options_.base || !why_cannot_run(*options_.base, shrunk.scenario).empty()) return false;
+    if (!options_.base || !why_cannot_run(options_.base->raft(), shrunk.scenario).empty())
+        return false;
     SimulationOptions of_base = options_;
     of_base.guest = options_.base;
     if (match_in(result_in_new_process(shrunk.scenario, of_base), shrunk.finding.id) == nullptr)
@@ -146,7 +148,8 @@ std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario)
 }
 
 Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
-    difference_ = options_.base ? first_difference_in(run.scenario, options_) : std::nullopt;
+    difference_ =
+        options_.base ? first_difference_in(run.scenario, run.result, options_) : std::nullopt;
     if (difference_) run.first_difference = difference_->lines;
     std::optional<Bytes> trace = record_with_calls(run, run_options(options_));
     if (run.recording_error) recording_error_ = run.recording_error;
@@ -168,7 +171,8 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
                                         const std::string& command) {
     report_refuted_steps(run.explanation);
     kv::Explanation explanation = run.explanation;
-    if (difference_) add_first_difference(*difference_, explanation.sentences);
+    if (difference_ && difference_->exists())
+        add_first_difference(*difference_, explanation.sentences);
     return page_of_run(trace, run.result, explanation, command);
 }
 

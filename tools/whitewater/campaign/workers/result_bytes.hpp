@@ -7,6 +7,7 @@
 
 #include "scenarios/failure/call_tap.hpp"
 #include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/failure/triage/version.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {
@@ -44,6 +45,10 @@ inline auto fields_of(scenarios::FailedRun& of) {
 
 inline auto fields_of(scenarios::CallPart& of) {
     return std::tie(of.kind, of.node, of.after, of.time, of.text, of.words);
+}
+
+inline auto fields_of(scenarios::Trial& trial) {
+    return std::tie(trial.run, trial.known, trial.most_events, trial.seeding, trial.number);
 }
 
 // Writes a value for read_value(). A worker is a fork of this program, so a trivially copyable

@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
+#include <span>
 
 #include "scenarios/runner/adapters/crash.hpp"
 #include "sim/base/lines.hpp"
@@ -27,7 +28,22 @@ constexpr std::size_t interrupted_frame = 2;
 Stack* noted_stack = nullptr;
 
 void note_stack(int signal) {
-    ::backtrace(noted_stack->data(), static_cast<int>(noted_stack->size()));
+    std::array<void*, Stack::most_frames> addresses{};
+    const auto count = static_cast<std::size_t>(::backtrace(addresses.data(), Stack::most_frames));
+    Dl_info own{};
+    ::dladdr(&noted_stack, &own);
+    noted_stack->size = 0;
+    for (std::size_t i = interrupted_frame; i < count; ++i) {
+        // All frames but the top one hold return addresses, which may lie just past their function.
+        // So look up the byte before.
+        const char* code = static_cast<const char*>(addresses[i]) - (i > interrupted_frame ? 1 : 0);
+        Dl_info object{};
+        if (::dladdr(code, &object) == 0 || object.dli_fbase == own.dli_fbase) continue;
+        Stack::Frame frame{};
+        std::string_view(object.dli_fname).copy(frame.file.data(), frame.file.size() - 1);
+        frame.offset = static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
+        noted_stack->frames[noted_stack->size++] = frame;
+    }
     std::raise(signal);  // the default action is back, so this ends the process
 }
 
@@ -112,21 +128,12 @@ void note_stack_at_crash(Stack& stack) {
 
 std::vector<std::string> top_frames(const Stack& stack) {
     std::vector<std::string> frames;
-    Dl_info own{};
-    ::dladdr(&noted_stack, &own);
-    for (std::size_t i = interrupted_frame; i < stack.size() && stack[i] != nullptr; ++i) {
-        // All frames but the top one hold return addresses, which may lie just past their function.
-        // So look up the byte before.
-        const char* code = static_cast<const char*>(stack[i]) - (i > interrupted_frame ? 1 : 0);
-        Dl_info object{};
-        if (::dladdr(code, &object) == 0 || object.dli_fbase == own.dli_fbase) continue;
-        const std::string file = std::filesystem::path(object.dli_fname).filename();
+    for (const auto& [path, offset] : std::span(stack.frames).first(stack.size)) {
+        const std::string file = std::filesystem::path(path.data()).filename();
         if (starts_with_any(file, {"libc.", "libm.", "libpthread.", "libstdc++.", "libc++",
                                    "libgcc_s.", "ld-", "linux-vdso."}))
             continue;
-        const auto offset =
-            static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
-        const std::string symbol = symbol_in(object.dli_fname, offset);
+        const std::string symbol = symbol_in(path.data(), offset);
         if (is_of_standard_library(symbol)) continue;
         frames.push_back(symbol.empty() ? fmt::format("{}+{:#x}", file, offset)
                                         : function_of(symbol));

@@ -2,13 +2,24 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <string>
 #include <vector>
 
 namespace whitewater::tools {
 
-// Addresses of code, from the top. Unused ones are null.
-using Stack = std::array<void*, 48>;
+// The frames in shared objects, from the top. They name their files, because the main process may
+// not have loaded what the worker has.
+struct Stack {
+    static constexpr std::size_t most_frames = 48;
+    struct Frame {
+        std::array<char, 1'024> file;
+        std::uintptr_t offset;
+    };
+
+    std::size_t size = 0;
+    std::array<Frame, most_frames> frames;  // not initialized, so that they cost a worker no time
+};
 
 // Loads what a handler needs to walk the stack. Call it once, before any fork.
 void prepare_stack_walks();
@@ -18,7 +29,6 @@ void note_stack_at_crash(Stack& stack);
 
 // Returns the top functions that belong neither to Whitewater nor to the language's runtime, up to
 // the first one that isn't a helper for assertions. One without a symbol is "libmine.so+0x1a2b".
-// REQUIRES: the stack is from a fork of this process, which has the same addresses.
 std::vector<std::string> top_frames(const Stack& stack);
 
 }  // namespace whitewater::tools

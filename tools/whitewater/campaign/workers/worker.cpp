@@ -76,7 +76,7 @@ std::int64_t output_to_keep(const Activity& activity) {
 // The memory that both processes see.
 struct Worker::SharedState {
     Activity activity;
-    Stack stack{};
+    Stack stack;
     std::atomic<bool> should_stop = false;
     // The number of the order (a batch of seeds) whose answers the main process wants. It starts at
     // 1, and cancel_orders() increments it.

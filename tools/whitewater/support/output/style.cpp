@@ -28,6 +28,7 @@ constexpr std::array line_starts = {
     LineStart{0, "NEW ", Style::bad, StyledPart::parenthesis},
     LineStart{0, "known ", Style::warning},
     LineStart{0, "gone ", Style::good},
+    LineStart{0, "fixed ", Style::good},
     LineStart{0, "NOT LINEARIZABLE ", Style::bad},
     LineStart{0, "passed", Style::good},
     LineStart{0, "linearizable ", Style::good},

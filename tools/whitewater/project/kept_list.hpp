@@ -1,24 +1,24 @@
-// Decides which failures of a test have the same cause as one that `whitewater keep` has saved.
+// The summary's entries for the failures that `whitewater keep` has saved: known, gone, or back.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "scenarios/failure/project/retry.hpp"
+#include "scenarios/failure/triage/known_causes.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
 #include "tools/whitewater/report/digest.hpp"
 
 namespace whitewater::tools {
 
-class KnownCauses {
+class KeptList {
   public:
     // `plan` must outlive this object.
     // REQUIRES: it lists a scenario for each failure that `whitewater keep` has saved, named after
     // that failure's folder.
-    explicit KnownCauses(const Plan& plan) : plan_(plan) {}
+    explicit KeptList(const Plan& plan) : plan_(plan) {}
 
     // Notes the result of running a saved failure's example again. If it no longer fails, other
     // runs with its cause don't count as known.
@@ -30,17 +30,9 @@ class KnownCauses {
 
     // Returns a summary entry for each saved failure that is known, gone, or back.
     std::vector<ListedFailure> listed() const;
-    // Returns a sentence on how a new failure differs from a saved one that began with the same ID.
-    // Returns an empty string if there is none.
-    std::string difference_from_kept(const scenarios::FailurePattern& pattern) const;
+    const scenarios::KnownCauses& causes() const { return causes_; }
 
   private:
-    // An example, saved by `whitewater keep`, that still fails as it did.
-    struct StillFailing {
-        const scenarios::KeptFailure* kept = nullptr;
-        scenarios::Cause cause;
-        std::uint64_t random_runs = 0;  // the random runs that failed with its cause
-    };
     // The summary's entry for a saved failure, and the IDs and scenarios of the runs with its
     // cause.
     struct CoveredRuns {
@@ -49,12 +41,9 @@ class KnownCauses {
         std::set<std::size_t> scenarios{};
     };
 
-    const scenarios::KeptFailure* kept_failure_covering(const scenarios::FailedRun& failed);
-
     const Plan& plan_;
-    std::vector<StillFailing> still_failing_;  // the most specific cause first
+    scenarios::KnownCauses causes_;
     std::map<const scenarios::KeptFailure*, CoveredRuns> covered_;
-    std::uint64_t random_runs_ = 0;
 };
 
 }  // namespace whitewater::tools

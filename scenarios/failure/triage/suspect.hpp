@@ -17,9 +17,10 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/triage/same_failure.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 // The verdict on a failure: undecided, brought by the change, or already there before it.
 enum class Attribution : std::uint8_t { unattributed, is_new, old };
@@ -31,12 +32,15 @@ struct PairedRunCounts {
     std::int64_t with_base = 0;
 
     std::int64_t score() const { return with_change - 4 * with_base; }
+    // Returns true if the changed Raft repeats the failure with fewer than one of eight seeds.
+    // Unrelated seeds alone would take too long to show whether it is new.
+    bool is_rare() const { return count >= 4 && 8 * with_change < count; }
 };
 
 // A failure of the changed Raft, and the evidence on whether the base, the version before the
 // change, has it, too.
 struct Suspect {
-    scenarios::RunId run{};
+    RunId run{};
     std::string id;                 // of the failure's first finding
     sim::Seq event = 0;             // of that finding; 0: unknown
     std::set<std::string> known{};  // IDs of other failures that would end its run first
@@ -47,23 +51,16 @@ struct Suspect {
     bool base_fails_with_same_seed = false;  // the old version fails alike with the original seed
     bool base_fails_at_other_event = false;  // it fails with that seed, but at another event
     bool base_fails_with_longer_delays = false;  // it fails alike with that seed and longer delays
-    // Why the old version can't run the scenario as it is; empty if it can. Then a seed with which
-    // only the changed version fails doesn't count.
-    std::string obstacle{};
+    std::string lack_of_base{};   // a sentence on what the scenario has, and the old version lacks
+    bool can_be_compared = true;  // false: the old version can't even run the rest of the scenario
+    bool looks_new = false;       // it is undecided, but only the change has repeated it
     PairedRunCounts pairs{};
     std::int64_t base_runs_cut_short =
         0;  // seeds with which the old version ended before the failure
 };
 
-inline constexpr const char* too_many_events = "events.too_many";
-
-// Returns true if the ID means that the cluster made no progress: `too_many_events`, or any ID of
-// the check `recovery`.
-bool is_stall(const std::string& id);
-
-// Returns the finding of the run with this ID, or null. All stalls match, because it is chance how
-// a stalled cluster fails to recover.
-const scenarios::Finding* match_in(const scenarios::RunResult& run, const std::string& id);
+// Returns false for verdicts such as `nondeterministic`, which make a comparison meaningless.
+bool is_comparable(Verdict verdict);
 
 // How the seed for comparing two versions relates to that of the run that failed.
 enum class SeedChoice : std::uint8_t {
@@ -82,16 +79,18 @@ class Scoreboard {
     // The suspects must outlive this object.
     explicit Scoreboard(const std::vector<Suspect*>& suspects);
 
+    // Asks for as much evidence as if this many further failures were compared.
+    void allow_for_others(std::size_t count) { compared_ += count; }
+
     // Scores the old version's run with the seed that first failed. Call it before any add().
-    void add_original(Suspect& suspect, const scenarios::RunResult& base);
+    void add_original(Suspect& suspect, const RunResult& base);
     // Returns how to seed the next runs that compare the two versions for this failure.
     SeedChoice seed_choice_for(const Suspect& suspect, std::uint64_t round) const;
     // Scores the old version's run with SeedChoice::close. If it has the failure, that isn't new.
-    void add_close_run(Suspect& suspect, const scenarios::RunResult& base);
+    void add_close_run(Suspect& suspect, const RunResult& base);
     // Scores a run of each version with the same seed. That may decide whether this failure is new,
     // and others with the same ID.
-    void add(Suspect& suspect, SeedChoice seeding, const scenarios::RunResult& change,
-             const scenarios::RunResult& base);
+    void add(Suspect& suspect, SeedChoice seeding, const RunResult& change, const RunResult& base);
 
     // Returns false if further runs couldn't change the verdict on this failure.
     bool is_open(const Suspect& suspect) const;
@@ -114,18 +113,13 @@ class Scoreboard {
         bool is_new = false;
     };
 
-    const scenarios::Finding* match_in_base(const scenarios::RunResult& base, const std::string& id,
-                                            sim::Seq event);
-
     std::map<std::string, Group> groups_;
     std::size_t compared_ = 0;  // failures that the old version lacks with the original seed
-    std::set<std::string> ids_of_change_;
-    // Pairs of IDs that name the same crash, in the changed version and in the old one.
-    std::set<std::pair<std::string, std::string>> equivalent_crash_ids_;
+    FailureMatcher matcher_;
 };
 
 // Returns a sentence on how often each version had the failure, with these names for the two.
 std::string evidence_for(const Suspect& suspect, const char* change = "the change",
                          const char* base = "the base");
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -1,0 +1,81 @@
+// Repeats the change's runs with the base, and compares the base's failures with the change.
+#include "scenarios/failure/triage/change_effects.hpp"
+
+#include <algorithm>
+
+#include "scenarios/failure/cause/failure_pattern.hpp"
+#include "scenarios/failure/triage/comparison.hpp"
+#include "sim/base/hash.hpp"
+
+namespace whitewater::scenarios {
+
+void ChangeEffects::add(const RunOfChange& run) {
+    constexpr std::size_t most_runs = 10'000;
+    if (runs_.size() < most_runs) runs_.push_back(run);
+}
+
+void ChangeEffects::add_failed(const Suspect& suspect, const RunResult& base_run) {
+    if (suspect.base_fails_with_same_seed || base_run.findings.empty()) return;
+    // The change crashes at its start, so its run is no measure for the length of a healthy one.
+    if (symptom_in(base_run) == too_many_events) return;
+    add_candidate({suspect.run, suspect.known}, base_run);
+}
+
+void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run) {
+    constexpr std::size_t runs_per_id = 3;
+    if (base_run.findings.empty() || base_run.verdict == Verdict::vacuous) return;
+    if (!is_comparable(base_run.verdict) || !base_.lack_in(trial.run).empty()) return;
+    const Finding& symptom = earliest_finding(base_run);
+    const Suspect suspect{.run = trial.run,
+                          .id = symptom.id,
+                          .event = symptom.event,
+                          .known = trial.known,
+                          .events = base_run.figures.records};
+    auto& by_length = candidates_[group_id_of(symptom.id)];
+    by_length.insert({suspect.events, {symptom, suspect}});
+    if (by_length.size() > runs_per_id) by_length.erase(std::prev(by_length.end()));
+}
+
+void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
+    constexpr std::size_t runs_at_once = 32;
+    std::vector<RunOfChange> runs = runs_;
+    std::erase_if(runs, [](const RunOfChange& run) { return run.fingerprint == 0; });
+    const auto place = [](const RunOfChange& passed) {
+        return std::pair(combine(passed.run.seed, passed.run.scenario), passed.run);
+    };
+    std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
+    while (passed_.repeated < runs.size() && spent_ < budget) {
+        std::vector<Trial> trials;
+        for (std::size_t i = passed_.repeated; i < runs.size() && trials.size() < runs_at_once; ++i)
+            trials.push_back({runs[i].run, {}, event_limit_for_rerun(runs[i].events)});
+        const std::vector<RunResult> results = base_.run(trials);
+        if (results.size() < trials.size()) break;
+        for (const RunResult& result : results) {
+            const RunOfChange& original = runs[passed_.repeated++];
+            spent_ += result.figures.records;
+            if (result.fingerprint == original.fingerprint) continue;
+            ++passed_.altered;
+            add_candidate({original.run}, result);
+        }
+    }
+    is_sample_ = passed_.repeated < runs.size();
+}
+
+void ChangeEffects::confirm_fixes(std::uint64_t budget) {
+    std::vector<Suspect*> suspects;
+    for (auto& [id, by_length] : candidates_)
+        for (auto& [events, candidate] : by_length) suspects.push_back(&candidate.suspect);
+    // NOLINTNEXTLINE(readability-suspicious-call-argument): the versions swap their roles
+    VersionComparison reversed(base_, change_, budget);
+    reversed.add(suspects);
+    reversed.decide_rest();
+    const auto is_fixed = [](const auto& entry) {
+        return entry.second.suspect.attribution == Attribution::is_new;
+    };
+    for (const auto& [id, by_length] : candidates_) {
+        const auto fixed = std::find_if(by_length.begin(), by_length.end(), is_fixed);
+        if (fixed != by_length.end()) fixes_.push_back(fixed->second);
+    }
+}
+
+}  // namespace whitewater::scenarios

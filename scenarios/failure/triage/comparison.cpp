@@ -1,0 +1,183 @@
+// Divides a budget of simulated events among the failures that a change may have brought. Those
+// with short runs, and those that look new, go first.
+#include "scenarios/failure/triage/comparison.hpp"
+
+#include <algorithm>
+#include <bit>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// The pairs of runs that happen in parallel before they are scored. It affects the verdicts, so it
+// must not depend on the number of cores.
+constexpr std::size_t pairs_of_a_round = 24;
+// The cost of starting and ending a run, in events.
+constexpr std::uint64_t overhead_of_a_run = 2'000;
+// A failure that looks new may be repeated until this many times the budget of events is spent.
+constexpr std::uint64_t budget_factor_if_likely_new = 3;
+// A failure gets at most one pair of runs (old and changed version) for this many events of the
+// budget. Otherwise, the test of a tiny Raft would spend all its time on a failure that doesn't
+// repeat.
+constexpr std::uint64_t budget_per_pair = 30'000;
+
+// Returns the limit of events for each further run. A stalled run has many times the events of a
+// healthy one, but a limit based on the old version's run shows the stall, too. If that run ended
+// early in another failure, its length is no guide. That limit is then used only for a run that
+// never ended.
+std::uint64_t event_limit_for(const Suspect& suspect, const RunResult& base_run) {
+    const std::uint64_t events_of_base = base_run.figures.records;
+    if (suspect.id == too_many_events || (is_stall(suspect.id) && base_run.findings.empty()))
+        return event_limit_for_rerun(events_of_base);
+    return event_limit_for_rerun(std::max(suspect.events, events_of_base));
+}
+
+}  // namespace
+
+// Returns the next run. With SeedChoice::close, the faults stay the same, so the failure comes at
+// about the same event or not at all. Such a run can stop early.
+Trial VersionComparison::Inquiry::trial(SeedChoice seeding) const {
+    const bool ends_early = seeding == SeedChoice::close && suspect->event != 0;
+    const std::uint64_t limit = ends_early ? 2 * suspect->event + 2'000 : most_events;
+    return {suspect->run, suspect->known, std::min(limit, most_events), seeding, pairs};
+}
+
+std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspects) {
+    std::vector<Trial> trials;
+    trials.reserve(suspects.size());
+    for (const Suspect* suspect : suspects)
+        trials.push_back({suspect->run, suspect->known, event_limit_for_rerun(suspect->events)});
+    std::vector<RunResult> results = base_.run(trials);
+    for (std::size_t i = 0; i < results.size(); ++i) {
+        Suspect& suspect = *suspects[i];
+        const RunResult& base_run = results[i];
+        Inquiry& inquiry = inquiries_.emplace_back(Inquiry{&suspect});
+        inquiry.base_run.findings = base_run.findings;
+        // A crash in other words has to wait for decide_rest(). A later run may show that the
+        // change has both crashes, and then they aren't the same.
+        if (match_in(base_run, suspect.id) != nullptr) {
+            Scoreboard({&suspect}).add_original(suspect, base_run);
+            evidence_[group_id_of(suspect.id)].is_in_base = true;
+            continue;
+        }
+        suspect.lack_of_base = base_.lack_in(suspect.run);
+        suspect.can_be_compared = suspect.lack_of_base.empty() || base_run.figures.records > 0;
+        inquiry.most_events = event_limit_for(suspect, base_run);
+        const std::uint64_t events_of_change = std::min(suspect.events, inquiry.most_events);
+        inquiry.cost = events_of_change + base_run.figures.records + 2 * overhead_of_a_run;
+    }
+    return results;
+}
+
+// A change of timing moves hundreds of old failures to other seeds. So only the first, second,
+// fourth, and so on with each ID gets a probe, and probes begin only within a part of the budget.
+void VersionComparison::decide_blatant() {
+    for (; probed_ < inquiries_.size(); ++probed_) {
+        Suspect& suspect = *inquiries_[probed_].suspect;
+        if (suspect.attribution != Attribution::unattributed || !suspect.can_be_compared) continue;
+        EarlyEvidence& evidence = evidence_[group_id_of(suspect.id)];
+        ++evidence.unexplained;
+        if (evidence.proven == nullptr) {
+            if (std::has_single_bit(evidence.unexplained) && spent_ < budget_ / 4)
+                probe(inquiries_[probed_], evidence);
+        } else if (!evidence.is_in_base) {
+            suspect.attribution = Attribution::is_new;
+            suspect.pairs = evidence.proven->pairs;
+        }
+    }
+}
+
+// Runs both versions with fresh seeds, for as long as the failure is frequent and only the change
+// has it. Any verdict but "new" needs the evidence of all suspects, so this scores a copy.
+void VersionComparison::probe(Inquiry inquiry, EarlyEvidence& evidence) {
+    constexpr std::size_t pairs_at_once = 4;
+    // The number of suspects isn't known yet, and each probe is a further chance of a false alarm.
+    constexpr std::size_t expected_suspects = 8;
+    Suspect& suspect = *inquiry.suspect;
+    Suspect copy = suspect;
+    inquiry.suspect = &copy;
+    Scoreboard board({&copy});
+    board.allow_for_others(expected_suspects + inquiries_.size());
+    board.add_original(copy, inquiry.base_run);
+    while (board.is_open(copy) && copy.pairs.with_base == 0 && !copy.pairs.is_rare()) {
+        Round round;
+        while (round.size() < pairs_at_once) add_pair(inquiry, SeedChoice::fresh, round);
+        if (!run_and_score(round, board)) return;
+    }
+    evidence.is_in_base |= copy.pairs.with_base > 0;
+    if (copy.attribution != Attribution::is_new) return;
+    suspect = copy;
+    evidence.proven = &suspect;
+}
+
+void VersionComparison::decide_rest() {
+    std::vector<Suspect*> suspects;
+    suspects.reserve(inquiries_.size());
+    for (const Inquiry& inquiry : inquiries_) suspects.push_back(inquiry.suspect);
+    Scoreboard board(suspects);
+    for (const Inquiry& inquiry : inquiries_)
+        if (inquiry.suspect->attribution != Attribution::is_new)
+            board.add_original(*inquiry.suspect, inquiry.base_run);
+    Round round = next_round(board);
+    while (!round.empty() && run_and_score(round, board)) round = next_round(board);
+    board.close();
+}
+
+// Charges the expected cost, which run_and_score() replaces with the real one.
+void VersionComparison::add_pair(Inquiry& inquiry, SeedChoice seeding, Round& round) {
+    ++inquiry.pairs;
+    inquiry.spent += inquiry.cost;
+    spent_ += inquiry.cost;
+    round.emplace_back(&inquiry, inquiry.trial(seeding));
+}
+
+VersionComparison::Round VersionComparison::next_round(const Scoreboard& board) {
+    std::multimap<double, Inquiry*> queue;
+    const auto budget_for = [&](const Inquiry& inquiry) {
+        return budget_ * (board.looks_new(*inquiry.suspect) ? budget_factor_if_likely_new : 1);
+    };
+    const auto enqueue = [&](Inquiry& inquiry) {
+        if (!board.is_open(*inquiry.suspect)) return;
+        if (inquiry.pairs >= budget_for(inquiry) / budget_per_pair) return;
+        const auto events = static_cast<double>(inquiry.spent + inquiry.cost);
+        queue.emplace(events / board.weight_of(*inquiry.suspect), &inquiry);
+    };
+    for (Inquiry& inquiry : inquiries_) enqueue(inquiry);
+    Round round;
+    while (!queue.empty() && round.size() < pairs_of_a_round) {
+        Inquiry& next = *queue.extract(queue.begin()).mapped();
+        if (spent_ >= budget_for(next)) continue;
+        add_pair(next, board.seed_choice_for(*next.suspect, next.pairs + 1), round);
+        enqueue(next);
+    }
+    return round;
+}
+
+// Returns false if the runs were interrupted.
+bool VersionComparison::run_and_score(const Round& round, Scoreboard& board) {
+    std::vector<Trial> trials;
+    std::vector<Trial> pairs;
+    for (const auto& [inquiry, trial] : round) {
+        trials.push_back(trial);
+        if (trial.seeding != SeedChoice::close) pairs.push_back(trial);
+    }
+    const std::vector<RunResult> of_change = change_.run(pairs);
+    const std::vector<RunResult> of_base = base_.run(trials);
+    if (of_change.size() < pairs.size() || of_base.size() < trials.size()) return false;
+    auto change = of_change.begin();
+    for (std::size_t i = 0; i < trials.size(); ++i) {
+        Inquiry& inquiry = *round[i].first;
+        std::uint64_t cost = of_base[i].figures.records + overhead_of_a_run;
+        if (trials[i].seeding == SeedChoice::close) {
+            board.add_close_run(*inquiry.suspect, of_base[i]);
+        } else {
+            cost += change->figures.records + overhead_of_a_run;
+            board.add(*inquiry.suspect, trials[i].seeding, *change++, of_base[i]);
+        }
+        inquiry.spent = inquiry.spent + cost - inquiry.cost;
+        spent_ = spent_ + cost - inquiry.cost;
+    }
+    return true;
+}
+
+}  // namespace whitewater::scenarios

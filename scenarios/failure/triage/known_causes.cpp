@@ -1,0 +1,64 @@
+// Matches a failure with the causes that a project has recorded, and watches their rates.
+#include "scenarios/failure/triage/known_causes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// A new bug may look just like a known one, and only make it more frequent. So runs with a known
+// cause fail again once they are this much more frequent than when it was saved. That is tested at
+// each run, so the chance of a false alarm has to be small.
+constexpr RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
+
+}  // namespace
+
+void KnownCauses::add(const KeptFailure& kept, const Cause& cause) {
+    const auto is_wider = [&cause](const StillFailing& example) {
+        return example.cause.needs.size() < cause.needs.size();
+    };
+    const auto wider = std::find_if(still_failing_.begin(), still_failing_.end(), is_wider);
+    still_failing_.insert(wider, {&kept, cause});
+}
+
+const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::string& scenario) {
+    // A rerun of a saved failure belongs to that failure first. Otherwise, a known failure with a
+    // similar cause could hide a regression.
+    for (const StillFailing& example : still_failing_)
+        if (example.kept->folder == scenario && has_cause(failed.pattern, example.cause))
+            return example.kept;
+    for (StillFailing& example : still_failing_) {
+        if (!has_cause(failed.pattern, example.cause)) continue;
+        if (!failed.is_drawn) return example.kept;
+        if (has_risen(example.cause.rate, {example.random_runs + 1, random_runs_}, rise_of_known))
+            continue;
+        ++example.random_runs;
+        return example.kept;
+    }
+    return nullptr;
+}
+
+std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) const {
+    const StillFailing* nearest = nullptr;
+    for (const StillFailing& example : still_failing_)
+        if (example.cause.symptoms.contains(pattern.symptom) &&
+            (nearest == nullptr ||
+             lacking(pattern, example.cause).size() < lacking(pattern, nearest->cause).size()))
+            nearest = &example;
+    if (nearest == nullptr) return {};
+    const std::string name = std::filesystem::path(nearest->kept->folder).filename();
+    const Ingredients missing = lacking(pattern, nearest->cause);
+    if (missing.empty())
+        return fmt::format("It resembles {}, which had only {} of {} runs.", name,
+                           nearest->cause.rate.runs, nearest->cause.rate.of);
+    const auto telling = std::min_element(missing.begin(), missing.end(), [](auto& a, auto& b) {
+        return kind_of_ingredient(a) < kind_of_ingredient(b);
+    });
+    return fmt::format("Unlike {}, it happens without {}.", name, ingredient_words(*telling));
+}
+
+}  // namespace whitewater::scenarios

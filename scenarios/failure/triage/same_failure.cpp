@@ -1,0 +1,59 @@
+// Compares the IDs of findings, and the places of crashes.
+#include "scenarios/failure/triage/same_failure.hpp"
+
+#include "raft/safety/findings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+bool is_id_of_crash(const std::string& id) {
+    const std::string_view check = raft::check_in(id);
+    return check == "assertion" || check == "crash" || check == "exit" || check == "failure";
+}
+
+// Returns "append" for "exit.panic_no_entry_in_append_5c0e1f7a", or else an empty string.
+std::string place_of_crash(const std::string& id) {
+    constexpr std::string_view before = "_in_";
+    constexpr std::size_t digits = 8;
+    const std::size_t start = id.rfind(before);
+    if (start == std::string::npos) return {};
+    const std::string place = id.substr(start + before.size());
+    const std::size_t end = place.find_last_not_of("0123456789abcdef");
+    const bool has_hash =
+        end + 1 + digits == place.size() && end < place.size() && place[end] == '_';
+    return has_hash ? place.substr(0, end) : place;
+}
+
+}  // namespace
+
+std::string group_id_of(const std::string& id) {
+    return is_stall(id) ? "recovery" : id;
+}
+
+bool is_stall(const std::string& id) {
+    return raft::check_in(id) == "recovery" || id == too_many_events;
+}
+
+const Finding* match_in(const RunResult& run, const std::string& id) {
+    for (const Finding& finding : run.findings)
+        if (group_id_of(finding.id) == group_id_of(id)) return &finding;
+    return nullptr;
+}
+
+const Finding* FailureMatcher::match_in_base(const RunResult& base, const std::string& id,
+                                             sim::Seq event) {
+    if (const Finding* same = match_in(base, id); same != nullptr || !is_id_of_crash(id))
+        return same;
+    for (const Finding& finding : base.findings) {
+        if (!is_id_of_crash(finding.id) || ids_of_change_.contains(finding.id)) continue;
+        if (event != 0 && finding.event == event) equivalent_crash_ids_.emplace(id, finding.id);
+        const std::string place = place_of_crash(id);
+        if (equivalent_crash_ids_.contains({id, finding.id}) ||
+            (!place.empty() && place == place_of_crash(finding.id)))
+            return &finding;
+    }
+    return nullptr;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,133 @@
+// Copies an adapter's declarations out of the child process that has loaded it.
+#include "tools/whitewater/adapters/guest/deferred_object.hpp"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <link.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstddef>
+#include <cstring>
+#include <filesystem>
+#include <span>
+
+#include "raft/guest/adapter.hpp"
+#include "scenarios/programs/captured_output.hpp"
+#include "scenarios/programs/shared_object.hpp"
+#include "sim/base/check.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+static_assert(sizeof(ww_raft) - offsetof(ww_raft, min_heartbeats_per_election) <= sizeof(void*),
+              "if the new field of ww_raft points to data, copy that in this file");
+
+enum class LoadOutcome : std::uint8_t { crashed, refused, described };
+
+// Returns the address of each pointer to a text, except those that are null.
+std::vector<const char**> text_fields_of(ww_raft& raft, std::vector<ww_option>& options) {
+    std::vector fields{&raft.name, &raft.version, &raft.files_option, &raft.operations};
+    for (ww_option& option : options) fields.insert(fields.end(), {&option.name, &option.values});
+    std::erase_if(fields, [](const char** field) { return *field == nullptr; });
+    return fields;
+}
+
+template <class Struct>
+void write_structs(const Struct* first, std::size_t count, Writer& to) {
+    to.blob({reinterpret_cast<const std::uint8_t*>(first), count * sizeof(Struct)});
+}
+
+template <class Struct>
+std::vector<Struct> read_structs(Reader& from) {
+    const ByteView bytes = from.blob();
+    std::vector<Struct> structs(bytes.size() / sizeof(Struct));
+    std::copy(bytes.begin(), bytes.end(), reinterpret_cast<std::uint8_t*>(structs.data()));
+    return structs;
+}
+
+void load_and_describe(const std::string& file, Writer to) {
+    const Result<const ww_raft*> loaded = programs::load_shared_object(file);
+    to.u8(static_cast<std::uint8_t>(loaded ? LoadOutcome::described : LoadOutcome::refused));
+    if (!loaded) return to.blob(as_bytes(loaded.errors().front().message));
+
+    ww_raft raft = raft::guest::complete(*loaded.value());
+    std::vector<ww_option> options(raft.options, raft.options + raft.option_count);
+    write_structs(&raft, 1, to);
+    write_structs(raft.options, raft.option_count, to);
+    write_structs(raft.quorums, raft.quorum_count, to);
+    for (const char** field : text_fields_of(raft, options)) to.blob(as_bytes(*field));
+    const auto write_name = [](dl_phdr_info* object, std::size_t, void* writer) {
+        static_cast<Writer*>(writer)->blob(as_bytes(object->dlpi_name));
+        return 0;
+    };
+    ::dl_iterate_phdr(write_name, &to);
+}
+
+std::string path_of_descriptor(int descriptor) {
+    return fmt::format("/proc/self/fd/{}", descriptor);
+}
+
+[[noreturn]] void answer_parent(const std::string& file, int descriptor) noexcept {
+    Bytes description;
+    load_and_describe(file, Writer(description));
+    ::_exit(::write(descriptor, description.data(), description.size()) < 0 ? 1 : 0);
+}
+
+}  // namespace
+
+Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::string& file) {
+    const programs::CapturedOutput answer;
+    flush_output();  // or the child would have the same text in its buffer
+    const pid_t child = ::fork();
+    if (child < 0) return about(file, fmt::format("cannot load it: {}", std::strerror(errno)));
+    if (child == 0) answer_parent(file, answer.file());
+    while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
+    }
+    const Result<Bytes> description = read_file(path_of_descriptor(answer.file()));
+    if (!description) return description.errors();
+    Reader from(description.value());
+    const auto outcome = static_cast<LoadOutcome>(from.u8());
+    if (outcome == LoadOutcome::crashed)
+        return about("--raft", fmt::format("{} ends the process that loads it", file));
+    if (outcome == LoadOutcome::refused) return about("--raft", std::string(as_text(from.blob())));
+    return std::shared_ptr<DeferredObject>(
+        new DeferredObject(std::filesystem::absolute(file), from));
+}
+
+DeferredObject::DeferredObject(std::string file, Reader& description)
+    : file_(std::move(file)),
+      raft_(read_structs<ww_raft>(description).at(0)),
+      options_(read_structs<ww_option>(description)),
+      quorums_(read_structs<ww_quorum>(description)) {
+    raft_.options = options_.data();
+    raft_.quorums = quorums_.data();
+    for (const char** field : text_fields_of(raft_, options_))
+        *field = texts_.emplace_back(as_text(description.blob())).c_str();
+    while (description.ok() && !description.at_end())
+        libraries_.emplace_back(as_text(description.blob()));
+}
+
+DeferredObject::~DeferredObject() {
+    if (held_file_ >= 0) ::close(held_file_);
+}
+
+void DeferredObject::hold_file() {
+    if (held_file_ < 0) held_file_ = ::open(file_.c_str(), O_RDONLY | O_CLOEXEC);
+}
+
+// The real path is better as long as it works, because the object may find libraries beside it.
+const ww_raft& DeferredObject::load() const {
+    const std::string held = path_of_descriptor(held_file_);
+    std::error_code none;
+    const bool is_replaced = held_file_ >= 0 && !std::filesystem::equivalent(file_, held, none);
+    const Result<const ww_raft*> loaded = programs::load_shared_object(is_replaced ? held : file_);
+    CHECK(bool(loaded), "the adapter has changed while the test was running");
+    return *loaded.value();
+}
+
+}  // namespace whitewater::tools

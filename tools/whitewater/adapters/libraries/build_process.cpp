@@ -1,0 +1,141 @@
+// Starts a shell, passes its output on, and stops it at a signal.
+#include "tools/whitewater/adapters/libraries/build_process.hpp"
+
+#include <fcntl.h>
+#include <fmt/ranges.h>
+#include <poll.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <csignal>
+#include <map>
+#include <set>
+
+#include "scenarios/programs/process_tree.hpp"
+#include "sim/base/lines.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+volatile std::sig_atomic_t postponed_signal = 0;
+
+// Delays the requests to end this process for as long as it exists.
+class PostponedSignals {
+  public:
+    PostponedSignals() {
+        postponed_signal = 0;
+        for (const int signal : {SIGINT, SIGTERM, SIGHUP}) {
+            handlers_[signal] = std::signal(signal, [](int number) { postponed_signal = number; });
+            if (handlers_[signal] == SIG_IGN) std::signal(signal, SIG_IGN);  // as after `nohup`
+        }
+    }
+    ~PostponedSignals() {
+        for (const auto& [signal, handler] : handlers_) std::signal(signal, handler);
+        if (postponed_signal != 0) std::raise(postponed_signal);
+    }
+    PostponedSignals(const PostponedSignals&) = delete;
+    PostponedSignals& operator=(const PostponedSignals&) = delete;
+
+  private:
+    std::map<int, void (*)(int)> handlers_;
+};
+
+// The shell stays in our process group, so that SIGKILL for that group ends it, too.
+pid_t start_shell(const std::string& script, int output) {
+    const pid_t shell = ::fork();
+    if (shell != 0) return shell;
+    ::dup2(output, STDOUT_FILENO);
+    ::dup2(output, STDERR_FILENO);
+    ::execl("/bin/sh", "sh", "-c", script.c_str(), nullptr);
+    ::_exit(127);
+}
+
+void terminate_with_descendants(pid_t shell) {
+    const programs::Descendants descendants = programs::descendants_of(shell);
+    ::kill(shell, SIGTERM);
+    for (const pid_t process : descendants.processes) ::kill(process, SIGTERM);
+}
+
+// Prints what the pipe has within a moment, and adds it to `output`. Returns false if it had none.
+bool relay_output(int pipe, std::string& output) {
+    constexpr int patience_ms = 50;
+    constexpr std::size_t bytes_to_keep = 1 << 20;
+    pollfd news{pipe, POLLIN, 0};
+    if (::poll(&news, 1, patience_ms) <= 0) return false;
+    std::array<char, 65'536> buffer{};
+    const ssize_t size = ::read(pipe, buffer.data(), buffer.size());
+    if (size <= 0) return false;
+    const std::string text(buffer.data(), static_cast<std::size_t>(size));
+    print_err_bytes(text);
+    if (output.size() > 2 * bytes_to_keep) output.erase(0, bytes_to_keep);
+    output += text;
+    return true;
+}
+
+// Returns "raft.c:12" for a line that begins with "raft.c:12:5: ", or else an empty string.
+std::string place_at_start(std::string_view line) {
+    for (const std::string_view opening : {"--> ", "[ERROR] ", "./"}) {
+        line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+        if (line.starts_with(opening)) line.remove_prefix(opening.size());
+    }
+    const std::string_view file = line.substr(0, line.find(':'));
+    if (file == line || !std::filesystem::path(file).has_extension()) return {};
+    std::string_view number = line.substr(file.size() + 1);
+    if (number.starts_with('[')) number.remove_prefix(1);  // Maven writes "A.java:[12,5]"
+    number = number.substr(0, number.find_first_not_of("0123456789"));
+    return number.empty() ? "" : fmt::format("{}:{}", file, number);
+}
+
+}  // namespace
+
+std::string BuildOutcome::places_text() const {
+    return places.empty() ? "" : fmt::format("; the compiler names {}", fmt::join(places, ", "));
+}
+
+Words places_of_errors(std::string_view output) {
+    constexpr std::size_t most_files = 12;
+    Words places;
+    std::set<std::string> files;
+    std::string_view previous;
+    for (const std::string_view line : lines_of(output)) {
+        // Rust has the place below its message.
+        const std::string_view message = has_any(line, {"--> "}) ? previous : line;
+        previous = line;
+        const std::string place = place_at_start(line);
+        const std::string file = place.substr(0, place.find(':'));
+        // Go has no warnings, and doesn't label its errors.
+        const bool is_error =
+            file.ends_with(".go") || has_any(message, {"error:", "error[", "[ERROR]"});
+        if (place.empty() || !is_error || files.size() == most_files) continue;
+        if (files.insert(file).second) places.push_back(place);
+    }
+    return places;
+}
+
+// This waits for the shell, and not for the end of its output. A build may leave a daemon behind.
+BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command) {
+    std::array<int, 2> pipe{};
+    if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {};
+    const PostponedSignals signals;
+    const pid_t shell =
+        start_shell(fmt::format("cd {} && {} < /dev/null", shell_word(folder), command), pipe[1]);
+    ::close(pipe[1]);
+    std::string output;
+    int status = -1;
+    while (shell > 0 && ::waitpid(shell, &status, WNOHANG) == 0) {
+        if (postponed_signal != 0) {
+            terminate_with_descendants(shell);
+            break;
+        }
+        if (!relay_output(pipe[0], output)) ::usleep(1'000);
+    }
+    relay_output(pipe[0], output);
+    ::close(pipe[0]);
+    if (status == 0) return {.has_succeeded = true};
+    return {.places = places_of_errors(output)};
+}
+
+}  // namespace whitewater::tools

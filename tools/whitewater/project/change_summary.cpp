@@ -1,0 +1,164 @@
+// Groups the failures that aren't new by their IDs, and counts the runs that a change has altered.
+#include "tools/whitewater/project/change_summary.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "raft/safety/findings.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Attribution;
+using scenarios::ChangedRunCount;
+using scenarios::Suspect;
+using scenarios::SuspectedFailure;
+
+// The ID of a failed step has only a hash of that step, which tells a reader nothing.
+void ChangeSummary::add_scenario_file(const RunId& run, ListedFailure& entry) const {
+    const Plan& plan = summary_.plan();
+    if (is_about_steps(entry.finding) && !plan.is_all_drawn(run.scenario))
+        entry.scenario_files.insert(plan.name_of_scenario(run.scenario));
+}
+
+void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const {
+    add_scenario_file(example.run, entry);
+    const std::string& symptom = example.pattern.symptom;
+    const auto compared = triage_.failures().find({example.run, symptom});
+    if (compared == triage_.failures().end()) return;
+    const Suspect& suspect = compared->second.suspect;
+    const std::string opening = suspect.is_consequence ? "It leads to " + suspect.id + ". " : "";
+    entry.notes.insert(entry.notes.begin(), opening + evidence_for(suspect));
+}
+
+std::vector<ListedFailure> ChangeSummary::list_excused() {
+    std::map<std::pair<Attribution, std::string>, Alike> groups;
+    for (const auto& [key, compared] : triage_.failures())
+        if (compared.suspect.attribution != Attribution::is_new)
+            groups[{compared.suspect.attribution, compared.failure.finding.id}].push_back(
+                &compared);
+    std::vector<ListedFailure> entries;
+    entries.reserve(groups.size());
+    for (const auto& [key, failures] : groups) entries.push_back(entry_for(failures));
+    return entries;
+}
+
+// The example is the most urgent failure, or else the one that is most likely new.
+ListedFailure ChangeSummary::entry_for(const Alike& failures) {
+    const auto rank = [](const SuspectedFailure* compared) {
+        return std::pair(urgency_of(compared->failure.finding), -compared->suspect.pairs.score());
+    };
+    const auto& [example, suspect] = **std::min_element(
+        failures.begin(), failures.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
+    ListedFailure entry{.status = ListedFailure::Status::old,
+                        .finding = example.finding,
+                        .runs = failures.size(),
+                        .first_run = summary_.run_name(example.run),
+                        .command = without_comment(summary_.plan(), example.command)};
+    std::set<std::string> ids;
+    for (const SuspectedFailure* compared : failures) {
+        ids.merge(ids_of(compared->failure));
+        add_scenario_file(compared->failure.run, entry);
+    }
+    ids.erase(example.finding.id);
+    entry.other_ids = {ids.begin(), ids.end()};
+    if (suspect.attribution == Attribution::old) return entry;
+
+    entry.status = ListedFailure::Status::unattributed;
+    entry.folder = runs_.stage().save_suspect(example);
+    entry.notes = {evidence_for(suspect),
+                   fmt::format("whitewater replay {} --base {}", shell_word(entry.folder),
+                               shell_word(plan_.base.name))};
+    return entry;
+}
+
+ChangedRunCount ChangeSummary::failed_runs() const {
+    std::set<RunId> repeated;
+    std::set<RunId> altered;
+    for (const auto& [key, compared] : triage_.failures()) {
+        const Suspect& suspect = compared.suspect;
+        repeated.insert(suspect.run);
+        if (!suspect.base_fails_with_same_seed || suspect.base_fails_at_other_event)
+            altered.insert(suspect.run);
+    }
+    return {repeated.size(), altered.size()};
+}
+
+// Returns "the change altered 6 of 1000 runs".
+std::string ChangeSummary::changed_runs_text(const Digest& digest) const {
+    const ChangedRunCount failed = failed_runs();
+    const ChangedRunCount passed = triage_.effects().passed_runs();
+    // If the old version repeated only a sample of the passed runs, count the failed runs apart.
+    // They differ between the versions more often, and would distort the share.
+    if (triage_.effects().has_repeated_only_sample() && failed.altered > 0)
+        return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
+                           failed.altered, counted(failed.repeated, "failed run"), passed.altered,
+                           passed.repeated);
+    const std::uint64_t repeated = passed.repeated + failed.repeated;
+    const std::uint64_t altered = passed.altered + failed.altered;
+    const std::string runs =
+        counted(repeated, "run") + (repeated < digest.runs ? " that the base has repeated" : "");
+    // The base repeats no run with a known failure, and the change may have altered just those.
+    const bool has_known = summary_.total().exemptions.contains("kept.known_cause");
+    if (altered > 0 || has_known || repeated == 0)
+        return fmt::format("the change altered {} of {}", altered, runs);
+    return fmt::format(
+        "the change altered none of {}: either it changes no behavior, no run reaches it, or the "
+        "base already has it",
+        runs);
+}
+
+// Returns the IDs of harm in the unattributed failures that point to the change. A rare bug that
+// merely came with another seed doesn't, and neither does one behind a crash of the base.
+std::set<std::string> ChangeSummary::likely_harm() const {
+    std::set<std::string> harm;
+    for (const auto& [key, compared] : triage_.failures()) {
+        const auto& [failure, suspect] = compared;
+        if (suspect.attribution != Attribution::unattributed) continue;
+        if (suspect.can_be_compared && !suspect.looks_new) continue;
+        ListedFailure entry{.finding = failure.finding};
+        add_scenario_file(failure.run, entry);
+        if (gravity_of(failure.finding) == "harm") harm.insert(id_or_files_of(entry));
+        for (const std::string& id : ids_of(failure)) {
+            const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
+            const bool is_harm = !check || check_row(*check).gravity == raft::Gravity::harm;
+            if (is_harm && id != failure.finding.id) harm.insert(id);
+        }
+    }
+    return harm;
+}
+
+void ChangeSummary::add_effects(Digest& digest) const {
+    for (const auto& [finding, suspect] : triage_.effects().fixes()) {
+        ListedFailure entry{.status = ListedFailure::Status::fixed,
+                            .finding = finding,
+                            .first_run = summary_.run_name(suspect.run),
+                            .notes = {evidence_for(suspect, "the base", "the change")}};
+        add_scenario_file(suspect.run, entry);
+        digest.failures.push_back(std::move(entry));
+    }
+    if (const std::size_t fixes = triage_.effects().fixes().size(); fixes > 0)
+        digest.totals += fmt::format("; {} fixed", fixes);
+
+    Words notes;
+    if (!plan_.options.is_interrupted()) notes.push_back(changed_runs_text(digest));
+    if (const std::set<std::string> harm = likely_harm(); !harm.empty())
+        notes.push_back(
+            fmt::format("warning: the change may have brought harm: {}", fmt::join(harm, ", ")));
+    if (!plan_.base.in_place_of.empty())
+        notes.push_back(
+            fmt::format("the base {} can't be built, so any commit since {} may have caused what "
+                        "is new or fixed",
+                        plan_.base.in_place_of, plan_.base.name));
+    digest.notes.insert(digest.notes.begin(), notes.begin(), notes.end());
+
+    // A file that git ignores may still make a difference.
+    if (plan_.base.is_unchanged_head && failed_runs().altered == 0 &&
+        triage_.effects().passed_runs().altered == 0)
+        digest.totals += "; this commit was compared with itself, so test it with --base HEAD^";
+}
+
+}  // namespace whitewater::tools

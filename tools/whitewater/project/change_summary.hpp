@@ -1,0 +1,38 @@
+// Puts the comparison of a change with its base into the words of a test's summary.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/whitewater/project/test_runs.hpp"
+
+namespace whitewater::tools {
+
+class ChangeSummary {
+  public:
+    // Both arguments must outlive this object. REQUIRES: the test has a base, and has run.
+    ChangeSummary(const TestPlan& plan, TestRuns& runs) : plan_(plan), runs_(runs) {}
+
+    // Adds to the entry of a new failure why it is new.
+    void explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const;
+    // Returns the entries for the failures that are old, or may be. Saves the latter.
+    std::vector<ListedFailure> list_excused();
+    // Adds what the change has fixed and altered. REQUIRES: the digest has its totals.
+    void add_effects(Digest& digest) const;
+
+  private:
+    using Alike = std::vector<const scenarios::SuspectedFailure*>;
+
+    ListedFailure entry_for(const Alike& failures);
+    void add_scenario_file(const RunId& run, ListedFailure& entry) const;
+    scenarios::ChangedRunCount failed_runs() const;
+    std::string changed_runs_text(const Digest& digest) const;
+    std::set<std::string> likely_harm() const;
+
+    const TestPlan& plan_;
+    TestRuns& runs_;
+    const scenarios::ChangeTriage& triage_ = runs_.triage();
+    const Summary& summary_ = runs_.pipeline().summary();
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,72 @@
+// Counts the runs of each kept failure, and takes the known ones out of their records.
+#include "tools/whitewater/project/kept_list.hpp"
+
+#include "tools/whitewater/campaign/failure/causes.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::FailedRun;
+using scenarios::KeptFailure;
+using Status = ListedFailure::Status;
+
+void KeptList::add(const KeptFailure& kept, const scenarios::KeptExample& example,
+                   const scenarios::RetryResult& trial) {
+    ListedFailure gone{.status = Status::gone, .finding = example.finding, .folder = kept.folder};
+    if (kept.entry) {
+        gone.reason = kept.entry->reason.text;
+        gone.link = kept.entry->link.text;
+    }
+    ListedFailure& entry = covered_.try_emplace(&kept, CoveredRuns{gone}).first->second.entry;
+    if (trial.cause || !trial.has_passed) entry.status = Status::known;
+    if (!trial.cause) return;
+    causes_.add(kept, *trial.cause);
+    if (!entry.command.empty()) return;
+    entry.command = "whitewater replay --explain " + shell_word(example.folder);
+    entry.needs = scenarios::main_ingredient_phrases(trial.cause->needs);
+    if (!kept.entry) entry.finding = trial.finding;
+}
+
+void KeptList::apply_to(RunRecord& record) {
+    if (record.is_of_search) causes_.count_random_run();
+    std::set<const KeptFailure*> owners;
+    std::vector<FailedRun> rest;
+    scenarios::RunResult& result = record.result;
+    for (FailedRun& failed : record.failures) {
+        const KeptFailure* owner =
+            causes_.owner_of(failed, plan_.name_of_scenario(failed.run.scenario));
+        if (owner != nullptr) {
+            CoveredRuns& covered = covered_.at(owner);
+            if (owners.insert(owner).second) ++covered.entry.runs;
+            covered.ids.merge(ids_of(failed));
+            covered.scenarios.insert(failed.run.scenario);
+            failed.is_kept = true;
+        }
+        if (owner != nullptr && owner->entry)
+            result.exemptions.push_back(exemption_for(failed.finding, *owner));
+        else
+            rest.push_back(failed);
+    }
+    if (!owners.empty())
+        record.keep_only_failures(rest, "the known failure " + (*owners.begin())->folder);
+}
+
+std::vector<ListedFailure> KeptList::listed() const {
+    std::vector<ListedFailure> entries;
+    for (const auto& [kept, covered] : covered_) {
+        ListedFailure entry = covered.entry;
+        const bool still_fails = !entry.command.empty();
+        if (!kept->entry && !still_fails) continue;
+        if (!kept->entry) {
+            entry.status = Status::is_new;
+            entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
+        } else if (entry.status == Status::known && !still_fails) {
+            entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
+        }
+        add_other_ids_and_scenarios(covered.ids, covered.scenarios, plan_, entry);
+        std::erase(entry.other_scenarios, kept->folder);
+        entries.push_back(std::move(entry));
+    }
+    return entries;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,38 @@
+// Finds the lines of code that a change has touched, and the functions that hold them.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "tools/whitewater/adapters/libraries/coverage.hpp"
+#include "tools/whitewater/campaign/base/base_files.hpp"
+
+namespace whitewater::tools {
+
+struct ChangedFile {
+    std::string path;      // from the top of the repository
+    std::string language;  // "go", "rust", or "c", which includes C++
+    Words code;            // as code_lines_of() returns it
+    // The numbers of the lines that are new, and of those that follow removed ones.
+    std::set<std::uint64_t> new_lines{};
+    std::set<std::uint64_t> lines_after_gaps{};
+};
+
+// Returns the sources that differ in more than comments and white space. Throws std::system_error
+// if it can't compare them. It writes two files into the folder `scratch`.
+std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
+                                       const std::filesystem::path& scratch);
+
+// Returns those of a builder's functions that the change has touched, with ChangedFile::path.
+std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& files,
+                                               const std::vector<CoveredFunction>& functions);
+
+// Returns the lines of a source in Go, Rust, C, or C++, without its comments. A bracket in a
+// literal becomes '?', so that the remaining ones are balanced.
+Words code_lines_of(std::string_view text);
+
+}  // namespace whitewater::tools

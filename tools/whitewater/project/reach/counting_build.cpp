@@ -1,0 +1,60 @@
+// Asks a library's builder for coverage, or runs a project's `build` with compilers that add it.
+#include "tools/whitewater/project/reach/counting_build.hpp"
+
+#include <fmt/format.h>
+
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+Result<CountingBuild> build_library_for_counting(const SimulationOptions& options) {
+    const scenarios::RaftSource& source = options.guest->source();
+    const BuildRequest request{source.version, source.checkout, true};
+    const Result<std::shared_ptr<Guest>> guest = Guest::build(source.file, request, options.terms);
+    if (!guest) return guest.errors();
+    return CountingBuild{guest.value(), *guest.value()->built()};
+}
+
+}  // namespace
+
+Result<CountingBuild> build_for_counting(const TestPlan& plan, const std::string& language) {
+    const Guest& tested = *plan.options.guest;
+    if (tested.built()) return build_library_for_counting(plan.options);
+    scenarios::Project project = plan.project;
+    const BaseFiles& sources = plan.base.sources->change;
+    if (!project.build || !is_raft_of(project, tested.source()))
+        return about(project.file, "whitewater.toml has no 'build' for this Raft");
+    if (names_absolute_path_in(sources.folder(), project))
+        return about(project.file, "whitewater.toml has an absolute path");
+    if (tested.is_program() != (language == "go"))
+        return about(project.file, "this kind of adapter can't count the changed code");
+
+    const fs::path builder = installed_folder("guests") / "coverage/builder";
+    const std::string script =
+        fmt::format(R"({} build "$WHITEWATER_COPY" {} {})", shell_word(builder), language,
+                    shell_word(project.build.text));
+    const auto copy = std::make_shared<ProjectCopy>(files_of(sources), sources.below, script,
+                                                    ProjectCopy::Purpose::coverage);
+    if (!copy->is_whole()) {
+        print_err("building the change for coverage in {}\n", copy->folder().string());
+        if (const BuildOutcome build = copy->build(); !build)
+            return about(project.file, "the build for coverage has failed" + build.places_text());
+    }
+    project.file = copy->folder() / scenarios::project_file;
+    const Result<std::shared_ptr<Guest>> guest = open_raft_of(project, plan.options.terms);
+    if (!guest) return guest.errors();
+    // The kit for Rust looks for the adapter where its own builds have it.
+    const fs::path link = copy->entry() / "adapter.so";
+    fs::remove(link);
+    if (!tested.is_program()) fs::create_symlink(raft_of(project).file, link);
+    copy->mark_whole();
+    return CountingBuild{guest.value(), {Manifest{"", copy->folder(), builder}, link}, copy};
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,24 @@
+// A second build of the Raft under test, which counts the statements that it executes.
+//
+// The test itself doesn't use it. It is slower, and a failure has to replay with the user's build.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "tools/whitewater/campaign/base/project_copy.hpp"
+#include "tools/whitewater/project/test_plan.hpp"
+
+namespace whitewater::tools {
+
+struct CountingBuild {
+    std::shared_ptr<Guest> guest;
+    BuiltAdapter adapter;                 // its builder reads the counters
+    std::shared_ptr<ProjectCopy> copy{};  // in which the project's `build` has run, if it had to
+};
+
+// `language` is that of ChangedFile. Throws std::system_error if the cache can't be written.
+// REQUIRES: the plan's base has sources.
+Result<CountingBuild> build_for_counting(const TestPlan& plan, const std::string& language);
+
+}  // namespace whitewater::tools

@@ -1,0 +1,135 @@
+// Repeats a test's runs with a build that counts, until they have reached each changed function.
+#include "tools/whitewater/project/reach/unreached.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/failure/report/course_lab.hpp"
+#include "tools/whitewater/project/reach/changed_code.hpp"
+#include "tools/whitewater/project/reach/counting_build.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+struct ChangeCoverage {
+    std::size_t changed = 0;  // the changed functions that are part of the adapter
+    std::vector<UnreachedFunction> unreached{};
+    std::size_t runs = 0;
+    bool lacks_crashes = false;  // a crash has lost the counters of its run
+};
+
+std::string commonest_language(const std::vector<ChangedFile>& files) {
+    std::multiset<std::string> languages;
+    for (const ChangedFile& file : files) languages.insert(file.language);
+    return *std::max_element(languages.begin(), languages.end(), [&](auto& a, auto& b) {
+        return languages.count(a) < languages.count(b);
+    });
+}
+
+scenarios::Trial whole_trial_of(const scenarios::RunOfChange& run) {
+    // The log of a resumed test lacks the lengths of its runs.
+    const std::uint64_t limit =
+        run.events == 0 ? UINT64_MAX : scenarios::event_limit_for_rerun(run.events);
+    return {run.run, run.failure_ids, limit};
+}
+
+// Reading the counters takes about a second, and a few runs reach most changes. So each step has
+// four times the runs of the one before.
+Result<ChangeCoverage> count_reached(const CountingBuild& build,
+                                     const std::vector<ChangedFile>& files, TestRuns& test,
+                                     const fs::path& counters) {
+    const std::vector<scenarios::RunOfChange>& runs = test.triage().effects().runs();
+    ChangeCoverage coverage;
+    Trials version = test.trials_with(build.guest, [&] {
+        test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");
+    });
+    version.count_statements_in(counters);
+    for (std::size_t step = 16; coverage.runs < runs.size(); step *= 4) {
+        std::vector<scenarios::Trial> trials;
+        for (std::size_t i = coverage.runs; i < runs.size() && trials.size() < step; ++i)
+            trials.push_back(whole_trial_of(runs[i]));
+        if (version.run(trials).size() < trials.size())
+            return about("", "the test was interrupted");
+        coverage.runs += trials.size();
+        if (fs::is_empty(counters)) return about("", "no run has saved its counters");
+        const Result<std::vector<CoveredFunction>> all = read_coverage(build.adapter, counters);
+        if (!all) return all.errors();
+        const std::vector<CoveredFunction> changed = changed_functions(files, all.value());
+        coverage.changed = changed.size();
+        coverage.unreached.clear();
+        for (const CoveredFunction& function : changed)
+            if (function.executed == 0)
+                coverage.unreached.push_back({function.file, function.line, function.name});
+        if (coverage.unreached.empty()) break;
+    }
+    coverage.lacks_crashes = version.has_lost_worker();
+    return coverage;
+}
+
+void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
+    constexpr std::size_t room_for_names = 600;
+    digest.unreached = coverage.unreached;
+    if (coverage.changed == 0) {
+        digest.notes.emplace_back("the change touches no function that is built into the adapter");
+        return;
+    }
+    const std::string changed = counted(coverage.changed, "changed function");
+    if (coverage.unreached.empty()) {
+        digest.notes.push_back(fmt::format("the runs reached {} of {}", coverage.changed, changed));
+        return;
+    }
+    std::string subject = "no run";
+    if (coverage.runs < digest.runs) subject += fmt::format(" among the first {}", coverage.runs);
+    if (coverage.lacks_crashes) subject += " without a crash";
+    digest.notes.push_back(
+        fmt::format("{} reached {} of {}; the adapter may need an option or a call for:", subject,
+                    coverage.unreached.size(), changed));
+    std::map<std::string, Words> names_by_file;
+    for (const auto& [file, line, name] : coverage.unreached) names_by_file[file].push_back(name);
+    for (const auto& [file, names] : names_by_file)
+        digest.notes.push_back(
+            fmt::format("  {}: {}", file, abbreviated_list(names, room_for_names)));
+}
+
+// Returns why it couldn't, or an empty string.
+std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scratch,
+                       Digest& digest) {
+    const fs::path counters = scratch / "counters";
+    fs::remove_all(scratch);  // a killed test may have left counters of other code
+    fs::create_directories(counters);
+    const auto files = changed_files(plan.base.sources->base, plan.base.sources->change, scratch);
+    if (files.empty()) return {};
+    const Result<CountingBuild> build = build_for_counting(plan, commonest_language(files));
+    if (!build) return build.errors().front().message;
+    const Result<ChangeCoverage> coverage = count_reached(build.value(), files, runs, counters);
+    if (!coverage) return coverage.errors().front().message;
+    add_to_digest(coverage.value(), digest);
+    return {};
+}
+
+}  // namespace
+
+void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignFolder& folder,
+                           Digest& digest) {
+    if (!plan.base.sources || digest.runs == 0 || plan.options.is_interrupted()) return;
+    if (scenarios::is_course_lab(plan.options.guest->title())) return;  // its builder can't count
+    const fs::path scratch = fs::absolute(folder.path()) / ".coverage";
+    std::string obstacle;
+    try {
+        obstacle = try_to_add(plan, runs, scratch, digest);
+        fs::remove_all(scratch);
+    } catch (const std::system_error& error) {
+        obstacle = error.what();
+    }
+    runs.pipeline().line().clear();
+    if (!obstacle.empty())
+        digest.notes.push_back("it is unknown which changed functions the runs reached: " +
+                               obstacle);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,13 @@
+// Names the functions that a change has touched, and that no run of its test has called.
+#pragma once
+
+#include "tools/whitewater/project/test_runs.hpp"
+
+namespace whitewater::tools {
+
+// Adds them to the summary, or a note on why they are unknown. Never changes the verdict.
+// REQUIRES: the test has a base, and has run.
+void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignFolder& folder,
+                           Digest& digest);
+
+}  // namespace whitewater::tools
