@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -108,11 +109,55 @@ func (j *job) explainBuild(build *builder.Build, err error) error {
 	return adapterErrors(err.Error())
 }
 
-func (j *job) explainAdapterErrors(errors adapterErrors) error {
-	if j.Source == "" && (j.Version == "" || j.Version == j.manifest.Version) {
-		return j.explain("the adapter doesn't compile", errors, "Mend it in "+j.folder+".")
+// fileOfAdapter matches the start of an error in one of the adapter's files, such as "./disk.go:".
+var fileOfAdapter = regexp.MustCompile(`(?m)^(?:\./)?(\w[^\s:]*\.go):`)
+
+// files returns the adapter's files that have errors, in the compiler's order.
+func (m adapterErrors) files() (names []string) {
+	isListed := map[string]bool{}
+	for _, match := range fileOfAdapter.FindAllStringSubmatch(string(m), -1) {
+		if name := match[1]; !isListed[name] {
+			names = append(names, name)
+			isListed[name] = true
+		}
 	}
-	return j.explain("the adapter doesn't compile against "+j.subject(), errors,
-		"The file to adapt is "+filepath.Join(j.folder, j.manifest.Adapt)+".\n"+
-			"If that folder isn't yours, adapt a copy, and pass --raft FOLDER.")
+	return names
+}
+
+// withPathsIn returns the errors with paths in the folder, because the compiled copy is removed.
+func (m adapterErrors) withPathsIn(folder string) error {
+	return errors.New(fileOfAdapter.ReplaceAllStringFunc(string(m), func(name string) string {
+		return filepath.Join(folder, name)
+	}))
+}
+
+// isShipped returns true if the adapter is part of Whitewater's installation.
+func (j *job) isShipped() bool {
+	guests, _ := os.Stat(os.Getenv("WHITEWATER_GUESTS")) // SameFile accepts nil
+	parent, _ := os.Stat(filepath.Dir(j.folder))
+	return os.SameFile(guests, parent)
+}
+
+func (j *job) explainAdapterErrors(complaints adapterErrors, variant string) error {
+	quoted := complaints.withPathsIn(j.folder)
+	if j.Source == "" && (j.Version == "" || j.Version == j.manifest.Version) {
+		return j.explain("the adapter doesn't compile", quoted, "Mend it in "+j.folder+".")
+	}
+	var lines []string
+	if variant != "" {
+		lines = append(lines, "The variant with the fewest errors has the build tags "+variant+".")
+	}
+	if files := complaints.files(); len(files) > 0 {
+		lines = append(lines, "The errors are in these files of "+j.folder+":")
+		lines = append(lines, "    "+strings.Join(files, " "))
+	}
+	if j.isShipped() {
+		lines = append(lines,
+			"Run 'whitewater init --own-adapter', and port the copy in whitewater/adapter.",
+			"Without a project, copy the adapter's folder, and pass --raft FOLDER.")
+	} else {
+		lines = append(lines, "Port the adapter in "+j.folder+".")
+	}
+	cause := "the adapter doesn't compile against " + j.subject()
+	return j.explain(cause, quoted, strings.Join(lines, "\n"))
 }

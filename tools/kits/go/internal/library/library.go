@@ -28,6 +28,7 @@ type manifest struct {
 	Version  string   // the library's version that the adapter is written for
 	Adapt    string   // the adapter's file that depends on the version
 	Variants []string // build tags for other versions
+	Checkout []string // files that each checkout has, even one with another module path
 
 	// Subfolder holds the library's module, if its repository has several that belong together.
 	Subfolder string
@@ -104,6 +105,7 @@ func newJob(request Request) (*job, error) {
 // that is the best one to adapt.
 func (j *job) compileSomeVariant() error {
 	var first, closest adapterErrors
+	var closestTag string
 	for _, tag := range append([]string{""}, j.manifest.Variants...) {
 		err := j.compile(tag)
 		if err == nil && tag != "" && j.Version == "" && j.Source == "" {
@@ -119,10 +121,10 @@ func (j *job) compileSomeVariant() error {
 		if tag == "" {
 			first, closest = errors, errors
 		} else if errors.count() < closest.count() {
-			closest = errors
+			closest, closestTag = errors, tag
 		}
 	}
-	return j.explainAdapterErrors(closest)
+	return j.explainAdapterErrors(closest, closestTag)
 }
 
 func (j *job) compile(tags string) error {
@@ -140,7 +142,8 @@ func (j *job) compile(tags string) error {
 	}
 	defer build.Close()
 	packages := j.packagesOfLibrary(build)
-	flags := []string{"-o", filepath.Join(j.Out, "adapter")}
+	// Without -e, the compiler stops after ten errors, and all variants seem equally close.
+	flags := []string{"-gcflags=-e", "-o", filepath.Join(j.Out, "adapter")}
 	if j.Source != "" {
 		version, err := j.versionOfCheckout(build)
 		if err != nil {

@@ -62,13 +62,17 @@ func (j *job) useModule(path string) error {
 	}
 	usual := j.manifest.Library
 	j.manifest.Library = path
-	imports := strings.NewReplacer(usual+`"`, path+`"`, usual+"/", path+"/")
+	imports := strings.NewReplacer(
+		`"`+usual+`"`, `"`+path+`"`,
+		`"`+usual+"/", `"`+path+"/")
+	linkname := regexp.MustCompile(`(?m)^(//go:linkname \w+ )` + regexp.QuoteMeta(usual) + `\.`)
 	names, _ := filepath.Glob("*.go") // only a malformed pattern fails
 	for _, name := range names {
 		text, err := os.ReadFile(name)
 		if err != nil {
 			return err
 		}
+		text = linkname.ReplaceAll(text, []byte("${1}"+path+"."))
 		os.Remove(name) // it may be a link to the user's file
 		if err := os.WriteFile(name, []byte(imports.Replace(string(text))), 0o644); err != nil {
 			return err
@@ -114,15 +118,14 @@ func (j *job) useCheckout() error {
 	if err != nil {
 		return j.explainBrokenLibrary(err)
 	}
-	for _, path := range j.manifest.Modules {
-		if path == checkout.Module.Path {
-			library, err = path, j.useModule(path)
+	if path := checkout.Module.Path; path != library {
+		if !j.isRenamedLibrary(path) {
+			return fmt.Errorf("%s holds the module %s.\n%s", folder, path, remedy)
 		}
-	}
-	if err != nil {
-		return err
-	} else if checkout.Module.Path != library {
-		return fmt.Errorf("%s holds the module %s.\n%s", folder, checkout.Module.Path, remedy)
+		if err := j.useModule(path); err != nil {
+			return err
+		}
+		library = path
 	}
 	if err := os.Symlink(j.Source, checkoutPath); err != nil {
 		return err
@@ -131,11 +134,39 @@ func (j *job) useCheckout() error {
 		return err
 	}
 	// Stacks show the version that is required, so it must not look like a release.
-	major, _, _ := strings.Cut(strings.TrimPrefix(j.manifest.Version, "v"), ".")
-	required := fmt.Sprintf("-require=%s@v%s.0.0-checkout", library, major)
+	required := fmt.Sprintf("-require=%s@v%s.0.0-checkout", library, j.majorVersion())
 	// Go ignores the `replace` lines of a dependency, but a maintainer's checkout may need them.
 	replaced := "-replace=" + library + "=" + filepath.Join(checkoutPath, subfolder)
 	return editModule(append(checkout.replacements(), required, replaced)...)
+}
+
+// isRenamedLibrary returns true if the checkout is the library, although its module has this other
+// path. It may be an older version, or a fork.
+func (j *job) isRenamedLibrary(path string) bool {
+	for _, former := range j.manifest.Modules {
+		if path == former {
+			return true
+		}
+	}
+	for _, name := range j.manifest.Checkout {
+		if _, err := os.Stat(filepath.Join(j.Source, name)); err != nil {
+			return false
+		}
+	}
+	return path != "" && len(j.manifest.Checkout) > 0
+}
+
+var majorSuffix = regexp.MustCompile(`(?:/|^gopkg\.in/.*\.)v(\d+)$`)
+
+// majorVersion returns a major version that Go accepts for the library: 3 for example.com/raft/v3.
+func (j *job) majorVersion() string {
+	if match := majorSuffix.FindStringSubmatch(j.manifest.Library); match != nil {
+		return match[1]
+	}
+	if strings.HasPrefix(strings.TrimPrefix(j.manifest.Version, "v"), "0.") {
+		return "0"
+	}
+	return "1"
 }
 
 // versionOfCheckout returns one of these, where the last number is a digest of the compiled files:
