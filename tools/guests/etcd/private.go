@@ -9,6 +9,8 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/tracker"
+
+	"whitewater/ww"
 )
 
 // innerState points to private fields of the library's struct `raft`.
@@ -24,7 +26,7 @@ type innerState struct {
 
 func innerStateOf(raw *raft.RawNode) innerState {
 	return innerState{
-		tracker:                   private[tracker.ProgressTracker](raw, "raft", trackerField),
+		tracker:                   private[tracker.ProgressTracker](raw, "raft", "trk"),
 		state:                     private[raft.StateType](raw, "raft", "state"),
 		lead:                      private[uint64](raw, "raft", "lead"),
 		electionElapsed:           private[int](raw, "raft", "electionElapsed"),
@@ -41,17 +43,19 @@ func ticksOf(node raft.Node) chan struct{} { return *private[chan struct{}](node
 // missingField is the value with which the function `private` panics if a field doesn't exist.
 type missingField struct{ error }
 
-// private returns the address of the field that `path` leads to.
+// private returns the address of the field that `path` leads to. The field may have another name
+// in this version, as `trk` was `prs` before 3.6.
 func private[T any](owner any, path ...string) *T {
 	value := reflect.ValueOf(owner)
-	for _, name := range path {
+	wanted := reflect.TypeFor[T]()
+	ownPath := ww.FieldPath(value.Type(), strings.Join(path, "."), wanted)
+	for name := range strings.SplitSeq(ownPath, ".") {
 		if value = reflect.Indirect(value); value.Kind() == reflect.Struct {
 			value = value.FieldByName(name)
 		}
 	}
-	if wanted := reflect.TypeFor[T](); !value.IsValid() || value.Type() != wanted {
-		name := strings.Join(path, ".")
-		panic(missingField{fmt.Errorf("%T has no field %s of type %v", owner, name, wanted)})
+	if !value.IsValid() || value.Type() != wanted {
+		panic(missingField{fmt.Errorf("%T has no field %s of type %v", owner, ownPath, wanted)})
 	}
 	return (*T)(value.Addr().UnsafePointer())
 }
@@ -65,16 +69,21 @@ func checkPrivateFields() (err error) {
 			err = missing
 		}
 	}()
-	node := raft.RestartNode(&raft.Config{
+	node := raft.RestartNode(trialConfig())
+	defer node.Stop()
+	ticksOf(node)
+	innerStateOf(rawNodeOf(node))
+	return nil
+}
+
+// trialConfig returns the settings for a node that only serves to examine the library.
+func trialConfig() *raft.Config {
+	return &raft.Config{
 		ID:              1,
 		ElectionTick:    2,
 		HeartbeatTick:   1,
 		MaxInflightMsgs: 1,
 		Storage:         raft.NewMemoryStorage(),
 		Logger:          quiet,
-	})
-	defer node.Stop()
-	ticksOf(node)
-	innerStateOf(rawNodeOf(node))
-	return nil
+	}
 }

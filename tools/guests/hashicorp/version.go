@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
+	"whitewater/ww"
 )
 
 // Status can't use the library's methods, because they take locks or ask its main goroutine.
@@ -39,6 +40,7 @@ func leaderIn(news raft.LeaderObservation) raft.ServerAddress {
 var fieldErrors []string
 
 func private[T any](path string) func(*raft.Raft) *T {
+	path = ww.FieldPath(reflect.TypeFor[raft.Raft](), path, reflect.TypeFor[T]())
 	field, err := sim.FindField[raft.Raft, T](path)
 	if err != nil {
 		fieldErrors = append(fieldErrors, err.Error())
