@@ -10,14 +10,14 @@ pub const CAN_DISABLE_FORWARDING: bool = cfg!(feature = "unreleased");
 
 pub const OPTIONS: &[Switch] = &[
     // The number of committed entries that a leader may apply before its own disk has them.
-    #[cfg(feature = "unreleased")]
+    #[cfg(feature = "apply-unpersisted")]
     Switch { name: "apply-unpersisted", values: &["0", "2", "1024"] },
 ];
 
-/// Fails to compile if the library is newer than 0.7.0 and the feature `unreleased` is off. The
-/// builder then tries again with that feature. The library's function that this names got a third
+/// Fails to compile if the library is newer than 0.7.0 and the features for that are off. The
+/// builder then tries again with each feature. The library's function that this names got a third
 /// parameter together with the first new switch.
-#[cfg(not(feature = "unreleased"))]
+#[cfg(not(feature = "apply-unpersisted"))]
 const _: fn(Store, slog::Logger) -> raft::RaftLog<Store> = raft::RaftLog::new;
 
 pub fn config(start: &Start) -> Config {
@@ -30,21 +30,21 @@ pub fn config(start: &Start) -> Config {
 
 /// The library's settings that it resets whenever it becomes a follower, and at its start.
 pub struct Switches {
-    #[cfg(feature = "unreleased")]
+    #[cfg(feature = "apply-unpersisted")]
     apply_unpersisted: u64,
 }
 
-#[cfg_attr(not(feature = "unreleased"), expect(unused_variables))]
+#[cfg_attr(not(feature = "apply-unpersisted"), expect(unused_variables))]
 impl Switches {
     pub fn new(start: &Start) -> Self {
         Self {
-            #[cfg(feature = "unreleased")]
+            #[cfg(feature = "apply-unpersisted")]
             apply_unpersisted: start.option("apply-unpersisted").parse().expect("it is a number"),
         }
     }
 
     pub fn set_on_leader(&self, raft: &mut Raft<Store>) {
-        #[cfg(feature = "unreleased")]
+        #[cfg(feature = "apply-unpersisted")]
         raft.set_max_apply_unpersisted_log_limit(self.apply_unpersisted);
     }
 }
