@@ -7,6 +7,7 @@
 #include "tools/whitewater/adapters/libraries/builder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/init/new_project.hpp"
+#include "tools/whitewater/project/init/own_adapter.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"
@@ -48,6 +49,23 @@ bool write_new_files(const init::TextPairs& files) {
     return true;
 }
 
+void make_executable(const fs::path& file) {
+    constexpr auto bits = fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec;
+    std::error_code error;
+    fs::permissions(file, bits, fs::perm_options::add, error);
+    if (error) print_unwritten("cannot make " + file.string() + " executable: " + error.message());
+}
+
+Result<init::NewProject> plan_for_options(const Parsed& parsed) {
+    if (parsed.has("own-adapter")) {
+        if (parsed.has("language"))
+            return about("--own-adapter", "cannot be combined with --language");
+        return init::plan_own_adapter();
+    }
+    if (const auto obstacle = path_conflict(scenarios::project_file)) return *obstacle;
+    return init::plan_project(text_of(parsed, "language"));
+}
+
 // A failed build has said what to do. `init` still succeeds, because its files are needed for that.
 void try_build() {
     const Result<scenarios::Project> written = scenarios::read_project(scenarios::project_file);
@@ -71,25 +89,30 @@ int init_command(const Words& words) {
     options.add_options()(
         "language", po::value<std::string>()->value_name("NAME"),
         "write the skeleton in this language, such as go, rust, jvm, c, c++, or python");
+    options.add_options()(
+        "own-adapter", "copy the library's adapter to whitewater/adapter, so that you can port it");
     Parsed parsed;
-    const Help help{.usage = "usage: whitewater init [OPTION]...",
-                    .about =
-                        "Writes whitewater.toml for the project in this folder. Unless Whitewater "
-                        "has an adapter for it, also writes the skeleton of one. It never replaces "
-                        "a file.\n",
-                    .needs_file = false};
+    const Help help{
+        .usage = "usage: whitewater init [OPTION]...",
+        .about =
+            "Writes whitewater.toml for the project in this folder. Unless Whitewater "
+            "has an adapter for it, also writes the skeleton of one. It never replaces "
+            "a file, but --own-adapter changes the value of 'raft' in whitewater.toml.\n",
+        .needs_file = false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (!parsed.files.empty())
         return report_errors(
             {about(parsed.files.front(), "init takes no names; run it in your project's folder")});
 
-    if (const auto obstacle = path_conflict("whitewater.toml")) return report_errors({*obstacle});
-    const Result<init::NewProject> project = init::plan_project(text_of(parsed, "language"));
+    const Result<init::NewProject> project = plan_for_options(parsed);
     if (!project) return report_errors(project.errors());
     for (const init::TextPairs& paths : {project.value().files, project.value().links})
-        for (const auto& file : paths)
+        for (const auto& file : paths) {
+            if (file.first == scenarios::project_file) continue;  // the plan has checked it
             if (const auto obstacle = path_conflict(file.first)) return report_errors({*obstacle});
+        }
     if (!write_new_files(project.value().files)) return output_failed;
+    for (const std::string& program : project.value().programs) make_executable(program);
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
     for (const auto& [name, folder] : project.value().links)
         fs::create_directory_symlink(folder, name, left_to_build);

@@ -93,6 +93,7 @@ Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& f
     // Other modules may begin with the library's name, as hashicorp/raft-wal does.
     const TextPairs changes{{library.library + '/', fork + '/'},
                             {library.library + '"', fork + '"'},
+                            {library.library + '.', fork + '.'},  // in go:linkname
                             {library.library + ' ', fork + ' '},
                             {fork + " " + library.version, fork + " " + version},
                             {": \"" + library.version + '"', ": \"" + version + '"'}};
@@ -111,8 +112,10 @@ Result<NewProject> project_for_checkout(const Manifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
         .files = {},
-        .about = fmt::format("This is a checkout of {}, whose adapter is ready.", library.library),
-        .next_steps = {fmt::format("Run 'whitewater test --base {}'.",
+        .about = fmt::format("This looks like a checkout of {}, for which there is an adapter.",
+                             library.library),
+        .next_steps = {fmt::format("Run 'whitewater test --base {}'. It builds the adapter, and "
+                                   "shows whether that fits your code.",
                                    base.empty() ? "HEAD" : base),
                        "Mend what is new. Failures that the base has, too, are only listed.",
                        "Commit the files that were written."},
@@ -123,7 +126,7 @@ Result<NewProject> project_for_checkout(const Manifest& library) {
     const std::string own = go_module();
     if (library.builder.filename() == "whitewater-go" && own != library.library) {
         if (own.empty()) return about("go.mod", "it has no line such as 'module example.com/raft'");
-        adapter = "whitewater/adapter";
+        adapter = own_adapter_folder;
         const Result<TextPairs> files = adapter_for_fork(library, own, adapter);
         if (!files) return files.errors();
         project.files = files.value();
@@ -191,13 +194,22 @@ Result<NewProject> project_for_lab(const std::string& folder) {
 
 }  // namespace
 
-Result<NewProject> plan_project(const std::string& language) {
-    const Result<Words> names = language.empty() ? shipped_libraries() : Words{};
+Result<std::optional<Manifest>> recognize_library() {
+    const Result<Words> names = shipped_libraries();
     if (!names) return names.errors();
     for (const std::string& name : names.value()) {
         const Result<Manifest> library = manifest_of(name);
         if (!library) return library.errors();
-        if (is_checkout_of(library.value())) return project_for_checkout(library.value());
+        if (is_checkout_of(library.value())) return std::optional(library.value());
+    }
+    return std::optional<Manifest>();
+}
+
+Result<NewProject> plan_project(const std::string& language) {
+    if (language.empty()) {
+        const Result<std::optional<Manifest>> library = recognize_library();
+        if (!library) return library.errors();
+        if (library.value()) return project_for_checkout(*library.value());
     }
     if (const std::string lab = folder_of_lab(); language.empty() && !lab.empty())
         return project_for_lab(lab);

@@ -1,12 +1,16 @@
 // The files that `init` adds to the working directory.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "sim/base/result.hpp"
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/project/init/languages.hpp"
 
 namespace whitewater::tools::init {
+
+inline constexpr const char* own_adapter_folder = "whitewater/adapter";
 
 struct NewProject {
     TextPairs files;    // relative paths and contents; the last is whitewater.toml
@@ -15,7 +19,11 @@ struct NewProject {
     std::string guide;            // a page of the manual
     TextPairs links{};            // the path of each, and the folder that it leads to
     bool builds_at_once = false;  // because the build may have a question for the user
+    Words programs{};             // those of `files` that must be executable
 };
+
+// Returns the shipped library of which the working directory is a checkout or a fork, or nullopt.
+Result<std::optional<Manifest>> recognize_library();
 
 // Returns the files that `init` should write, but writes nothing. A checkout of a library whose
 // adapter we ship uses that adapter, and a solution of MIT's lab needs none. Any other project gets

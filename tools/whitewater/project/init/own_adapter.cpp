@@ -1,0 +1,123 @@
+// Copies the sources of a shipped adapter, and points whitewater.toml to the copy.
+#include "tools/whitewater/project/init/own_adapter.hpp"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "scenarios/failure/project/project.hpp"
+#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
+
+namespace whitewater::tools::init {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// Returns false for the results of a build, and for files that work only in the installation.
+bool belongs_in_copy(const fs::path& name) {
+    return name != "target" && name != "Makefile" && name != "_debian";
+}
+
+// Removes a "toolchain" command that calls the kit beside a shipped adapter. A copy needs none,
+// because its builder runs for each test.
+void drop_command_of_kit(std::string& manifest) {
+    const std::size_t start = manifest.find("\n  \"toolchain\": \"../");
+    if (start == std::string::npos) return;
+    const std::size_t end = manifest.find('\n', start + 1);
+    manifest.erase(start, end - start);
+}
+
+// Adds the files of the folder `source` and its subfolders to the project, below `target`.
+std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& target,
+                                   NewProject& project) {
+    const Result<Words> entries = entries_of(source);
+    if (!entries) return entries.errors();
+    std::error_code none;
+    for (const fs::path entry : entries.value()) {
+        const fs::path name = entry.filename();
+        if (!belongs_in_copy(name)) continue;
+        if (fs::is_directory(entry, none)) {
+            std::vector<Diagnostic> errors = add_copies(entry, target / name, project);
+            if (!errors.empty()) return errors;
+            continue;
+        }
+        const Result<Bytes> bytes = read_file(entry);
+        if (!bytes) return bytes.errors();
+        std::string text(as_text(ByteView(bytes.value())));
+        if (name == "library.json") drop_command_of_kit(text);
+        project.files.emplace_back(target / name, text);
+        if (text.starts_with("#!/")) project.programs.push_back(target / name);
+        // Many crates ignore all lock files, but the adapter's pins its dependencies.
+        if (name == "Cargo.lock")
+            project.files.emplace_back(target / ".gitignore", "!/Cargo.lock\n/target\n");
+    }
+    return {};
+}
+
+// Returns the text of whitewater.toml with the copy's folder in place of the value `raft`.
+Result<std::string> pointed_to_copy(const std::string& settings,
+                                    const scenarios::ProjectValue& raft) {
+    // A comment may have the same name, so the parser decides which occurrence is the value.
+    for (std::size_t start = settings.find(raft.text); start != std::string::npos;
+         start = settings.find(raft.text, start + 1)) {
+        std::string candidate = settings;
+        candidate.replace(start, raft.text.size(), own_adapter_folder);
+        const auto project = scenarios::parse_project(candidate, scenarios::project_file);
+        if (project && project.value().raft.text == own_adapter_folder) return candidate;
+    }
+    return raft.mistake(fmt::format("write \"{}\" without escapes, and try again", raft.text));
+}
+
+Result<NewProject> project_with_copy(const std::string& settings) {
+    const auto parsed = scenarios::parse_project(settings, scenarios::project_file);
+    if (!parsed) return parsed.errors();
+    const scenarios::ProjectValue& raft = parsed.value().raft;
+    if (!raft.text.starts_with('@'))
+        return about(scenarios::project_file,
+                     "it names no shipped adapter such as \"@etcd\", so there is nothing to copy");
+    const Result<Manifest> library = manifest_of(raft.text);
+    if (!library) return raft.mistake(library.errors().front().message);
+    const Result<std::string> new_settings = pointed_to_copy(settings, raft);
+    if (!new_settings) return new_settings.errors();
+
+    NewProject project{
+        .files = {},
+        .about = fmt::format("This project now has its own copy of {}. Upgrades of Whitewater "
+                             "won't change it.",
+                             raft.text),
+        .next_steps = {"Run 'whitewater test'. If the adapter doesn't compile, it names the files.",
+                       fmt::format("Port those files in {}.", own_adapter_folder),
+                       "Commit that folder and whitewater.toml together with your change."},
+        .guide = "libraries.md"};
+    const auto errors = add_copies(library.value().folder, own_adapter_folder, project);
+    if (!errors.empty()) return errors;
+    project.files.emplace_back(scenarios::project_file, new_settings.value());
+    return project;
+}
+
+}  // namespace
+
+Result<NewProject> plan_own_adapter() {
+    std::error_code none;
+    if (fs::exists(fs::symlink_status(scenarios::project_file, none))) {
+        const Result<std::string> settings = scenarios::read_small_file(scenarios::project_file);
+        if (!settings) return settings.errors();
+        return project_with_copy(settings.value());
+    }
+    const Result<std::optional<Manifest>> library = recognize_library();
+    if (!library) return library.errors();
+    if (!library.value())
+        return about("--own-adapter",
+                     "this folder has no whitewater.toml, and is no checkout of a library that "
+                     "'whitewater list --rafts' names; go to the top of your project");
+    Result<NewProject> project = plan_project("");
+    if (!project) return project;
+    const TextPairs& files = project.value().files;
+    const bool has_copy = files.size() > 1;  // a renamed Go module always gets one
+    return has_copy ? project : project_with_copy(files.back().second);
+}
+
+}  // namespace whitewater::tools::init
