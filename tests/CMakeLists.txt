@@ -200,6 +200,10 @@ foreach(part Verdicts Differences Bases Replays)
   whitewater_script(base/${part} tools TIER ci
     COMMAND ${tests}/tools/project/base ${whitewater} ${part})
 endforeach()
+foreach(part Summaries Builds Stops)
+  whitewater_script(base/${part} tools TIER ci
+    COMMAND ${tests}/tools/project/history ${whitewater} ${part})
+endforeach()
 whitewater_script(project/two_bugs tools TIER ci
   COMMAND ${tests}/tools/project/two_bugs ${whitewater} 24)
 whitewater_script(project/killed tools TIER ci

@@ -49,6 +49,16 @@ TEST_F(ProjectOfTests, ExcusesItsKnownFailureAndSaysSo) {
     EXPECT_EQ(swarm().base.setup.mutation, "no_dedup");
 }
 
+TEST_F(ProjectOfTests, FailsIfItsKnownFailureHasBecomeFarMoreFrequentInTheSwarm) {
+    std::ofstream(folder / "whitewater/failures/duplicate-write/cause.json")
+        << R"({"symptoms": ["exactly_once.executed_again"], "needs": [], "runs": 1, "of": 99999})";
+    EXPECT_EQ(failure_of(retries), "");
+    std::string failure;
+    for (std::uint64_t seed = 1; seed <= 30 && failure.empty(); ++seed)
+        failure = first_real_failure(random_scenario(seed, swarm()), seed, seed, "project");
+    EXPECT_NE(failure.find("exactly_once.executed_again"), std::string::npos);
+}
+
 TEST_F(ProjectOfTests, FailsForAKeptFailureThatIsNotKnown) {
     std::ofstream(file) << "\n";
     EXPECT_NE(kept_failures().find("exactly_once.executed_again"), std::string::npos);

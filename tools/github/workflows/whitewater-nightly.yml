@@ -24,6 +24,13 @@ jobs:
         with:
           archive: ''  # fill in the URL or the path of a release's archive
           sha256: ''   # and its checksum
+      - name: Cache the builds
+        uses: actions/cache@v4
+        with:
+          path: ~/.cache/whitewater
+          # GitHub never updates a cache, so each commit saves its own, and starts from the latest.
+          key: whitewater-${{ runner.arch }}-${{ github.sha }}
+          restore-keys: whitewater-${{ runner.arch }}-
       - name: Test
         timeout-minutes: 330  # a limit for this step alone leaves time for the upload
         # GitHub cancels a step by a signal to its shell. With exec, the test gets that signal.

@@ -1,9 +1,11 @@
-# Tests each pull request with the kept failures, scenarios, and fixed seeds of whitewater.toml.
-# It fails only for what the pull request has brought.
+# Tests each pull request and push with the kept failures, scenarios, and fixed seeds of
+# whitewater.toml. It fails only for what that change has brought.
 name: Whitewater
 
 on:
   pull_request:
+  push:
+    branches: [main, master]
 
 permissions:
   contents: read
@@ -15,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          fetch-depth: 2  # the merge commit, and the branch into which it merges
+          fetch-depth: 0  # the base, and the releases in case it can't be built
       - if: hashFiles('go.mod') != ''
         uses: actions/setup-go@v7
         with:
@@ -24,12 +26,26 @@ jobs:
         with:
           archive: ''  # fill in the URL or the path of a release's archive
           sha256: ''   # and its checksum
+      - name: Cache the builds
+        uses: actions/cache@v4
+        with:
+          path: ~/.cache/whitewater
+          # GitHub never updates a cache, so each commit saves its own, and starts from the latest.
+          key: whitewater-${{ runner.arch }}-${{ github.sha }}
+          restore-keys: whitewater-${{ runner.arch }}-
       - name: Test
         timeout-minutes: 30  # a limit for this step alone leaves time for the upload
+        env:
+          EVENT: ${{ github.event_name }}
+          BEFORE: ${{ github.event.before }}
+        # For a pull request, HEAD is a merge into HEAD^. A push may bring several commits, but a
+        # new or rewritten branch has no earlier state in this clone.
         # GitHub cancels a step by a signal to its shell. With exec, the test gets that signal.
-        run: >
-          exec whitewater test --base HEAD^
-          --out "$RUNNER_TEMP/results" --markdown "$GITHUB_STEP_SUMMARY"
+        run: |
+          base=HEAD^
+          if [[ $EVENT == push ]] && git cat-file -e "$BEFORE" 2> /dev/null; then base=$BEFORE; fi
+          exec whitewater test --base "$base" \
+            --out "$RUNNER_TEMP/results" --markdown "$GITHUB_STEP_SUMMARY"
       - name: Upload the failures
         if: failure() || cancelled()
         uses: actions/upload-artifact@v7

@@ -34,9 +34,12 @@ END {
         if (!(key in first) || place[2] + 0 < first[key]) first[key] = place[2] + 0
         total[key]++
         ran[key] += line in has_run
+        if (ENVIRON["WHITEWATER_MISSED_LINES"] && !(line in has_run))
+            missed[key] = missed[key] "\t" place[2]
     }
     for (key in total) {
         split(key, place, SUBSEP)
-        printf "%s\t%d\t%s\t%d\t%d\n", place[1], first[key], place[2], total[key], ran[key]
+        printf "%s\t%d\t%s\t%d\t%d", place[1], first[key], place[2], total[key], ran[key]
+        print missed[key]
     }
 }

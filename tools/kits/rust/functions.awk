@@ -17,13 +17,15 @@ BEGIN { FS = "[:,]"; OFS = "\t" }
     if (text !~ /[A-Za-z0-9]/) next # LLVM also counts comments, blank lines, and braces
     lines++
     if ($3 > 0) executed++
+    else if (ENVIRON["WHITEWATER_MISSED_LINES"]) missed = missed "\t" $2
 }
 
 /^end_of_record/ { end_function(); close(path) }
 
 function end_function() {
-    if (name != "" && lines) print file, first_line, name, lines, executed + 0
+    if (name != "" && lines) print file, first_line, name, lines, (executed + 0) missed
     lines = executed = 0
+    missed = ""
 }
 
 function read_line(number) {

@@ -165,10 +165,14 @@ class TestPlanner {
     // A pull request shows only its summary, so that has to say why there are no results.
     void summarize_failed_build(const char* version, const Diagnostic& error) const {
         if (!errors_in_outputs(parsed_, plan_).empty()) return;
-        const Digest digest{.title = fmt::format("{}: {}", error.place.file, error.message),
-                            .notes = {"the log of the job has the output of the build"},
-                            .verdict = scenarios::Verdict::usage,
-                            .totals = fmt::format("{} can't be built or loaded; 0 runs", version)};
+        Digest digest{.title = fmt::format("{}: {}", error.place.file, error.message),
+                      .notes = {"the log of the job has the output of the build"},
+                      .verdict = scenarios::Verdict::usage,
+                      .totals = fmt::format("{} can't be built or loaded; 0 runs", version)};
+        if (project_.raft.text.starts_with('@') && project_.source)
+            digest.notes.emplace_back(
+                "if the library's interface has changed, run 'whitewater init --own-adapter', and "
+                "port that copy");
         write_markdown(digest, plan_.options);
     }
 

@@ -193,8 +193,12 @@ nlohmann::ordered_json to_json(const Digest& digest) {
         list.push_back(failure_json(failure));
     }
     auto unreached = nlohmann::ordered_json::array();
-    for (const auto& [file, line, name] : digest.unreached)
-        unreached.push_back({{"file", file}, {"line", line}, {"function", name}});
+    for (const auto& [file, line, name, was_called, missed_lines] : digest.unreached)
+        unreached.push_back({{"file", file},
+                             {"line", line},
+                             {"function", name},
+                             {"called", was_called},
+                             {"missed_lines", missed_lines}});
     Words notes = digest.notes;
     // Programs for earlier versions may expect that there is always a note.
     notes.push_back(fmt::format("ran {} of {} checks", digest.checked.size(), raft::check_count));

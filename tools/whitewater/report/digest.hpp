@@ -59,11 +59,13 @@ struct UntriedFeature {
     std::string sentence;  // what is missing, and what the user can do
 };
 
-// A function that the change under test has touched, and that no run has called.
+// A function that the change under test has touched, and that the runs have missed, or partly so.
 struct UnreachedFunction {
     std::string file;
     std::uint64_t line = 0;
     std::string name;
+    bool was_called = false;
+    std::set<std::uint64_t> missed_lines;  // only new ones
 };
 
 // The summary that a command prints at its end.

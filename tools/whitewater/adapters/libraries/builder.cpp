@@ -110,8 +110,10 @@ BuildOutcome run_build(const std::string& script, const fs::path& folder) {
     return run_build_command(folder, fmt::format("(export {}; set -e\n{}\n)", variables, script));
 }
 
-std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments) {
-    return command_output_in(manifest.folder, builder_command(manifest, arguments));
+std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments,
+                                       const std::string& variables) {
+    return command_output_in(manifest.folder,
+                             variables + " " + builder_command(manifest, arguments));
 }
 
 Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request) {

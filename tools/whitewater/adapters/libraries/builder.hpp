@@ -38,6 +38,8 @@ std::string build_environment();
 BuildOutcome run_build(const std::string& script, const std::filesystem::path& folder);
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
-std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments);
+// `variables` has assignments for a shell.
+std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments,
+                                       const std::string& variables);
 
 }  // namespace whitewater::tools

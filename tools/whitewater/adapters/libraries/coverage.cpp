@@ -21,6 +21,7 @@ std::optional<CoveredFunction> function_in(const std::string& row) {
     std::getline(fields, function.file, '\t') >> function.line >> std::ws;
     std::getline(fields, function.name, '\t') >> function.statements >> function.executed;
     if (!fields || function.executed > function.statements) return std::nullopt;
+    for (std::uint64_t line = 0; fields >> line;) function.missed_lines.insert(line);
     return function;
 }
 
@@ -42,9 +43,10 @@ Result<std::vector<CoveredFunction>> functions_in(std::string_view table) {
     return functions;
 }
 
-Result<std::string> table_of_counters(const BuiltAdapter& adapter, const std::string& counters) {
-    const std::optional<std::string> table =
-        run_builder(adapter.manifest, {"coverage", adapter.file.parent_path(), counters});
+Result<std::string> table_of_counters(const BuiltAdapter& adapter, const std::string& counters,
+                                      const std::string& variables = "") {
+    const std::optional<std::string> table = run_builder(
+        adapter.manifest, {"coverage", adapter.file.parent_path(), counters}, variables);
     if (!table) return about("--coverage", fmt::format("cannot read the counters in {}", counters));
     return *table;
 }
@@ -53,7 +55,8 @@ Result<std::string> table_of_counters(const BuiltAdapter& adapter, const std::st
 
 Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
                                                    const std::string& counters) {
-    const Result<std::string> table = table_of_counters(adapter, counters);
+    const Result<std::string> table =
+        table_of_counters(adapter, counters, "WHITEWATER_MISSED_LINES=1");
     return table ? functions_in(table.value()) : table.errors();
 }
 

@@ -1,6 +1,7 @@
 // Says how much of a library the runs of a campaign have executed.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,6 +16,7 @@ struct CoveredFunction {
     std::string name;
     std::uint64_t statements = 0;
     std::uint64_t executed = 0;
+    std::set<std::uint64_t> missed_lines{};  // those with a statement that never ran
 };
 
 // Adds up the counters that runs have saved in the folder, and returns each function's counts.

@@ -153,6 +153,8 @@ std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& f
             if (!is_defined_in(file, function) || !touches(file, function)) continue;
             changed.push_back(function);
             changed.back().file = file.path;
+            std::erase_if(changed.back().missed_lines,
+                          [&file](std::uint64_t line) { return !file.new_lines.contains(line); });
         }
     return changed;
 }

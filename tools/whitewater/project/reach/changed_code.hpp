@@ -27,7 +27,8 @@ struct ChangedFile {
 std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
                                        const std::filesystem::path& scratch);
 
-// Returns those of a builder's functions that the change has touched, with ChangedFile::path.
+// Returns those of a builder's functions that the change has touched, with ChangedFile::path, and
+// with only those missed lines that are new.
 std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& files,
                                                const std::vector<CoveredFunction>& functions);
 

@@ -1,7 +1,7 @@
-// Repeats a test's runs with a build that counts, until they have reached each changed function.
+// Repeats a test's runs with a build that counts, until they have reached all changed code.
 #include "tools/whitewater/project/reach/unreached.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -16,11 +16,21 @@ namespace fs = std::filesystem;
 
 namespace {
 
+// Most changes have a line that no run can reach, such as a panic. That alone isn't worth
+// repeating the whole test.
+constexpr std::size_t enough_runs_for_lines = 300;
+
 struct ChangeCoverage {
     std::size_t changed = 0;  // the changed functions that are part of the adapter
     std::vector<UnreachedFunction> unreached{};
     std::size_t runs = 0;
     bool lacks_crashes = false;  // a crash has lost the counters of its run
+
+    std::size_t uncalled() const {
+        const auto is_uncalled = [](const auto& function) { return !function.was_called; };
+        return static_cast<std::size_t>(
+            std::count_if(unreached.begin(), unreached.end(), is_uncalled));
+    }
 };
 
 std::string commonest_language(const std::vector<ChangedFile>& files) {
@@ -62,17 +72,29 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
         const std::vector<CoveredFunction> changed = changed_functions(files, all.value());
         coverage.changed = changed.size();
         coverage.unreached.clear();
-        for (const CoveredFunction& function : changed)
-            if (function.executed == 0)
-                coverage.unreached.push_back({function.file, function.line, function.name});
+        for (const CoveredFunction& function : changed) {
+            const bool was_called = function.executed > 0;
+            if (was_called && function.missed_lines.empty()) continue;
+            coverage.unreached.push_back(
+                {function.file, function.line, function.name, was_called, function.missed_lines});
+        }
         if (coverage.unreached.empty()) break;
+        if (coverage.uncalled() == 0 && coverage.runs >= enough_runs_for_lines) break;
     }
     coverage.lacks_crashes = version.has_lost_worker();
     return coverage;
 }
 
+// Returns "step (line 12)" or "step (3 lines from 12)", or only the name if no run has called it.
+std::string name_with_lines(const UnreachedFunction& function) {
+    if (!function.was_called) return function.name;
+    const std::set<std::uint64_t>& lines = function.missed_lines;
+    if (lines.size() == 1) return fmt::format("{} (line {})", function.name, *lines.begin());
+    return fmt::format("{} ({} lines from {})", function.name, lines.size(), *lines.begin());
+}
+
 void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
-    constexpr std::size_t room_for_names = 600;
+    constexpr std::size_t room_for_names = 300;
     digest.unreached = coverage.unreached;
     if (coverage.changed == 0) {
         digest.notes.emplace_back("the change touches no function that is built into the adapter");
@@ -86,11 +108,16 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
     std::string subject = "no run";
     if (coverage.runs < digest.runs) subject += fmt::format(" among the first {}", coverage.runs);
     if (coverage.lacks_crashes) subject += " without a crash";
+    Words parts;
+    if (coverage.uncalled() > 0) parts.push_back(std::to_string(coverage.uncalled()));
+    if (const std::size_t partly = coverage.unreached.size() - coverage.uncalled(); partly > 0)
+        parts.push_back(fmt::format("some new lines in {}", partly));
     digest.notes.push_back(
-        fmt::format("{} reached {} of {}; the adapter may need an option or a call for:", subject,
-                    coverage.unreached.size(), changed));
+        fmt::format("of {}, {} reached {}; the adapter may need an option or a call for:", changed,
+                    subject, fmt::join(parts, ", or ")));
     std::map<std::string, Words> names_by_file;
-    for (const auto& [file, line, name] : coverage.unreached) names_by_file[file].push_back(name);
+    for (const UnreachedFunction& function : coverage.unreached)
+        names_by_file[function.file].push_back(name_with_lines(function));
     for (const auto& [file, names] : names_by_file)
         digest.notes.push_back(
             fmt::format("  {}: {}", file, abbreviated_list(names, room_for_names)));

@@ -1,4 +1,4 @@
-// Names the functions that a change has touched, and that no run of its test has called.
+// Names the functions and lines that a change has touched, and that no run of its test has reached.
 #pragma once
 
 #include "tools/whitewater/project/test_runs.hpp"

@@ -111,11 +111,24 @@ func buildLibrary(arguments []string) error {
 }
 
 func runGo(adapter []string, tags, verb string, arguments ...string) error {
+	// `whitewater test --base` sets this for a build in its own copy of the project.
+	coverageFolder := os.Getenv("WHITEWATER_COVERAGE")
+	hasCoverage := coverageFolder != "" && verb == "build"
+	if hasCoverage {
+		tags += ",whitewater_coverage"
+	}
 	build, err := builder.Prepare(adapter, tags)
 	if err != nil {
 		return err
 	}
 	defer build.Close()
+	if hasCoverage {
+		flags, err := library.CoverProject(build, coverageFolder)
+		if err != nil {
+			return err
+		}
+		arguments = append(flags, arguments...)
+	}
 	if build.ProvidesModule && verb == "test" {
 		arguments = append([]string{"-vet=off"}, arguments...)
 	} else if build.ProvidesModule && verb == "vet" {

@@ -77,6 +77,15 @@ func (o functionList) count(profile string) error {
 			f.statements += statements
 			if runs > 0 {
 				f.executed += statements
+			} else if statements > 0 {
+				// A block may begin and end in lines that did run, such as "} else if full {".
+				first := begin.Line
+				if first < end.Line {
+					first++
+				}
+				for line := first; line == first || line < end.Line; line++ {
+					f.missedLines = append(f.missedLines, line)
+				}
 			}
 		}
 	}
@@ -86,10 +95,17 @@ func (o functionList) count(profile string) error {
 func (o functionList) table() string {
 	var table strings.Builder
 	for _, f := range o.Functions {
-		if f.statements > 0 {
-			fmt.Fprintf(&table, "%s\t%d\t%s\t%d\t%d\n",
-				f.File, f.Begin.Line, f.Name, f.statements, f.executed)
+		if f.statements == 0 {
+			continue
 		}
+		fmt.Fprintf(&table, "%s\t%d\t%s\t%d\t%d",
+			f.File, f.Begin.Line, f.Name, f.statements, f.executed)
+		if os.Getenv("WHITEWATER_MISSED_LINES") != "" {
+			for _, line := range f.missedLines {
+				fmt.Fprintf(&table, "\t%d", line)
+			}
+		}
+		table.WriteString("\n")
 	}
 	return table.String()
 }

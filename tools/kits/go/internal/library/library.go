@@ -158,7 +158,7 @@ func (j *job) compile(tags string) error {
 		return j.explainBuild(build, err)
 	}
 	if j.HasCoverage {
-		return j.saveFunctions(packages)
+		return saveFunctions(j.Out, j.manifest.Library, packages)
 	}
 	return nil
 }

@@ -31,6 +31,7 @@ type function struct {
 	Begin, End position
 
 	statements, executed int
+	missedLines          []int
 }
 
 type position struct{ Line, Column int }
@@ -48,8 +49,9 @@ func (o functionList) functionAt(file string, place position) *function {
 	return nil
 }
 
-func (j *job) saveFunctions(packages []builder.Package) error {
-	o := functionList{Library: j.manifest.Library}
+// saveFunctions lists the functions of a module's packages in the folder out.
+func saveFunctions(out, module string, packages []builder.Package) error {
+	o := functionList{Library: module}
 	for _, each := range packages {
 		for _, name := range each.GoFiles {
 			file := strings.TrimPrefix(each.ImportPath+"/"+name, o.Library+"/")
@@ -64,7 +66,7 @@ func (j *job) saveFunctions(packages []builder.Package) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(j.Out, functionListFile), text, 0o644)
+	return os.WriteFile(filepath.Join(out, functionListFile), text, 0o644)
 }
 
 // add appends the functions of the library's file that lies at path.
