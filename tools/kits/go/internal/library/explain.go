@@ -109,19 +109,19 @@ func (j *job) explainBuild(build *builder.Build, err error) error {
 	return adapterErrors(err.Error())
 }
 
-// fileOfAdapter matches the start of an error in one of the adapter's files, such as "./disk.go:".
-var fileOfAdapter = regexp.MustCompile(`(?m)^(?:\./)?(\w[^\s:]*\.go):`)
+// fileOfAdapter matches the start of an error in one of the adapter's files, such as "./disk.go:7".
+var fileOfAdapter = regexp.MustCompile(`(?m)^(?:\./)?(\w[^\s:]*\.go):\d*`)
 
-// files returns the adapter's files that have errors, in the compiler's order.
-func (m adapterErrors) files() (names []string) {
+// firstPlaces returns the place of the first error in each file, in the compiler's order.
+func (m adapterErrors) firstPlaces(folder string) (places []string) {
 	isListed := map[string]bool{}
 	for _, match := range fileOfAdapter.FindAllStringSubmatch(string(m), -1) {
 		if name := match[1]; !isListed[name] {
-			names = append(names, name)
+			places = append(places, filepath.Join(folder, match[0]))
 			isListed[name] = true
 		}
 	}
-	return names
+	return places
 }
 
 // withPathsIn returns the errors with paths in the folder, because the compiled copy is removed.
@@ -147,9 +147,9 @@ func (j *job) explainAdapterErrors(complaints adapterErrors, variant string) err
 	if variant != "" {
 		lines = append(lines, "The variant with the fewest errors has the build tags "+variant+".")
 	}
-	if files := complaints.files(); len(files) > 0 {
-		lines = append(lines, "The errors are in these files of "+j.folder+":")
-		lines = append(lines, "    "+strings.Join(files, " "))
+	if places := complaints.firstPlaces(j.folder); len(places) > 0 {
+		lines = append(lines, "The errors are in these files:")
+		lines = append(lines, "    "+strings.Join(places, "\n    "))
 	}
 	if j.isShipped() {
 		lines = append(lines,
