@@ -31,9 +31,10 @@ function(whitewater_add_adapter name)
     CONTENT "#pragma GCC system_header\n#include \"${include}/whitewater.h\"\n")
   if(NOT ARG_THREADS)
     add_library(${name} MODULE ${ARG_UNPARSED_ARGUMENTS} ${kit}/without_threads.cpp
-      ${kit}/whitewater/guard.cpp ${kit}/whitewater/stacks.cpp)
+      ${kit}/whitewater/stacks.cpp)
     target_link_libraries(${name} PRIVATE ${CMAKE_DL_LIBS})
-    # A change and its base run in one process, and would share each inline variable that they export.
+    # To find their first difference, one process loads a change and its base. They would share
+    # each inline variable that they export.
     set(exports ${CMAKE_BINARY_DIR}/whitewater.exports)
     file(CONFIGURE OUTPUT ${exports}
       CONTENT "{ global: whitewater_raft; whitewater_save_coverage; local: *; };")

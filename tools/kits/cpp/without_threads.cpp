@@ -10,6 +10,9 @@
 #include <whitewater/guard.hpp>
 #include <whitewater/stacks.hpp>
 
+// A build without our CMake function compiles only this file and stacks.cpp.
+#include <whitewater/guard.cpp>  // NOLINT(bugprone-suspicious-include)
+
 namespace ww::internal {
 
 namespace {
@@ -92,7 +95,8 @@ void start_thread() {
 }
 
 // The trap would see an exit only after the destructors of Whitewater's own global variables.
-[[noreturn]] void exit_really(int code) asm("__real_exit");
+// A build without our CMake function wraps nothing, and so lacks the first of these symbols.
+[[noreturn, gnu::weak]] void exit_really(int code) asm("__real_exit");
 [[noreturn]] void exit_unless_refused(int code) asm("__wrap_exit");
 void exit_unless_refused(int code) {
     ww::internal::abandon_refused_call();
