@@ -21,6 +21,11 @@ void ChangeEffects::add_failed(const Suspect& suspect, const RunResult& base_run
     add_candidate({suspect.run, suspect.known}, base_run);
 }
 
+void ChangeEffects::add_broken(const RunId& run) {
+    const auto is_of_run = [&run](const auto& entry) { return entry.second.suspect.run == run; };
+    for (auto& [id, by_length] : candidates_) std::erase_if(by_length, is_of_run);
+}
+
 void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run) {
     constexpr std::size_t runs_per_id = 3;
     if (base_run.findings.empty() || base_run.verdict == Verdict::vacuous) return;

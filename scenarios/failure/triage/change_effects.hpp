@@ -40,6 +40,10 @@ class ChangeEffects {
     // Notes what the base has done with the seed of a failure of the change.
     void add_failed(const Suspect& suspect, const RunResult& base_run);
 
+    // Notes that the change has broken this run. If it elects no leader, it lacks most bugs of the
+    // base, but hasn't fixed them.
+    void add_broken(const RunId& run);
+
     // Lets the base repeat a random sample of the passed runs, with about `budget` events.
     void repeat_passed_runs(std::uint64_t budget);
     // Compares the failures that only the base has had, with about `budget` events.

@@ -64,8 +64,14 @@ void ChangeTriage::finish() {
     for (auto& [consequence, origin] : consequences) suspects.push_back(&consequence);
     comparison_.add(suspects);
     comparison_.decide_rest();
+    // A change brings stale reads, which also happen in runs with an old lost write. The reads are
+    // new by themselves, and the loss stays old.
+    std::set<std::string> new_ids;
+    for (const auto& [key, compared] : failures_)
+        if (compared.suspect.attribution == Attribution::is_new)
+            new_ids.merge(ids_of(compared.failure));
     for (const auto& [consequence, origin] : consequences)
-        if (consequence.attribution == Attribution::is_new &&
+        if (consequence.attribution == Attribution::is_new && !new_ids.contains(consequence.id) &&
             origin->suspect.attribution != Attribution::is_new)
             origin->suspect = consequence;
     is_finished_ = true;
@@ -109,8 +115,15 @@ bool ChangeTriage::is_settled(const FailedRun& failed) const {
     return attribution == Attribution::old && failed.pattern.later.empty();
 }
 
-// The base repeats at least a few of the passed runs, even if the suspects have used up the budget.
 void ChangeTriage::find_effects() {
+    std::set<std::string> new_groups;
+    for (const auto& [key, compared] : failures_)
+        if (compared.suspect.attribution == Attribution::is_new)
+            new_groups.insert(group_id_of(compared.suspect.id));
+    for (const auto& [key, compared] : failures_)
+        if (new_groups.contains(group_id_of(compared.suspect.id)))
+            effects_.add_broken(compared.suspect.run);
+    // The base repeats some of the passed runs, even if the suspects have used up the budget.
     const std::uint64_t rest = budget_ - std::min(budget_, comparison_.events_spent());
     effects_.repeat_passed_runs(std::max(rest, budget_ / 4));
     effects_.confirm_fixes(budget_ / 8);

@@ -49,7 +49,7 @@ def files_in(folder):
 
 
 def with_status(status, result):
-    return [each for each in result["failures"] if each["status"] == status]
+    return [failure for failure in result["failures"] if failure["status"] == status]
 
 
 class Case(unittest.TestCase):

@@ -15,6 +15,7 @@
     gsub(/\(anonymous namespace\)::/, "", name)
     # Template arguments go first, because they may have parentheses, as in std::function<void ()>.
     while (gsub(/<[^<>]*>/, "", name)) continue
+    parameters = match(name, /\([^)]*/) ? substr(name, RSTART, RLENGTH) : "" # of an overload
     sub(/(\(| called ).*/, "", name)
     sub(/^[^ ]* /, "", name) # the result of a template
 }
@@ -23,7 +24,7 @@
 counts && name != "" && /^ *([0-9]+\*?|#####|=====): *[0-9]+:/ {
     split($0, fields, ":")
     line = file SUBSEP (fields[2] + 0)
-    owner[line] = name
+    owner[line] = name SUBSEP parameters
     if (fields[1] ~ /[0-9]/) has_run[line] = 1
 }
 

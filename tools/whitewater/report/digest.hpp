@@ -65,7 +65,7 @@ struct UnreachedFunction {
     std::uint64_t line = 0;
     std::string name;
     bool was_called = false;
-    std::set<std::uint64_t> missed_lines;  // only new ones
+    std::set<std::uint64_t> missed_lines;  // only those of the change
 };
 
 // The summary that a command prints at its end.

@@ -125,12 +125,21 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
 }
 
 Words releases_before(const std::string& commit, const fs::path& folder) {
-    // The suffix makes git sort v2.0.0-rc.1 below v2.0.0.
-    const std::string arguments = fmt::format(
-        "-c versionsort.suffix=- tag --list --no-column --sort=-version:refname --merged {0} "
-        "--no-contains {0} 'v[0-9]*' '[0-9]*.*'",
-        commit);
-    return split_at_each(git_output(folder, arguments).value_or(""), '\n');
+    const std::string arguments =
+        "log --skip=1 --date-order --no-show-signature --decorate=short --format=%D "
+        "--decorate-refs='refs/tags/v[0-9]*' --decorate-refs='refs/tags/[0-9]*.*' " +
+        commit;
+    // Each commit has a line, such as "tag: v2.0.0, tag: v2.0.0-rc.2".
+    constexpr std::string_view opening = "tag: ";
+    Words tags;
+    for (const std::string& line :
+         split_at_each(git_output(folder, arguments).value_or(""), '\n')) {
+        const std::size_t start = line.find(opening);
+        if (start == std::string::npos) continue;
+        const std::string rest = line.substr(start + opening.size());
+        tags.push_back(rest.substr(0, rest.find(',')));
+    }
+    return tags;
 }
 
 }  // namespace whitewater::tools

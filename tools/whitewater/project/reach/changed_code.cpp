@@ -65,6 +65,22 @@ std::vector<std::uint64_t> write_filled_lines(const Words& code, const fs::path&
     return numbers;
 }
 
+void add_gap(std::uint64_t before, std::uint64_t after, ChangedFile& file) {
+    const std::string& next = file.code[after - 1];
+    const bool ends_block = next[next.find_first_not_of(" \t")] == '}';
+    file.lines_after_gaps.insert(after);
+    file.lines_beside_gaps.insert(ends_block ? before : after);
+}
+
+// Returns the text of the source that the change has moved to `path`, or an empty string. That one
+// has the same name or the same text.
+std::string text_before_move(const fs::path& path, const std::map<fs::path, std::string>& removed) {
+    const std::string text = content_of(path);
+    for (const auto& [old_path, old_text] : removed)
+        if (old_text == text || old_path.filename() == path.filename()) return old_text;
+    return {};
+}
+
 void mark_changed_lines(const Words& old_code, const fs::path& scratch, ChangedFile& file) {
     write_filled_lines(old_code, scratch / "old");
     const std::vector<std::uint64_t> numbers = write_filled_lines(file.code, scratch / "new");
@@ -75,7 +91,8 @@ void mark_changed_lines(const Words& old_code, const fs::path& scratch, ChangedF
         std::size_t first = 0;
         std::size_t count = 1;
         if (std::sscanf(line.c_str(), "@@ %*s +%zu,%zu", &first, &count) < 1) continue;
-        if (count == 0 && first < numbers.size()) file.lines_after_gaps.insert(numbers[first]);
+        if (count == 0 && first > 0 && first < numbers.size())
+            add_gap(numbers[first - 1], numbers[first], file);
         for (std::size_t i = 0; i < count; ++i) file.new_lines.insert(numbers.at(first - 1 + i));
     }
 }
@@ -130,12 +147,18 @@ Words code_lines_of(std::string_view text) {
 
 std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
                                        const fs::path& scratch) {
+    std::map<fs::path, std::string> removed;
+    for (const auto& [name, path] : files_of(base))
+        if (!language_of_source(name).empty() && !fs::exists(change.top / name))
+            removed[name] = content_of(path);
     std::vector<ChangedFile> files;
     for (const auto& [name, path] : files_of(change)) {
         const std::string language = language_of_source(name);
         if (language.empty()) continue;
         const std::string text = content_of(path);
-        const std::string old_text = content_of(base.top / name);
+        const fs::path old_path = base.top / name;
+        const std::string old_text =
+            fs::is_regular_file(old_path) ? content_of(old_path) : text_before_move(path, removed);
         if (text == old_text) continue;
         ChangedFile file{name, language, code_lines_of(text)};
         mark_changed_lines(code_lines_of(old_text), scratch, file);
@@ -153,8 +176,9 @@ std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& f
             if (!is_defined_in(file, function) || !touches(file, function)) continue;
             changed.push_back(function);
             changed.back().file = file.path;
-            std::erase_if(changed.back().missed_lines,
-                          [&file](std::uint64_t line) { return !file.new_lines.contains(line); });
+            std::erase_if(changed.back().missed_lines, [&file](std::uint64_t line) {
+                return !file.new_lines.contains(line) && !file.lines_beside_gaps.contains(line);
+            });
         }
     return changed;
 }

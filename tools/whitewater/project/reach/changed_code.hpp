@@ -20,6 +20,8 @@ struct ChangedFile {
     // The numbers of the lines that are new, and of those that follow removed ones.
     std::set<std::uint64_t> new_lines{};
     std::set<std::uint64_t> lines_after_gaps{};
+    // For each removal, a line of the same block. If that never ran, neither did the change.
+    std::set<std::uint64_t> lines_beside_gaps{};
 };
 
 // Returns the sources that differ in more than comments and white space. Throws std::system_error
@@ -28,7 +30,7 @@ std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& c
                                        const std::filesystem::path& scratch);
 
 // Returns those of a builder's functions that the change has touched, with ChangedFile::path, and
-// with only those missed lines that are new.
+// with only those missed lines that belong to the change.
 std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& files,
                                                const std::vector<CoveredFunction>& functions);
 

@@ -3,6 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -21,9 +24,18 @@ Result<CountingBuild> build_library_for_counting(const SimulationOptions& option
     return CountingBuild{guest.value(), *guest.value()->built()};
 }
 
+// Returns the only ChangedFile::language that such an adapter can count.
+std::string language_of_adapter(const Guest& guest) {
+    if (guest.is_program()) return "go";
+    // The messages of Rust's standard library name its sources, even in a stripped file.
+    return has_any(content_of(fs::canonical(guest.source().file)), {"library/core/src/"}) ? "rust"
+                                                                                          : "c";
+}
+
 }  // namespace
 
-Result<CountingBuild> build_for_counting(const TestPlan& plan, const std::string& language) {
+Result<CountingBuild> build_for_counting(const TestPlan& plan,
+                                         const std::vector<ChangedFile>& files) {
     const Guest& tested = *plan.options.guest;
     if (tested.built()) return build_library_for_counting(plan.options);
     scenarios::Project project = plan.project;
@@ -32,7 +44,9 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan, const std::string
         return about(project.file, "whitewater.toml has no 'build' for this Raft");
     if (names_absolute_path_in(sources.folder(), project))
         return about(project.file, "whitewater.toml has an absolute path");
-    if (tested.is_program() != (language == "go"))
+    const std::string language = language_of_adapter(tested);
+    const auto has_language = [&](const ChangedFile& file) { return file.language == language; };
+    if (std::none_of(files.begin(), files.end(), has_language))
         return about(project.file, "this kind of adapter can't count the changed code");
 
     const fs::path builder = installed_folder("guests") / "coverage/builder";

@@ -4,9 +4,10 @@
 #pragma once
 
 #include <memory>
-#include <string>
+#include <vector>
 
 #include "tools/whitewater/campaign/base/project_copy.hpp"
+#include "tools/whitewater/project/reach/changed_code.hpp"
 #include "tools/whitewater/project/test_plan.hpp"
 
 namespace whitewater::tools {
@@ -17,8 +18,9 @@ struct CountingBuild {
     std::shared_ptr<ProjectCopy> copy{};  // in which the project's `build` has run, if it had to
 };
 
-// `language` is that of ChangedFile. Throws std::system_error if the cache can't be written.
+// Throws std::system_error if the cache can't be written.
 // REQUIRES: the plan's base has sources.
-Result<CountingBuild> build_for_counting(const TestPlan& plan, const std::string& language);
+Result<CountingBuild> build_for_counting(const TestPlan& plan,
+                                         const std::vector<ChangedFile>& files);
 
 }  // namespace whitewater::tools

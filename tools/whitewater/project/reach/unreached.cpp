@@ -33,14 +33,6 @@ struct ChangeCoverage {
     }
 };
 
-std::string commonest_language(const std::vector<ChangedFile>& files) {
-    std::multiset<std::string> languages;
-    for (const ChangedFile& file : files) languages.insert(file.language);
-    return *std::max_element(languages.begin(), languages.end(), [&](auto& a, auto& b) {
-        return languages.count(a) < languages.count(b);
-    });
-}
-
 scenarios::Trial whole_trial_of(const scenarios::RunOfChange& run) {
     // The log of a resumed test lacks the lengths of its runs.
     const std::uint64_t limit =
@@ -111,7 +103,7 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
     Words parts;
     if (coverage.uncalled() > 0) parts.push_back(std::to_string(coverage.uncalled()));
     if (const std::size_t partly = coverage.unreached.size() - coverage.uncalled(); partly > 0)
-        parts.push_back(fmt::format("some new lines in {}", partly));
+        parts.push_back(fmt::format("some changed lines in {}", partly));
     digest.notes.push_back(
         fmt::format("of {}, {} reached {}; the adapter may need an option or a call for:", changed,
                     subject, fmt::join(parts, ", or ")));
@@ -131,7 +123,7 @@ std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scr
     fs::create_directories(counters);
     const auto files = changed_files(plan.base.sources->base, plan.base.sources->change, scratch);
     if (files.empty()) return {};
-    const Result<CountingBuild> build = build_for_counting(plan, commonest_language(files));
+    const Result<CountingBuild> build = build_for_counting(plan, files);
     if (!build) return build.errors().front().message;
     const Result<ChangeCoverage> coverage = count_reached(build.value(), files, runs, counters);
     if (!coverage) return coverage.errors().front().message;
