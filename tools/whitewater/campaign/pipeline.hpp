@@ -18,7 +18,7 @@
 
 #include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
-#include "tools/whitewater/campaign/run_source.hpp"
+#include "tools/whitewater/campaign/stages/run_source.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

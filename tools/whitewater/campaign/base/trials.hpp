@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/failure/triage/version.hpp"
-#include "tools/whitewater/campaign/run_source.hpp"
+#include "tools/whitewater/campaign/stages/run_source.hpp"
 
 namespace whitewater::tools {
 

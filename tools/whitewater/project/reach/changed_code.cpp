@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <fstream>
 
 #include "sim/base/lines.hpp"
 #include "tools/whitewater/campaign/base/project_copy.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/shell.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -52,16 +52,14 @@ int depth_change_by(char c) {
 
 // Writes the lines that aren't blank, and returns their numbers.
 std::vector<std::uint64_t> write_filled_lines(const Words& code, const fs::path& file) {
-    std::ofstream out;
-    out.exceptions(std::ios::failbit | std::ios::badbit);
-    out.open(file);
+    std::string text;
     std::vector<std::uint64_t> numbers;
     for (std::size_t i = 0; i < code.size(); ++i) {
         if (code[i].find_first_not_of(" \t\r") == std::string::npos) continue;
-        out << code[i] << '\n';
+        text += code[i] + '\n';
         numbers.push_back(i + 1);
     }
-    out.close();
+    if (!write_file(file, text)) throw std::system_error(std::make_error_code(std::errc::io_error));
     return numbers;
 }
 

@@ -1,5 +1,5 @@
 // Names and repeats the runs of a search.
-#include "tools/whitewater/campaign/run_source.hpp"
+#include "tools/whitewater/campaign/stages/run_source.hpp"
 
 #include "scenarios/failure/files.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
