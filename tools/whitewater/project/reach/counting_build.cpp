@@ -32,6 +32,13 @@ std::string language_of_adapter(const Guest& guest) {
                                                                                           : "c";
 }
 
+// shell_word() writes a line break in a form that Debian's sh doesn't know.
+std::string quoted_script(const std::string& script) {
+    std::string word = "'";
+    for (const char c : script) word += c == '\'' ? R"('\'')" : std::string(1, c);
+    return word + "'";
+}
+
 }  // namespace
 
 Result<CountingBuild> build_for_counting(const TestPlan& plan,
@@ -52,7 +59,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     const fs::path builder = installed_folder("guests") / "coverage/builder";
     const std::string script =
         fmt::format(R"({} build "$WHITEWATER_COPY" {} {})", shell_word(builder), language,
-                    shell_word(project.build.text));
+                    quoted_script(project.build.text));
     const auto copy = std::make_shared<ProjectCopy>(files_of(sources), sources.below, script,
                                                     ProjectCopy::Purpose::coverage);
     if (!copy->is_whole()) {
