@@ -55,8 +55,7 @@ type server struct {
 
 func main() {
 	if err := checkPrivateFields(); err != nil {
-		fmt.Fprintf(os.Stderr, "%v; adapt private.go to this version of etcd's raft\n", err)
-		fmt.Fprintln(os.Stderr, "'whitewater init --own-adapter' gives your project a copy of it.")
+		fmt.Fprintf(os.Stderr, "%v; adapt private.go after 'whitewater init --own-adapter'\n", err)
 		os.Exit(2)
 	}
 	debug.SetGCPercent(400) // the library allocates much and keeps little

@@ -92,8 +92,8 @@ func init() {
 		return
 	}
 	if globalRand == nil {
-		log.Fatal("the library has no globalRand; adapt go:linkname in version35.go\n" +
-			"'whitewater init --own-adapter' gives your project a copy of it.")
+		log.Fatal("the library has no globalRand; adapt go:linkname in version35.go " +
+			"after 'whitewater init --own-adapter'")
 	}
 	globalRand.rand = rand.New(readerSource{})
 }

@@ -20,9 +20,9 @@ import (
 
 func main() {
 	if len(fieldErrors) > 0 {
-		fmt.Fprintf(os.Stderr, "in hashicorp/raft %s, %s; adapt version.go\n",
+		fmt.Fprintf(os.Stderr,
+			"in hashicorp/raft %s, %s; adapt version.go after 'whitewater init --own-adapter'\n",
 			version, strings.Join(fieldErrors, ", and "))
-		fmt.Fprintln(os.Stderr, "'whitewater init --own-adapter' gives your project a copy of it.")
 		os.Exit(2)
 	}
 	debug.SetGCPercent(400) // the library allocates for each message, and keeps little
