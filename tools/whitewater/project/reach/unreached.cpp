@@ -16,10 +16,6 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Most changes have a line that no run can reach, such as a panic. That alone isn't worth
-// repeating the whole test.
-constexpr std::size_t enough_runs_for_lines = 300;
-
 struct ChangeCoverage {
     std::size_t changed = 0;  // the changed functions that are part of the adapter
     std::vector<UnreachedFunction> unreached{};
@@ -40,18 +36,28 @@ scenarios::Trial whole_trial_of(const scenarios::RunOfChange& run) {
     return {run.run, run.failure_ids, limit};
 }
 
+// Most changes have a line that no run can reach, such as a panic, and repeating all runs for it
+// would double the cost of the test. Written scenarios run first and the search last. They reach
+// different code, so the sample takes both ends.
+std::vector<scenarios::RunOfChange> sample_of(std::vector<scenarios::RunOfChange> runs) {
+    constexpr std::ptrdiff_t runs_per_end = 200;
+    if (std::ssize(runs) > 2 * runs_per_end)
+        runs.erase(runs.begin() + runs_per_end, runs.end() - runs_per_end);
+    return runs;
+}
+
 // Reading the counters takes about a second, and a few runs reach most changes. So each step has
 // four times the runs of the one before.
 Result<ChangeCoverage> count_reached(const CountingBuild& build,
                                      const std::vector<ChangedFile>& files, TestRuns& test,
                                      const fs::path& counters) {
-    const std::vector<scenarios::RunOfChange>& runs = test.triage().effects().runs();
+    const std::vector<scenarios::RunOfChange> runs = sample_of(test.triage().effects().runs());
     ChangeCoverage coverage;
     Trials version = test.trials_with(build.guest, [&] {
         test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");
     });
     version.count_statements_in(counters);
-    for (std::size_t step = 16; coverage.runs < runs.size(); step *= 4) {
+    for (std::size_t step = 20; coverage.runs < runs.size(); step *= 4) {
         std::vector<scenarios::Trial> trials;
         for (std::size_t i = coverage.runs; i < runs.size() && trials.size() < step; ++i)
             trials.push_back(whole_trial_of(runs[i]));
@@ -71,7 +77,6 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
                 {function.file, function.line, function.name, was_called, function.missed_lines});
         }
         if (coverage.unreached.empty()) break;
-        if (coverage.uncalled() == 0 && coverage.runs >= enough_runs_for_lines) break;
     }
     coverage.lacks_crashes = version.has_lost_worker();
     return coverage;
@@ -98,8 +103,8 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
         return;
     }
     std::string subject = "no run";
-    if (coverage.runs < digest.runs) subject += fmt::format(" among the first {}", coverage.runs);
     if (coverage.lacks_crashes) subject += " without a crash";
+    if (coverage.runs < digest.runs) subject += fmt::format(" in a sample of {}", coverage.runs);
     Words parts;
     if (coverage.uncalled() > 0) parts.push_back(std::to_string(coverage.uncalled()));
     if (const std::size_t partly = coverage.unreached.size() - coverage.uncalled(); partly > 0)
