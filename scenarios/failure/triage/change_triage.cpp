@@ -115,6 +115,13 @@ bool ChangeTriage::is_settled(const FailedRun& failed) const {
     return attribution == Attribution::old && failed.pattern.later.empty();
 }
 
+bool ChangeTriage::has_failure_like(const std::string& id) const {
+    for (const auto& [key, compared] : failures_)
+        for (const std::string& other : ids_of(compared.failure))
+            if (group_id_of(other) == group_id_of(id)) return true;
+    return false;
+}
+
 void ChangeTriage::find_effects() {
     std::set<std::string> new_groups;
     for (const auto& [key, compared] : failures_)

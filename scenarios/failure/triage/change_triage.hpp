@@ -47,6 +47,8 @@ class ChangeTriage {
     Attribution attribution_of(const FailedRun& failed) const;
     // Returns false if later runs may still show that the failure is new.
     bool is_settled(const FailedRun& failed) const;
+    // Returns true if a failure of the change has a finding with the same group_id_of().
+    bool has_failure_like(const std::string& id) const;
 
     const Failures& failures() const { return failures_; }
     const ChangeEffects& effects() const { return effects_; }

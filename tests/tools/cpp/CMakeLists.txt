@@ -12,6 +12,10 @@ FetchContent_MakeAvailable(whitewater)
 
 whitewater_add_adapter(probe THREADS probe.cpp primitives.cpp sockets.cpp)
 whitewater_add_adapter(stepwise probe.cpp)
+# A project without CMake compiles these two sources of the kit, and has no flags for the linker.
+set(kit ${root}/tools/kits/cpp)
+add_library(by_hand MODULE probe.cpp ${kit}/without_threads.cpp ${kit}/whitewater/stacks.cpp)
+target_include_directories(by_hand PRIVATE ${kit} ${root}/raft/guest)
 add_executable(on_linux primitives.cpp sockets.cpp)
 target_compile_definitions(on_linux PRIVATE ON_LINUX)
 

@@ -138,6 +138,9 @@ void ChangeSummary::add_effects(Digest& digest) const {
                             .first_run = summary_.run_name(suspect.run),
                             .notes = {evidence_for(suspect, "the base", "the change")}};
         add_scenario_file(suspect.run, entry);
+        // Pre-votes keep most runs of one scenario away from an old race, but don't remove it.
+        if (triage_.has_failure_like(finding.id))
+            entry.notes.emplace_back("The change still fails like this in other runs.");
         digest.failures.push_back(std::move(entry));
     }
     if (const std::size_t fixes = triage_.effects().fixes().size(); fixes > 0)

@@ -20,8 +20,8 @@ impl Adapter {
         let single = ConfChangeSingle { node_id: REJECTED_ID, ..Default::default() };
         let v2 = ConfChangeV2 { changes: vec![single].into(), ..Default::default() };
         let _ = match random % 2 {
-            0 => self.node.propose_conf_change(CONTEXT.into(), change),
-            _ => self.node.propose_conf_change(CONTEXT.into(), v2),
+            0 => self.node.propose_conf_change(CONTEXT.to_vec(), change),
+            _ => self.node.propose_conf_change(CONTEXT.to_vec(), v2),
         };
     }
 

@@ -120,7 +120,9 @@ class BaseOpener {
 
     Result<Base> with_sources(Result<Base> base, const BaseFiles& files) const {
         const std::optional<std::string> top = git_output(folder_, "rev-parse --show-toplevel");
-        const BaseFiles change{top && !files.below.empty() ? fs::path(*top) : folder_, files.below};
+        const bool is_whole_repository = !files.commit.empty() || !files.below.empty();
+        BaseFiles change{folder_};
+        if (top && is_whole_repository) change = {*top, path_below_top(folder_)};
         if (base) base.value().sources = {files, change};
         return base;
     }
@@ -141,7 +143,7 @@ class BaseOpener {
     // names another clone of repo, the base is that clone's raft/.
     BaseFiles files_of_folder() const {
         const fs::path top = fs::absolute(name_);
-        const fs::path below = git_output(folder_, "rev-parse --show-prefix").value_or("");
+        const fs::path below = path_below_top(folder_);
         return {top, fs::is_directory(top / below) ? below : fs::path()};
     }
 

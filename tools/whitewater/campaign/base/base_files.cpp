@@ -5,6 +5,7 @@
 
 #include <vector>
 
+#include "scenarios/failure/project/project.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/adapters/libraries/build_cache.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -88,7 +89,24 @@ std::optional<std::string> commit_or_head(const std::string& name, const fs::pat
                       "rev-parse --verify --quiet --end-of-options " + shell_word(revision));
 }
 
+// Returns the project's folder in the commit, relative to the top. The change may have moved the
+// project to `below`. It then has removed exactly one project file elsewhere.
+fs::path folder_before_move(const fs::path& top, const std::string& commit, const fs::path& below) {
+    std::vector<fs::path> removed;
+    for (const fs::path file : git_list(top, "ls-tree -r -z --name-only " + commit)) {
+        if (file == below / scenarios::project_file) return below;
+        if (file.filename() == scenarios::project_file && !fs::exists(top / file))
+            removed.push_back(file.parent_path());
+    }
+    const bool is_project = fs::exists(top / below / scenarios::project_file);
+    return is_project && removed.size() == 1 ? removed.front() : below;
+}
+
 }  // namespace
+
+fs::path path_below_top(const fs::path& folder) {
+    return git_output(folder, "rev-parse --show-prefix").value_or("");
+}
 
 std::optional<std::string> commit_named(const std::string& revision, const fs::path& folder) {
     constexpr std::string_view dots = "...";
@@ -120,8 +138,8 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
                                          tree.commit, (top / tree.place).string()));
         cache.end_entry(name);
     }
-    return BaseFiles{*cache.find(name) / "files",
-                     git_output(folder, "rev-parse --show-prefix").value_or(""), commit};
+    const fs::path below = path_below_top(folder);
+    return BaseFiles{*cache.find(name) / "files", folder_before_move(top, commit, below), commit};
 }
 
 Words releases_before(const std::string& commit, const fs::path& folder) {

@@ -21,6 +21,9 @@ struct BaseFiles {
     std::filesystem::path folder() const { return top / below; }
 };
 
+// Returns the folder's path relative to the top of its repository; outside of one, an empty path.
+std::filesystem::path path_below_top(const std::filesystem::path& folder);
+
 // Returns the commit that the revision names in the folder's repository. As for `git checkout`,
 // "main..." is the last commit that main and HEAD share, and "A...B" that of A and B.
 std::optional<std::string> commit_named(const std::string& revision,

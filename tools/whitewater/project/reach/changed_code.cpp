@@ -71,11 +71,13 @@ void add_gap(std::uint64_t before, std::uint64_t after, ChangedFile& file) {
 }
 
 // Returns the text of the source that the change has moved to `path`, or an empty string. That one
-// has the same name or the same text.
+// has the same text, or else the same name.
 std::string text_before_move(const fs::path& path, const std::map<fs::path, std::string>& removed) {
     const std::string text = content_of(path);
     for (const auto& [old_path, old_text] : removed)
-        if (old_text == text || old_path.filename() == path.filename()) return old_text;
+        if (old_text == text) return old_text;
+    for (const auto& [old_path, old_text] : removed)
+        if (old_path.filename() == path.filename()) return old_text;
     return {};
 }
 
