@@ -9,6 +9,35 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+// Returns the runs in a random order, after one short run of each scenario. A written scenario may
+// be the only one that shows a fix, and a sample of a long search would mostly leave it out.
+std::vector<RunOfChange> passed_runs_to_repeat(std::vector<RunOfChange> runs,
+                                               std::uint64_t budget) {
+    std::erase_if(runs, [](const RunOfChange& run) { return run.fingerprint == 0; });
+    const auto place = [](const RunOfChange& passed) {
+        return std::pair(combine(passed.run.seed, passed.run.scenario), passed.run);
+    };
+    std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
+
+    const std::uint64_t events_of_short_run = budget / 100;
+    std::set<std::size_t> scenarios;
+    std::vector<RunOfChange> ordered;
+    std::vector<RunOfChange> rest;
+    for (const RunOfChange& passed : runs) {
+        const bool is_short = passed.events <= events_of_short_run;
+        if (is_short && scenarios.insert(passed.run.scenario).second)
+            ordered.push_back(passed);
+        else
+            rest.push_back(passed);
+    }
+    ordered.insert(ordered.end(), rest.begin(), rest.end());
+    return ordered;
+}
+
+}  // namespace
+
 void ChangeEffects::add(const RunOfChange& run) {
     constexpr std::size_t most_runs = 10'000;
     if (runs_.size() < most_runs) runs_.push_back(run);
@@ -43,12 +72,7 @@ void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run)
 
 void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
     constexpr std::size_t runs_at_once = 32;
-    std::vector<RunOfChange> runs = runs_;
-    std::erase_if(runs, [](const RunOfChange& run) { return run.fingerprint == 0; });
-    const auto place = [](const RunOfChange& passed) {
-        return std::pair(combine(passed.run.seed, passed.run.scenario), passed.run);
-    };
-    std::sort(runs.begin(), runs.end(), [&](auto& a, auto& b) { return place(a) < place(b); });
+    const std::vector<RunOfChange> runs = passed_runs_to_repeat(runs_, budget);
     while (passed_.repeated < runs.size() && spent_ < budget) {
         std::vector<Trial> trials;
         for (std::size_t i = passed_.repeated; i < runs.size() && trials.size() < runs_at_once; ++i)

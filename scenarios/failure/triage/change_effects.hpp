@@ -44,7 +44,7 @@ class ChangeEffects {
     // base, but hasn't fixed them.
     void add_broken(const RunId& run);
 
-    // Lets the base repeat a random sample of the passed runs, with about `budget` events.
+    // Lets the base repeat a sample of the passed runs, with about `budget` events.
     void repeat_passed_runs(std::uint64_t budget);
     // Compares the failures that only the base has had, with about `budget` events.
     void confirm_fixes(std::uint64_t budget);

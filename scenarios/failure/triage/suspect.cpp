@@ -55,7 +55,8 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
     groups_.at(group_id_of(suspect.id)).is_in_base = true;
     suspect.attribution = Attribution::old;
     suspect.base_fails_with_same_seed = true;
-    suspect.base_fails_at_other_event = suspect.event != 0 && same->event != suspect.event;
+    // Each earlier finding is an event unless it is known, so the same run may count differently.
+    suspect.base_fails_at_other_time = suspect.event != 0 && same->at != suspect.time;
 }
 
 // A rare failure mostly gets seeds that resemble the original one. SeedChoice::related can only

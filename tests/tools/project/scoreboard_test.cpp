@@ -18,6 +18,14 @@ RunResult run_until(std::int64_t second, const char* id = nullptr) {
     return run;
 }
 
+TEST(Scoreboard, OnlyAnotherTimeShowsThatAFailedRunWasAltered) {
+    Suspect suspect{.id = stall, .event = 7, .time = Time{60'000'000}};
+    Scoreboard({&suspect}).add_original(suspect, run_until(60, stall));
+    EXPECT_FALSE(suspect.base_fails_at_other_time);
+    Scoreboard({&suspect}).add_original(suspect, run_until(61, stall));
+    EXPECT_TRUE(suspect.base_fails_at_other_time);
+}
+
 // The base has a stall of its own, and passes the runs of two others.
 class ThreeStalls : public ::testing::Test {
   protected:

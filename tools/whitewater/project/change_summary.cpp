@@ -31,7 +31,16 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
     if (compared == triage_.failures().end()) return;
     const Suspect& suspect = compared->second.suspect;
     const std::string opening = suspect.is_consequence ? "It leads to " + suspect.id + ". " : "";
-    entry.notes.insert(entry.notes.begin(), opening + evidence_for(suspect));
+    Words notes{opening + evidence_for(suspect)};
+    // A fix lets a leader accept writes again, and those now meet an old race.
+    const auto is_old_one_like_it = [&suspect](const auto& keyed) {
+        const Suspect& other = keyed.second.suspect;
+        return other.id == suspect.id && other.attribution == Attribution::old;
+    };
+    if (std::any_of(triage_.failures().begin(), triage_.failures().end(), is_old_one_like_it))
+        notes.emplace_back(
+            "The base fails like this in other runs, so the change may only lead to an old bug.");
+    entry.notes.insert(entry.notes.begin(), notes.begin(), notes.end());
 }
 
 std::vector<ListedFailure> ChangeSummary::list_excused() {
@@ -81,7 +90,7 @@ ChangedRunCount ChangeSummary::failed_runs() const {
     for (const auto& [key, compared] : triage_.failures()) {
         const Suspect& suspect = compared.suspect;
         repeated.insert(suspect.run);
-        if (!suspect.base_fails_with_same_seed || suspect.base_fails_at_other_event)
+        if (!suspect.base_fails_with_same_seed || suspect.base_fails_at_other_time)
             altered.insert(suspect.run);
     }
     return {repeated.size(), altered.size()};
