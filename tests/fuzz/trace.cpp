@@ -72,6 +72,7 @@ void show(const sim::Trace& trace) {
     if (trace.records.empty()) return;
     options.why = trace.records.back().seq;
     CHECK(!shown(trace, options).empty());
+    tools::write_reasons(trace, options, [](std::string_view) {});
 }
 
 void check_exports(const sim::Trace& trace) {

@@ -32,6 +32,7 @@ std::string safe_output(Command command, const Words& words) {
 void expect_safe_trace(const std::string& file, const std::string& other) {
     safe_output(show_command, {file});
     safe_output(show_command, {file, "--all", "--why", "100"});
+    safe_output(show_command, {file, "--why", "100"});
     safe_output(diff_command, {file, other});
     safe_output(diff_command, {other, file});
     safe_output(check_command, {file, "--explain"});

@@ -1,5 +1,8 @@
 // whitewater show: prints a trace as text.
 #include "tools/whitewater/recordings/traces/show/show.hpp"
+
+#include <utility>
+
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/recordings/traces/event_filter_options.hpp"
 #include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
@@ -24,11 +27,18 @@ po::options_description show_options() {
     return options;
 }
 
+// The other options select events from the whole chain of causes.
+bool asks_only_why(EventFilter filter) {
+    const bool has_why = std::exchange(filter.why, std::nullopt).has_value();
+    return has_why && filter.detail == EventFilter::Detail::standard && filter.selects_everything();
+}
+
 std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& options) {
     const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return trace.errors();
     if (auto errors = filter_errors(trace.value(), options, file); !errors.empty()) return errors;
-    write_events(trace.value(), options, options.has_colors ? print_bytes : print_lines);
+    const auto write = asks_only_why(options) ? write_reasons : write_events;
+    write(trace.value(), options, options.has_colors ? print_bytes : print_lines);
     return {};
 }
 
@@ -43,8 +53,9 @@ int show_command(const Words& words) {
         "A column shows the node's role and term: L leader, c candidate, p pre-candidate, "
         ". follower, o learner, z paused, x down. [Brackets] mark the node where the event "
         "happened.\n\n"
-        "--why also prints what each event changed, which event had set the old value, and why a "
-        "message was lost.\n"};
+        "--why answers in at most ten lines, with the faults that lost or delayed messages. With "
+        "--all or another filter, it prints the whole chain of causes, and what each one "
+        "changed.\n"};
     if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

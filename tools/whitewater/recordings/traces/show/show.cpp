@@ -14,6 +14,7 @@
 #include "sim/base/utf8.hpp"
 #include "sim/fault.hpp"
 #include "tools/whitewater/recordings/traces/show/columns.hpp"
+#include "tools/whitewater/recordings/traces/why/reasons.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_buffer.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -62,7 +63,7 @@ class EventPrinter {
           out_(out) {}
 
     void write() {
-        head();
+        head(options_.why ? count_of_causes() : "");
         std::size_t fact = follow_facts(0, 0);
         std::size_t shown = 0;
         for (const Record& record : trace_.records) {
@@ -79,6 +80,22 @@ class EventPrinter {
         }
         out_.text() += '\n';
         line(fmt::format("{} of {} events", shown, trace_.records.size()));
+    }
+
+    void write(const Reasons& reasons) {
+        head(fmt::format("why event {}", *options_.why));
+        std::size_t fact = follow_facts(0, 0);
+        auto reason = reasons.lines.begin();
+        for (const Record& record : trace_.records) {
+            columns_.follow(record);
+            fact = follow_facts(fact, record.seq);
+            for (; reason != reasons.lines.end() && reason->event == record.seq; ++reason)
+                row(record, printable(reason->sentence));
+        }
+        out_.text() += '\n';
+        if (reasons.omitted_faults > 0)
+            line(counted(reasons.omitted_faults, "more fault") + " also stood in the way");
+        line("add --all for the whole chain of causes");
     }
 
   private:
@@ -116,7 +133,7 @@ class EventPrinter {
         out_.text() += '\n';
     }
 
-    void head() {
+    void head(const std::string& subject) {
         line(fmt::format("scenario {}", printable(trace_.scenario_file)));
         line(fmt::format("seed {}  whitewater {}  fingerprint {:016x}", trace_.seed,
                          printable(trace_.version), trace_.fingerprint));
@@ -124,27 +141,31 @@ class EventPrinter {
         if (!trace_.verdict.empty())
             line(fmt::format("verdict {}", printable(trace_.verdict)), 2,
                  trace_.verdict == "passed" ? Style::good : Style::bad);
-        if (options_.why) why();
+        if (!subject.empty()) line(subject);
         out_.text() += '\n';
         line(fmt::format("{:>12} {:>{}}  {}", "time", "event", seq_width_, columns_.names()), 2,
              Style::strong);
     }
 
-    void why() {
+    std::string count_of_causes() const {
         const auto shown = std::count(selected_.begin(), selected_.end(), true);
         const std::uint64_t events = shown == 0 ? 0 : static_cast<std::uint64_t>(shown) - 1;
         const bool is_long = events > 200 && options_.from == Time{0};
-        line(fmt::format("why event {}: {} led to it{}", *options_.why, counted(events, "event"),
-                         is_long ? "; use --from to see only the latest" : ""));
+        return fmt::format("why event {}: {} led to it{}", *options_.why, counted(events, "event"),
+                           is_long ? "; use --from to see only the latest" : "");
+    }
+
+    void row(const Record& record, const std::string& words) {
+        const std::string text =
+            fitted(fmt::format("{:>12} {:>{}}  {} {}", time_with_six_decimals(record.time),
+                               record.seq, seq_width_, columns_.cells(record.node), words),
+                   words_column());
+        out_.text() += options_.has_colors ? in_colors(text, style_of(record, formatter_)) : text;
+        out_.text() += '\n';
     }
 
     void event(const Record& record) {
-        const std::string text = fitted(
-            fmt::format("{:>12} {:>{}}  {} {}", time_with_six_decimals(record.time), record.seq,
-                        seq_width_, columns_.cells(record.node), formatter_.describe(record)),
-            words_column());
-        out_.text() += options_.has_colors ? in_colors(text, style_of(record, formatter_)) : text;
-        out_.text() += '\n';
+        row(record, formatter_.describe(record));
         for (const std::string& remark : formatter_.remarks(record))
             below_event("> " + remark, Style::faint);
     }
@@ -213,6 +234,10 @@ void write_events(const Trace& trace, const ShowOptions& options, const sim::Tex
     CHECK(!options.why || (*options.why >= 1 && *options.why <= trace.records.size()),
           "there is no event {}", options.why.value_or(0));
     EventPrinter(trace, options, out).write();
+}
+
+void write_reasons(const Trace& trace, const ShowOptions& options, const sim::TextOut& out) {
+    EventPrinter(trace, options, out).write(reasons_for(trace, options.why.value()));
 }
 
 }  // namespace whitewater::tools

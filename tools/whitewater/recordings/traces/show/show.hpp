@@ -27,4 +27,8 @@ struct ShowOptions : EventFilter {
 // REQUIRES: filter_errors() returned nothing.
 void write_events(const sim::Trace& trace, const ShowOptions& options, const sim::TextOut& out);
 
+// Writes the same heading and columns, but only for the few lines of reasons_for() the event `why`.
+// REQUIRES: the trace has that event.
+void write_reasons(const sim::Trace& trace, const ShowOptions& options, const sim::TextOut& out);
+
 }  // namespace whitewater::tools

@@ -1,0 +1,165 @@
+// A trace says only which kind of fault has lost a message. This finds the fault by its links.
+#include "tools/whitewater/recordings/traces/why/fault_history.hpp"
+
+#include <fmt/format.h>
+
+#include "kv/explanation/claims/links.hpp"
+#include "kv/trace_schema.hpp"
+#include "sim/fault.hpp"
+
+namespace whitewater::tools {
+
+using sim::Record;
+using sim::Seq;
+
+FaultHistory::FaultHistory(const sim::Trace& trace) : trace_(trace) {
+    std::map<std::uint64_t, std::size_t> position_by_ordinal;
+    for (const Record& record : trace.records) {
+        if (record.kind == sim::Kind::fault_on &&
+            sim::row_of(record).course != FaultRow::Course::repairs) {
+            position_by_ordinal[record.a] = faults_.size();
+            faults_.push_back({record.seq, trace.records.size()});
+        }
+        if (record.kind == sim::Kind::fault_off && position_by_ordinal.contains(record.a))
+            faults_[position_by_ordinal[record.a]].last = record.seq;
+        if (record.kind != sim::Kind::deliver && record.kind != sim::Kind::drop) continue;
+        // A duplicate may arrive although the original was lost.
+        Seq& ending = endings_[record.msg];
+        if (ending == 0 || event(ending).kind == sim::Kind::drop) ending = record.seq;
+    }
+}
+
+std::string_view FaultHistory::verb_of(const EventSpan& fault) const {
+    return sim::row_of(event(fault.first)).verb;
+}
+
+bool FaultHistory::is_on_links(const EventSpan& fault, const Record& sent) const {
+    const sim::Details details = trace_.details_of(fault.first);
+    if (verb_of(fault) == "partition") {
+        // A client that is in no group reaches all of them.
+        NodeSet divided;
+        for (const NodeSet group : details.groups(sim::DetailKey::groups))
+            divided = divided | group;
+        if (!divided.contains(sent.node) || !divided.contains(sent.peer)) return false;
+    }
+    return kv::is_on_links(details, sent);
+}
+
+bool FaultHistory::is_on_machine(const EventSpan& fault, NodeId server) const {
+    return trace_.details_of(fault.first).nodes(sim::DetailKey::nodes).contains(server);
+}
+
+std::optional<Hindrance> FaultHistory::hindrance_of(const Record& sent) const {
+    const auto found = endings_.find(sent.seq);
+    const Seq ending = found == endings_.end() ? 0 : found->second;
+    if (ending != 0 && event(ending).kind == sim::Kind::drop)
+        return hindrance_of_lost(sent, event(ending));
+    for (const EventSpan& fault : faults_)
+        if (fault.contains(sent.seq) && has_delayed(fault, sent, ending))
+            return Hindrance{Hindrance::Fate::delayed, fault.first};
+    return std::nullopt;
+}
+
+Hindrance FaultHistory::hindrance_of_lost(const Record& sent, const Record& drop) const {
+    const auto cause = static_cast<sim::DropCause>(drop.b);
+    if (cause == sim::DropCause::loss) return {Hindrance::Fate::lost_by_chance};
+    if (cause == sim::DropCause::down) return {Hindrance::Fate::receiver_was_down};
+    Seq earlier_fault = 0;
+    for (const EventSpan& fault : faults_) {
+        if (!fault.overlaps({sent.seq, drop.seq})) continue;
+        const std::string_view verb = verb_of(fault);
+        const bool is_cut = verb == "partition" || verb == "cut";
+        const bool is_rule = verb == "drop" || verb == "damage";
+        const bool fits_cause = cause == sim::DropCause::cut ? is_cut : is_rule;
+        if (!fits_cause || !is_on_links(fault, sent)) continue;
+        if (fault.contains(drop.seq)) return {Hindrance::Fate::dropped, fault.first};
+        // A damaged message is lost when it arrives, and one on a stream when that fails.
+        earlier_fault = fault.first;
+    }
+    return {Hindrance::Fate::dropped, earlier_fault};
+}
+
+// A rule may hit only some of its messages, so the time of the arrival has to confirm it.
+// `arrival` is 0 if the message never arrives.
+bool FaultHistory::has_delayed(const EventSpan& fault, const Record& sent, Seq arrival) const {
+    const std::string_view verb = verb_of(fault);
+    const bool adds_time = verb == "slow" || verb == "delay";
+    // A stream sends again what a cut link has lost.
+    const bool holds_back = verb == "hold" || verb == "partition" || verb == "cut";
+    if ((!adds_time && !holds_back) || !is_on_links(fault, sent)) return false;
+    if (arrival == 0) return true;
+    if (holds_back) return arrival > fault.last;
+    const auto added_us = trace_.details_of(fault.first).find(sim::DetailKey::by_us).value_or(0);
+    return (event(arrival).time - sent.time).us >= static_cast<std::int64_t>(added_us);
+}
+
+Seq FaultHistory::fault_behind(const Record& crash) const {
+    if (crash.cause != 0 && event(crash.cause).kind == sim::Kind::fault_on) {
+        // After an error of its disk, it is the server that decides to stop.
+        return sim::row_of(event(crash.cause)).verb == "disk" ? 0 : crash.cause;
+    }
+    // `crash n1 before sync` and `stop n1` take effect later.
+    Seq boot = crash.seq;
+    while (boot > 1 && (event(boot).kind != sim::Kind::boot || event(boot).node != crash.node))
+        --boot;
+    const EventSpan life{boot, crash.seq};
+    Seq latest = 0;
+    for (const EventSpan& fault : faults_) {
+        const std::string_view verb = verb_of(fault);
+        const bool ends_process = verb == "crash" || verb == "kill" || verb == "stop";
+        if (ends_process && life.contains(fault.first) && fault.contains(crash.seq) &&
+            is_on_machine(fault, crash.node))
+            latest = fault.first;
+    }
+    return latest;
+}
+
+std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) const {
+    std::vector<Seq> found;
+    for (const EventSpan& fault : faults_) {
+        if (!fault.overlaps(span) || !is_on_machine(fault, server)) continue;
+        const FaultRow& row = sim::row_of(event(fault.first));
+        if (row.verb != "pause" && row.verb != "disk" && row.verb != "apply" && row.verb != "clock")
+            continue;
+        // A clock that has jumped runs as before, until it jumps back.
+        const bool has_ended = event(fault.last).kind == sim::Kind::fault_off;
+        const bool has_edge =
+            span.contains(fault.first) || (has_ended && span.contains(fault.last));
+        const bool is_instant = row.label == "clock_step" || row.words.starts_with("rots");
+        if (has_edge || !is_instant) found.push_back(fault.first);
+    }
+    return found;
+}
+
+// Only an election that Whitewater forces makes faults later, as effects of other events.
+Seq FaultHistory::step_behind(Seq seq) const {
+    const Seq cause = event(seq).cause;
+    if (cause != 0 && kv::step_kind(event(cause))) return cause;
+    while (seq != 0 && !kv::step_kind(event(seq))) --seq;
+    if (seq == 0) return 0;
+    const std::optional<kv::StepKind> kind = kv::step_kind(event(seq));
+    return kind == kv::StepKind::elect || kind == kv::StepKind::closing ? seq : 0;
+}
+
+bool FaultHistory::is_part_of_elect(Seq fault) const {
+    const Seq step = step_behind(fault);
+    return step != 0 && kv::step_kind(event(step)) == kv::StepKind::elect;
+}
+
+bool FaultHistory::are_alike(Seq one, Seq other) const {
+    if (one == 0 || other == 0 || event(one).label != event(other).label) return false;
+    return step_behind(one) != 0 && step_behind(one) == step_behind(other);
+}
+
+std::string FaultHistory::name_with_line(Seq seq) const {
+    const Seq step = step_behind(seq);
+    if (step == 0) return fmt::format("'{}'", trace_.text_of(seq));
+    if (kv::step_kind(event(step)) == kv::StepKind::closing)
+        return fmt::format("'{}' (from the check after the last step)", trace_.text_of(seq));
+    const std::uint64_t line = event(step).a;
+    if (kv::step_kind(event(step)) == kv::StepKind::chaos)
+        return fmt::format("'{}' (from the chaos of line {})", trace_.text_of(seq), line);
+    return fmt::format("'{}' (line {})", trace_.text_of(step), line);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,297 @@
+// Finds the steps of the protocol that led to an event, and the spans in which to look for faults.
+#include "tools/whitewater/recordings/traces/why/reasons.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "kv/explanation/claims/phrases.hpp"
+#include "kv/observe/trace_words.hpp"
+#include "kv/trace_schema.hpp"
+#include "raft/consensus.hpp"
+#include "scenarios/failure/event_formatter.hpp"
+#include "tools/whitewater/recordings/traces/why/obstacles.hpp"
+
+namespace whitewater::tools {
+
+using kv::TraceKind;
+using raft::MessageKind;
+using sim::Record;
+using sim::Seq;
+
+namespace {
+
+// Another Raft may not say what its messages are.
+bool may_be_heartbeat(const Record& message) {
+    const MessageKind kind{message.label};
+    return kind == MessageKind::append_entries || kind == MessageKind::install_snapshot ||
+           kind == MessageKind::other;
+}
+
+EventTest heartbeats_between(NodeId leader, NodeId follower) {
+    return [leader, follower](const Record& sent) {
+        return sent.node == leader && sent.peer == follower && may_be_heartbeat(sent);
+    };
+}
+
+class ReasonFinder {
+  public:
+    explicit ReasonFinder(const sim::Trace& trace)
+        : trace_(trace),
+          formatter_(trace, scenarios::EventFormatter::Wording::sentences),
+          search_(trace),
+          faults_(trace),
+          obstacles_(trace, faults_) {}
+
+    Reasons explain(const Record& event) {
+        const bool is_timeout = has_kind(event, TraceKind::result) &&
+                                kv::ResultWord{event.label} == kv::ResultWord::timeout;
+        if (wins_election(event) || stands_for_election(event))
+            explain_candidacy(event);
+        else if (has_kind(event, TraceKind::truncated))
+            explain_truncation(event);
+        else if (is_timeout)
+            explain_timeout(event);
+        else
+            follow_causes(event);
+        add_step(event);
+        return within_limit();
+    }
+
+  private:
+    void add_step(const Record& event, const std::string& addition = "") {
+        std::string words = formatter_.describe(event);
+        if (kv::step_kind(event) && event.a != 0)
+            words = fmt::format("the step '{}' (line {}) begins", words, event.a);
+        steps_.try_emplace(event.seq, words + addition);
+    }
+
+    // The steps of the protocol may take half of the lines, unless the faults leave more.
+    Reasons within_limit() {
+        std::vector<Reason> lines = obstacles_.reasons();
+        const std::size_t faults = lines.size();
+        const std::size_t room_for_faults =
+            most_reasons - std::min(steps_.size(), most_reasons / 2);
+        lines.resize(std::min(faults, room_for_faults));
+        const std::size_t omitted_faults = faults - lines.size();
+        for (const Reason& fault : lines) steps_.erase(fault.event);
+        while (lines.size() + steps_.size() > most_reasons) steps_.erase(steps_.begin());
+        for (const auto& [seq, sentence] : steps_) lines.push_back({seq, sentence});
+        std::stable_sort(lines.begin(), lines.end(),
+                         [](const Reason& a, const Reason& b) { return a.event < b.event; });
+        return {lines, omitted_faults};
+    }
+
+    // Adds the messages in the event's chain of causes, back to a timer or a step of the scenario.
+    void follow_causes(const Record& event) {
+        if (event.kind == sim::Kind::crash)
+            obstacles_.add_server(event.node, {event.seq, event.seq});
+        for (Seq seq = event.cause; seq != 0 && steps_.size() < most_reasons / 2;) {
+            const Record& cause = trace_.records[seq - 1];
+            if (cause.kind == sim::Kind::send) {
+                add_step(cause);
+                const auto is_it = [seq](const Record& sent) { return sent.seq == seq; };
+                obstacles_.add_messages({seq, event.seq}, is_it);
+            }
+            if (kv::step_kind(cause) || has_kind(cause, TraceKind::invoke)) return add_step(cause);
+            if (cause.kind == sim::Kind::timer_fired) return explain_timer(cause, event);
+            seq = cause.cause;
+        }
+    }
+
+    void explain_timer(const Record& timer, const Record& consequence) {
+        const Record* candidacy =
+            search_.first_in({timer.seq, consequence.seq}, [&](const Record& event) {
+                return event.cause == timer.seq && stands_for_election(event);
+            });
+        if (candidacy == nullptr) return add_step(timer);
+        explain_candidacy(*candidacy);
+    }
+
+    // `last` is any change of role that belongs to the candidacy, such as its victory.
+    void explain_candidacy(const Record& last) {
+        const Record& start = search_.start_of_candidacy(last);
+        // Each candidacy may lead to an earlier one, which has deposed the last leader.
+        if (steps_.contains(start.seq) || steps_.size() >= most_reasons / 2) return;
+        const NodeId candidate = start.node;
+        const Record* step = search_.last_in(
+            {1, last.seq}, [](const Record& event) { return kv::step_kind(event).has_value(); });
+        if (step != nullptr && kv::step_kind(*step) == kv::StepKind::elect) add_step(*step);
+        const Record* election = search_.newest_leader(start.seq - 1);
+        if (election == nullptr) return add_step(start, "; no server has led yet");
+
+        const NodeId leader = election->node;
+        const Record* heard = search_.last_in({election->seq, start.seq}, [&](const Record& event) {
+            return event.kind == sim::Kind::deliver && event.node == candidate &&
+                   event.peer == leader && may_be_heartbeat(event);
+        });
+        add_step(start, words_for_silence(start, *election, heard));
+        // Later heartbeats may have been lost while the last one was still on its way.
+        const EventSpan silence{heard == nullptr ? election->seq : heard->msg + 1, start.seq};
+        add_orders({election->seq, start.seq}, start);
+        const Record* end = search_.end_of_leadership(*election, start.seq);
+        // A leader that stands again has no heartbeats of its own to miss.
+        const EventSpan span =
+            leader == candidate && end != nullptr ? EventSpan{end->seq, start.seq} : silence;
+        obstacles_.add_messages(span, heartbeats_between(leader, candidate));
+        obstacles_.add_server(leader, {span.first, end == nullptr ? span.last : end->seq});
+        if (end != nullptr) explain_end_of_leadership(*election, *end);
+        obstacles_.add_server(candidate, span);
+    }
+
+    static std::string words_for_silence(const Record& start, const Record& election,
+                                         const Record* heard) {
+        if (start.node == election.node) return {};
+        const std::string leader =
+            fmt::format("{}, the leader of term {}", name_of(election.node), election.term);
+        if (heard == nullptr) return "; it has had no heartbeat from " + leader;
+        return fmt::format("; the last heartbeat from {}, came {}", leader,
+                           kv::earlier(start.time - heard->time));
+    }
+
+    // Adds the transfer of leadership, or the operation of an adapter, that has made a server
+    // stand.
+    void add_orders(EventSpan span, const Record& start) {
+        const Record* input = search_.last_in(span, [&start](const Record& event) {
+            const bool is_order = event.kind == sim::Kind::deliver && event.node == start.node &&
+                                  MessageKind{event.label} == MessageKind::timeout_now;
+            return is_order || (event.seq < start.seq && event.node == start.node &&
+                                has_kind(event, TraceKind::role_changed));
+        });
+        const bool is_transfer = input != nullptr && input->kind == sim::Kind::deliver;
+        if (is_transfer) add_step(*input);
+        add_request(span, [&](const Record& request) {
+            const kv::RequestKind kind{request.label};
+            if (is_transfer) return kind == kv::RequestKind::transfer;
+            return kind == kv::RequestKind::operation && request.time == start.time;
+        });
+    }
+
+    void add_request(EventSpan span, const EventTest& test) {
+        const Record* request = search_.last_in(span, [&test](const Record& event) {
+            return has_kind(event, TraceKind::requested) && test(event);
+        });
+        if (request == nullptr) return;
+        steps_[request->seq] = "the administrator asks for " + faults_.name_with_line(request->seq);
+    }
+
+    void explain_end_of_leadership(const Record& election, const Record& end) {
+        const EventSpan reign{election.seq, end.seq};
+        obstacles_.add_server(end.node, {end.seq, end.seq});
+        if (end.kind == sim::Kind::crash) return;
+        add_step(end, ", and no longer leads");
+        if (end.term > election.term) {
+            const Record* rival = search_.last_in({1, end.seq - 1}, [&](const Record& event) {
+                return takes_role(event, raft::Role::candidate) && event.term > election.term &&
+                       event.term <= end.term;
+            });
+            if (rival != nullptr) explain_candidacy(*rival);
+            return;
+        }
+        // Within its term, a leader steps down because it was removed, or has lost its quorum.
+        add_request(reign, [&](const Record& request) {
+            const NodeSet nodes = trace_.details_of(request.seq).nodes(sim::DetailKey::nodes);
+            const kv::RequestKind kind{request.label};
+            if (kind == kv::RequestKind::members) return !nodes.contains(end.node);
+            return kind == kv::RequestKind::remove && nodes.contains(end.node);
+        });
+        for (const NodeId follower : search_.peers_of(end.node, reign)) {
+            const Record* reply = search_.last_in(reign, [&](const Record& event) {
+                return event.kind == sim::Kind::deliver && event.node == end.node &&
+                       event.peer == follower;
+            });
+            add_link(end.node, follower,
+                     {reply == nullptr ? reign.first : reply->msg + 1, end.seq});
+        }
+    }
+
+    // Adds what kept `peer` from answering `node`.
+    void add_link(NodeId node, NodeId peer, EventSpan span) {
+        obstacles_.add_messages(span, [node, peer](const Record& sent) {
+            return (sent.node == node && sent.peer == peer) ||
+                   (sent.node == peer && sent.peer == node);
+        });
+        obstacles_.add_server(peer, span);
+    }
+
+    void explain_truncation(const Record& truncation) {
+        const EventSpan past{1, truncation.seq};
+        const Record* removed = search_.last_in(past, [&truncation](const Record& event) {
+            return has_kind(event, TraceKind::appended) && event.node == truncation.node &&
+                   event.a == truncation.a;
+        });
+        if (removed == nullptr) return follow_causes(truncation);
+        const Record* origin = search_.first_in(past, [removed](const Record& event) {
+            return has_kind(event, TraceKind::appended) && event.a == removed->a &&
+                   event.term == removed->term;
+        });
+        const Record* old_election = search_.first_in(past, [removed](const Record& event) {
+            return wins_election(event) && event.term == removed->term;
+        });
+        const Record* new_election = search_.first_in(past, [removed](const Record& event) {
+            return wins_election(event) && event.term > removed->term;
+        });
+        // A snapshot, or a Raft with a bug, removes entries without another leader.
+        if (old_election == nullptr || new_election == nullptr) return follow_causes(truncation);
+        add_step(*origin);
+        add_step(*new_election);
+        obstacles_.add_messages({origin->seq, new_election->seq},
+                                heartbeats_between(old_election->node, new_election->node));
+        explain_candidacy(*new_election);
+    }
+
+    void explain_timeout(const Record& timeout) {
+        const auto is_of_operation = [&](const Record& event) { return event.op == timeout.op; };
+        const Record& call = *search_.first_in({1, timeout.seq}, is_of_operation);
+        const EventSpan wait{call.seq, timeout.seq};
+        add_step(call);
+        obstacles_.add_messages(wait, is_of_operation);
+        const NodeSet asked = search_.peers_of(call.node, wait);
+        for (const NodeId server : asked) obstacles_.add_server(server, wait);
+        const Record* arrival = search_.first_in(wait, [&](const Record& event) {
+            return event.kind == sim::Kind::deliver && is_of_operation(event);
+        });
+        if (arrival == nullptr) return;
+
+        const Record* proposal = search_.last_in(wait, [&](const Record& event) {
+            return has_kind(event, TraceKind::proposed) && is_of_operation(event);
+        });
+        const Record* reply = search_.last_in(wait, [&](const Record& event) {
+            return event.kind == sim::Kind::deliver && event.node == call.node &&
+                   is_of_operation(event);
+        });
+        if (proposal != nullptr) add_step(*proposal);
+        if (reply != nullptr) add_step(*reply);
+
+        // A server that has taken the request needed its followers, even if a later leader exists.
+        const Record* election = search_.newest_leader(call.seq);
+        if (proposal != nullptr) add_cluster_of(proposal->node, {proposal->seq, timeout.seq});
+        const Record* end =
+            election == nullptr ? nullptr : search_.end_of_leadership(*election, timeout.seq);
+        if (end != nullptr) explain_end_of_leadership(*election, *end);
+        if (end != nullptr && end->seq < call.seq) add_step(*election);
+        if (election != nullptr && end == nullptr) add_cluster_of(election->node, wait);
+        for (const NodeId server : asked) add_cluster_of(server, wait);
+    }
+
+    // Adds what hit the server, and what kept other servers from answering it.
+    void add_cluster_of(NodeId server, EventSpan span) {
+        obstacles_.add_server(server, span);
+        for (const NodeId peer : search_.peers_of(server, span)) add_link(server, peer, span);
+    }
+
+    const sim::Trace& trace_;
+    scenarios::EventFormatter formatter_;
+    EventSearch search_;
+    FaultHistory faults_;
+    Obstacles obstacles_;
+    std::map<Seq, std::string> steps_;  // of the protocol, with their sentences
+};
+
+}  // namespace
+
+Reasons reasons_for(const sim::Trace& trace, Seq event) {
+    return ReasonFinder(trace).explain(trace.records[event - 1]);
+}
+
+}  // namespace whitewater::tools
