@@ -62,7 +62,7 @@ TEST(Why, AnElectionNamesWhatSilencedTheLeaderAndNoEarlierFault) {
 TEST(Why, ALeaderWithoutRepliesStepsDownBeforeTheElection) {
     const Answer answer("cut n2 n3 -> n1\nwait 2s\n", election);
     EXPECT_TRUE(answer.has("'cut n2 n3 -> n1' (line 5) drops "));
-    EXPECT_TRUE(answer.has("n1 becomes follower in term 1, and no longer leads"));
+    EXPECT_TRUE(answer.has("n1 steps down as the leader of term 1"));
 }
 
 TEST(Why, AnElectionNamesTheStepThatAskedForIt) {

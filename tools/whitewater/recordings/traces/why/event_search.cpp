@@ -63,6 +63,13 @@ const Record* EventSearch::end_of_leadership(const Record& election, Seq until) 
     });
 }
 
+std::uint64_t EventSearch::term_after_input(const Record& change) const {
+    const Record* next = first_in({change.seq, trace_.records.size()}, [&](const Record& event) {
+        return event.node == change.node && has_kind(event, TraceKind::term_changed);
+    });
+    return next != nullptr && next->cause == change.cause ? next->term : change.term;
+}
+
 NodeSet EventSearch::peers_of(NodeId node, EventSpan span) const {
     NodeSet peers;
     for (Seq seq = span.first; seq <= span.last; ++seq) {

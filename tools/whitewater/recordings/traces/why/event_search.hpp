@@ -41,6 +41,9 @@ class EventSearch {
     const sim::Record& start_of_candidacy(const sim::Record& last) const;
     // Returns the crash or the change of role that ended the leadership up to `until`, or null.
     const sim::Record* end_of_leadership(const sim::Record& election, sim::Seq until) const;
+    // Returns the server's term once it has handled the input that led to the change of role. An
+    // adapter may report the new role before the new term.
+    std::uint64_t term_after_input(const sim::Record& change) const;
     // Returns the servers to which the node has sent a message within the span.
     NodeSet peers_of(NodeId node, EventSpan span) const;
 

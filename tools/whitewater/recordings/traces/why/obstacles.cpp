@@ -73,7 +73,8 @@ void Obstacles::add_server(NodeId server, EventSpan span) {
     for (const Seq crash : crashes) {
         const Seq fault = faults_.fault_behind(trace_.records[crash - 1]);
         // One line is enough for `crash all`.
-        const bool is_at_once = fault != 0 && trace_.records[crash - 1].cause == fault;
+        const bool is_at_once =
+            fault != 0 && trace_.records[crash - 1].time == trace_.records[fault - 1].time;
         add_machine(server, is_at_once ? fault : crash);
     }
     for (const Seq fault : faults_.faults_of_machine(server, span))

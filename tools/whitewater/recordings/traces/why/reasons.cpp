@@ -158,12 +158,24 @@ class ReasonFinder {
             return is_order || (event.seq < start.seq && event.node == start.node &&
                                 has_kind(event, TraceKind::role_changed));
         });
-        const bool is_transfer = input != nullptr && input->kind == sim::Kind::deliver;
-        if (is_transfer) add_step(*input);
-        add_request(span, [&](const Record& request) {
-            const kv::RequestKind kind{request.label};
-            if (is_transfer) return kind == kv::RequestKind::transfer;
-            return kind == kv::RequestKind::operation && request.time == start.time;
+        if (input != nullptr && input->kind == sim::Kind::deliver) add_transfer(*input);
+        add_request(span, [&start](const Record& request) {
+            return kv::RequestKind{request.label} == kv::RequestKind::operation &&
+                   request.time == start.time;
+        });
+    }
+
+    // The administrator asks one leader after the other, until the successor has won.
+    void add_transfer(const Record& order) {
+        const NodeId successor = order.node;
+        const Record* victory = search_.last_in({1, order.seq}, [successor](const Record& event) {
+            return event.node == successor && wins_election(event);
+        });
+        add_step(order);
+        add_request({victory == nullptr ? 1 : victory->seq, order.seq}, [&](const Record& request) {
+            const NodeSet nodes = trace_.details_of(request.seq).nodes(sim::DetailKey::nodes);
+            return kv::RequestKind{request.label} == kv::RequestKind::transfer &&
+                   (nodes.is_empty() || nodes.contains(successor));
         });
     }
 
@@ -179,11 +191,12 @@ class ReasonFinder {
         const EventSpan reign{election.seq, end.seq};
         obstacles_.add_server(end.node, {end.seq, end.seq});
         if (end.kind == sim::Kind::crash) return;
-        add_step(end, ", and no longer leads");
-        if (end.term > election.term) {
+        steps_[end.seq] =
+            fmt::format("{} steps down as the leader of term {}", name_of(end.node), election.term);
+        if (const std::uint64_t term = search_.term_after_input(end); term > election.term) {
             const Record* rival = search_.last_in({1, end.seq - 1}, [&](const Record& event) {
                 return takes_role(event, raft::Role::candidate) && event.term > election.term &&
-                       event.term <= end.term;
+                       event.term <= term;
             });
             if (rival != nullptr) explain_candidacy(*rival);
             return;
