@@ -55,8 +55,10 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
     groups_.at(group_id_of(suspect.id)).is_in_base = true;
     suspect.attribution = Attribution::old;
     suspect.base_fails_with_same_seed = true;
-    // Each earlier finding is an event unless it is known, so the same run may count differently.
-    suspect.base_fails_at_other_time = suspect.event != 0 && same->at != suspect.time;
+    // Each other finding is an event, too, unless it was known when the suspect was found.
+    const bool is_same_event =
+        suspect.event <= same->event && same->event < suspect.event + base.findings.size();
+    suspect.base_fails_at_other_event = suspect.event != 0 && !is_same_event;
 }
 
 // A rare failure mostly gets seeds that resemble the original one. SeedChoice::related can only

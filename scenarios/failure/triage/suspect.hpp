@@ -43,14 +43,13 @@ struct Suspect {
     RunId run{};
     std::string id;                 // of the failure's first finding
     sim::Seq event = 0;             // of that finding; 0: unknown
-    Time time{};                    // of that event
     std::set<std::string> known{};  // IDs of other failures that would end its run first
     std::uint64_t events = 0;       // of its run
     bool is_consequence = false;    // it follows from another failure; reported only if it is new
 
     Attribution attribution{};
     bool base_fails_with_same_seed = false;  // the old version fails alike with the original seed
-    bool base_fails_at_other_time = false;   // it fails with that seed, but at another time
+    bool base_fails_at_other_event = false;  // it fails with that seed, but at another event
     bool base_fails_with_longer_delays = false;  // it fails alike with that seed and longer delays
     std::string lack_of_base{};   // a sentence on what the scenario has, and the old version lacks
     bool can_be_compared = true;  // false: the old version can't even run the rest of the scenario

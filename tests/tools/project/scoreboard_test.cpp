@@ -18,12 +18,15 @@ RunResult run_until(std::int64_t second, const char* id = nullptr) {
     return run;
 }
 
-TEST(Scoreboard, OnlyAnotherTimeShowsThatAFailedRunWasAltered) {
-    Suspect suspect{.id = stall, .event = 7, .time = Time{60'000'000}};
-    Scoreboard({&suspect}).add_original(suspect, run_until(60, stall));
-    EXPECT_FALSE(suspect.base_fails_at_other_time);
-    Scoreboard({&suspect}).add_original(suspect, run_until(61, stall));
-    EXPECT_TRUE(suspect.base_fails_at_other_time);
+TEST(Scoreboard, TheEventOfAnotherFindingDoesNotAlterARun) {
+    Suspect suspect{.id = stall, .event = 7};
+    RunResult base = run_until(60, stall);
+    base.findings.back().event = 8;
+    Scoreboard({&suspect}).add_original(suspect, base);
+    EXPECT_TRUE(suspect.base_fails_at_other_event);
+    base.findings.emplace_back().id = "read_is_confirmed.no_quorum";
+    Scoreboard({&suspect}).add_original(suspect, base);
+    EXPECT_FALSE(suspect.base_fails_at_other_event);
 }
 
 // The base has a stall of its own, and passes the runs of two others.

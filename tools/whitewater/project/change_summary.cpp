@@ -90,7 +90,7 @@ ChangedRunCount ChangeSummary::failed_runs() const {
     for (const auto& [key, compared] : triage_.failures()) {
         const Suspect& suspect = compared.suspect;
         repeated.insert(suspect.run);
-        if (!suspect.base_fails_with_same_seed || suspect.base_fails_at_other_time)
+        if (!suspect.base_fails_with_same_seed || suspect.base_fails_at_other_event)
             altered.insert(suspect.run);
     }
     return {repeated.size(), altered.size()};

@@ -86,11 +86,6 @@ void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
     digest.notes.insert(digest.notes.begin(), lines.begin(), lines.end());
 }
 
-// Returns true for a problem of the whole test that consists of failures which are listed, too.
-bool sums_up_others(const scenarios::Finding& finding) {
-    return finding.id == "campaign.unattributed" || finding.id == "campaign.ended_by_known";
-}
-
 void conclude_test(const TestPlan& plan, Digest& digest) {
     std::map<Status, int> counts;
     digest.next.clear();
@@ -100,7 +95,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     });
     for (ListedFailure& each : digest.failures) {
         if (each.status == Status::found) each.status = Status::is_new;
-        if (!sums_up_others(each.finding)) ++counts[each.status];
+        if (!each.sums_up_others()) ++counts[each.status];
         if (!digest.next.empty() || each.folder.empty()) continue;
         if (each.status == Status::is_new && each.finding.verdict != scenarios::Verdict::usage)
             digest.next =

@@ -93,6 +93,7 @@ std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
 }
 
 std::string label_of(const ListedFailure& failure) {
+    if (failure.fails() && failure.sums_up_others()) return "FAIL";
     constexpr std::array labels = {"FAIL", "NEW", "unattributed", "old", "known", "gone", "fixed"};
     return labels[static_cast<std::size_t>(failure.status)];
 }

@@ -42,6 +42,10 @@ struct ListedFailure {
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
+    // Returns true for a problem of a whole test that consists of failures which are listed, too.
+    bool sums_up_others() const {
+        return finding.id == "campaign.unattributed" || finding.id == "campaign.ended_by_known";
+    }
 };
 
 // Advice, a check that was relaxed or skipped, or a scenario that doesn't apply.

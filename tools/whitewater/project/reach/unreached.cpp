@@ -37,13 +37,17 @@ scenarios::Trial whole_trial_of(const scenarios::RunOfChange& run) {
 }
 
 // Most changes have a line that no run can reach, such as a panic, and repeating all runs for it
-// would double the cost of the test. Written scenarios run first and the search last. They reach
-// different code, so the sample takes both ends.
-std::vector<scenarios::RunOfChange> sample_of(std::vector<scenarios::RunOfChange> runs) {
-    constexpr std::ptrdiff_t runs_per_end = 200;
-    if (std::ssize(runs) > 2 * runs_per_end)
-        runs.erase(runs.begin() + runs_per_end, runs.end() - runs_per_end);
-    return runs;
+// would double the cost of the test. So this returns evenly spaced runs, and one of each scenario.
+std::vector<scenarios::RunOfChange> sample_of(const std::vector<scenarios::RunOfChange>& runs) {
+    constexpr std::size_t spaced_runs = 300;
+    std::vector<scenarios::RunOfChange> sample;
+    std::set<std::size_t> sampled_scenarios;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        const bool is_first = sampled_scenarios.insert(runs[i].run.scenario).second;
+        const bool is_due = i * spaced_runs % runs.size() < spaced_runs;
+        if (is_first || is_due) sample.push_back(runs[i]);
+    }
+    return sample;
 }
 
 // Reading the counters takes about a second, and a few runs reach most changes. So each step has
