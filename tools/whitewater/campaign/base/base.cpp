@@ -184,10 +184,11 @@ class BaseOpener {
         // If the version to compare with has no whitewater.toml, it is older than the adapter. It
         // then borrows the adapter of the changed version.
         CopyPlan plan = files_of(files);
-        if (!has_project)
+        if (!has_project) {
             print_err("the base has no {}, so it gets that of the change\n",
                       (files.below / scenarios::project_file).string());
-        if (!has_project) add_missing_adapter(folder_, files.below, plan);
+            add_missing_adapter(folder_, files.below, plan);
+        }
         const ProjectCopy copy(plan, files.below, base.value().build.text,
                                ProjectCopy::Purpose::base);
         if (base.value().build && !copy.is_whole())

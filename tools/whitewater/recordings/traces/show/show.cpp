@@ -91,6 +91,7 @@ class EventPrinter {
             fact = follow_facts(fact, record.seq);
             for (; reason != reasons.lines.end() && reason->event == record.seq; ++reason)
                 row(record, printable(reason->sentence));
+            if (reason == reasons.lines.end()) break;
         }
         out_.text() += '\n';
         if (reasons.omitted_faults > 0)

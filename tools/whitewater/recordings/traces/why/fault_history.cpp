@@ -5,6 +5,7 @@
 
 #include "kv/explanation/claims/links.hpp"
 #include "kv/trace_schema.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 #include "sim/fault.hpp"
 
 namespace whitewater::tools {
@@ -22,7 +23,7 @@ FaultHistory::FaultHistory(const sim::Trace& trace) : trace_(trace) {
         }
         if (record.kind == sim::Kind::fault_off && position_by_ordinal.contains(record.a))
             faults_[position_by_ordinal[record.a]].last = record.seq;
-        if (record.kind != sim::Kind::deliver && record.kind != sim::Kind::drop) continue;
+        if (!scenarios::ends_message(record)) continue;
         // A duplicate may arrive although the original was lost.
         Seq& ending = endings_[record.msg];
         if (ending == 0 || event(ending).kind == sim::Kind::drop) ending = record.seq;

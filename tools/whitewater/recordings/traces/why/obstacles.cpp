@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/explanation/claims/phrases.hpp"
 #include "raft/consensus.hpp"
 #include "sim/fault.hpp"
 
@@ -26,7 +27,7 @@ std::string words_for_messages(const sim::Trace& trace, const std::set<Seq>& sen
         receivers.insert(sent.peer);
         labels.insert(sent.label);
     }
-    std::string noun = sends.size() == 1 ? "message" : "messages";
+    std::string noun = kv::plural("message", sends.size());
     const raft::MessageKind kind{*labels.begin()};
     if (labels.size() == 1 && kind < raft::MessageKind::other)
         noun = fmt::format("{} {}", name_of(kind), noun);
