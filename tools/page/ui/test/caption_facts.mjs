@@ -99,6 +99,7 @@ const links = [
   ['L can’t reach L(?: anymore)?', ({ run }, few, many) => names(few).every((a) => names(many).every((b) => a === b || !run.passes(a, b)))],
   ['L (?:is|are) (?:isolated|cut off from the others)', ({ run }, list) =>
     names(list).every((a) => run.servers.every((b) => names(list).includes(b) || !run.passes(a, b)))],
+  ['The scenario chooses the next leader', ({ event, run }) => is(run.events[event.cause], { kind: 'step', label: 'elect' })],
   ['The partition ends', ({ event }) => is(event, { kind: 'fault_off', label: 'partition' })],
   ['There was nothing to heal', (c) => sameInstant(c, 'fault_off deliver', { cause: c.event.seq }).length === 0 &&
     c.run.servers.every((a) => c.run.servers.every((b) => before(c).passes(a, b) === c.run.passes(a, b)))],

@@ -108,3 +108,10 @@ test('a caption with another server or another number is refuted', async () => {
   assert.ok(changed.length > 10);
   assert.deepEqual(changed.filter((caption) => falseSentences(plain, caption).length === 0), []);
 });
+
+test('no caption presents the tricks of `elect` as faults', async () => {
+  const { trace } = module.run({ scenario: 'nodes 3\nelect n1\nwait 1s\n', file: 'elect.scenario' });
+  const { run, captions } = await read(trace);
+  const tricks = captions.filter(({ seq }) => run.faults.tricks.has(seq));
+  assert.deepEqual(tricks.map(({ text }) => text), ['The scenario chooses the next leader.']);
+});

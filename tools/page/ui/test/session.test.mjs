@@ -9,7 +9,7 @@ import { simulator as loadSimulator } from './simulator.mjs';
 import { scaled } from './scale.mjs';
 import { draws, out, root, whitewater } from './support.mjs';
 
-const live = await engine(['live/script', 'live/gesture', 'live/session']);
+const live = await engine(['live/script', 'live/gesture', 'live/session', 'watch/words/answer']);
 const module = await loadSimulator();
 const simulator = { run: async (request) => module.run(request) };
 
@@ -281,4 +281,31 @@ test('a prepared gesture has the same effect, and an outdated preparation has no
   await prepared.undo();
   assert.match((await prepared.act('restart n1', 950_000)).problem, /not down/);
   assert.doesNotMatch(prepared.text, /restart/);
+});
+
+// Returns what Watch says about the run at this time.
+async function answerAt(session, time) {
+  await session.show(time);
+  const { run, report } = await session.judge();
+  return { words: live.answerOf(run, report, run.seqAt(time)), verdict: report.verdict };
+}
+
+test('a run that is judged in the middle of a step has no failed step', async () => {
+  for (const steps of [
+    'elect n1\nwait 1s', 'elect n1', 'repeat 2 times\n  elect n1\n  elect n2',
+    'repeat 3 times\n  wait 100ms\nwait 1s',
+  ]) {
+    const session = await begin(`nodes 3\nnetwork latency 16ms..20ms\n${steps}\n`);
+    for (const time of [0, 30_000, 200_000, 500_000]) {
+      const { words, verdict } = await answerAt(session, time);
+      assert.doesNotMatch(words, /failed/, `${steps}, at ${time}`);
+      assert.equal(verdict, 'passed');
+    }
+  }
+});
+
+test('Watch says that a step has failed only once it has', async () => {
+  const session = await begin('nodes 3\nnever leaders = 1\nelect n1\nwait 1s\n');
+  assert.doesNotMatch((await answerAt(session, 0)).words, /failed/);
+  assert.match((await answerAt(session, 500_000)).words, /^A step failed/);
 });

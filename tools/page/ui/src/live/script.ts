@@ -164,12 +164,15 @@ export function cutAt(script: Script, run: Run, seq: Seq): Cut {
   return { script: release(kept, last), removed };
 }
 
-// Removes a step that makes others wait, or only the `->` of an operation.
+// Removes the last step, which makes others wait, or only the `->` of an operation. A `repeat` goes
+// with its only step, because a block can't be empty.
 export function release(script: Script, { id, code }: Step): Script {
   const operation = withoutOutcome(code);
   if (operation !== code) return script.replace(id, operation);
   const { line, end } = script.step(id)!;
-  return script.without(line, end);
+  const rest = script.without(line, end);
+  const previous = rest.steps.at(-1);
+  return previous && /^repeat\s/.test(previous.code) ? release(rest, previous) : rest;
 }
 
 // Returns the events at which the steps started, in order. The liveness phase has no line.

@@ -10,7 +10,7 @@ import {
 } from './session_edits.js';
 import { Queue } from './session_queue.js';
 import { endOfSteps, matchLines, whyDifferent } from './session_recorded.js';
-import { Mistakes, Player, type Simulates } from './session_run.js';
+import { failedStep, Mistakes, Player, type Simulates } from './session_run.js';
 
 export interface Start {
   name: string;
@@ -243,7 +243,12 @@ export class Session {
     return this.queue.later(async () => {
       if (this.readOnlyReason !== undefined) return { ...this.shown, text: this.text };
       const script = await endScript(this.player, this.shown, 'removed');
-      return this.player.finish(script, this.isEdited);
+      const judged = await this.player.finish(script, this.isEdited);
+      // Some steps can't be cut short. If `elect n1` takes until 73 ms, the added `at 0.030s` is in
+      // the past. That is no failure of the user's, so the run ends with the election instead.
+      const ending = script.steps.at(-1)!;
+      if (failedStep(judged.report)?.line !== ending.line) return judged;
+      return this.player.finish(script.without(ending.line, ending.end), this.isEdited);
     });
   }
 

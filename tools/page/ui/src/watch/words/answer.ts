@@ -19,7 +19,7 @@ export function answerOf(run: Run, report: Report, upTo: Seq): string {
   // may have been broken already.
   if (conflict) return `${start}. No harm is done so far.`;
   const failed = report.findings.find(({ verdict }) => verdict === 'expectation');
-  if (failed) return `A step failed: ${failed.sentence}`;
+  if (failed && failed.event <= upTo) return `A step failed: ${failed.sentence}`;
   if (report.verdict === 'liveness' && endOfSteps(run) <= run.last)
     return `${start}: the servers didn’t recover after everything was healed.`;
   const writes = acknowledgedWrites(run, upTo);

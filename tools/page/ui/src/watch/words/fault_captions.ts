@@ -137,6 +137,10 @@ function networkCaptions(run: Run): Caption[] {
   for (const fault of run.faults.all) {
     if (machineFaults.has(fault.kind) || (last !== 0 && cause[last] === cause[fault.on])) continue;
     last = fault.on;
+    if (fault.isTrick) {
+      found.push(caption(run, fault.on, 'fault', ['The scenario chooses the next leader.', '']));
+      continue;
+    }
     const words = faultWords(fault, run.servers.length);
     // The fault may end another one that it replaces.
     const after = effectsAtOnce(run, fault.on).at(-1) ?? fault.on;
