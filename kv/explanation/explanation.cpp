@@ -9,6 +9,7 @@
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/checker/statements.hpp"
+#include "kv/explanation/diverged_state.hpp"
 #include "kv/explanation/files/file_story.hpp"
 #include "kv/explanation/gist.hpp"
 #include "kv/explanation/guest_log.hpp"
@@ -54,40 +55,6 @@ bool shows_the_failure(const Claim& claim) {
            std::holds_alternative<TriggerClaim>(claim) || std::holds_alternative<WaitClaim>(claim);
 }
 
-// Returns a step that has a wrong decision in few words: the input, the deed, and the rule.
-std::string decision_in(const Step& step) {
-    std::string input;
-    std::string rule;
-    std::string text;
-    for (const Claim& claim : step.claims) {
-        const auto* message = std::get_if<MessageClaim>(&claim);
-        const auto* trigger = std::get_if<TriggerClaim>(&claim);
-        if (const auto* violation = std::get_if<ViolationClaim>(&claim)) {
-            const auto check = raft::check_named(violation->check);
-            if (!rule.empty() || !check) continue;
-            // Advice says why it was harmless at that moment. Harm may have followed since.
-            text += violation->sentence.substr(0, violation->sentence.find(" That is harmless"));
-            text += text.ends_with('.') ? " " : ". ";
-            rule = fmt::format("In a correct Raft, {}. ", requirement_of(*check));
-        } else if (message != nullptr) {
-            const sim::Record& sent = message->sent;
-            input = fmt::format("{} had received {} from {}. {}", name_of(sent.peer),
-                                message_phrase({{sent, {}, {}}, message->details, message->text}),
-                                name_of(sent.node), input);
-        } else if (trigger != nullptr) {
-            input = fmt::format("That message was of term {}{}. ", trigger->term.value,
-                                trigger->first_arrival != 0  ? ", and a duplicate"
-                                : trigger->overtaken_by != 0 ? ", and a later one had overtaken it"
-                                                             : "");
-        } else if (!std::holds_alternative<ScenarioStepClaim>(claim) &&
-                   !std::holds_alternative<KnowledgeClaim>(claim)) {
-            text += words_of(claim) + " ";
-        }
-    }
-    text = input + text + rule;
-    return text.substr(0, text.size() - 1);
-}
-
 // A broken property is the harm. If two leaders share a term, any earlier vote may be to blame.
 bool is_only_harm(const Claim& claim) {
     const auto* violation = std::get_if<ViolationClaim>(&claim);
@@ -97,14 +64,13 @@ bool is_only_harm(const Claim& claim) {
 
 // The learner n4 serves a read at the index that its leader gave it. If that index is too low, we
 // can't tell which of the two has erred.
-bool is_read_of_follower(const Claim& claim, const Step& step) {
+bool is_read_of_follower(const Claim& claim, const sim::Trace& trace) {
     const auto* violation = std::get_if<ViolationClaim>(&claim);
     if (violation == nullptr || violation->check != name_of(raft::Check::read_covers_writes))
         return false;
-    return std::any_of(step.claims.begin(), step.claims.end(), [](const Claim& each) {
-        const auto* state = std::get_if<KnowledgeClaim>(&each);
-        return state != nullptr && state->role != raft::Role::leader;
-    });
+    TraceIndex index(trace);
+    const NodeId server = index.event(violation->seq).node;
+    return is_node(server) && index.server(server, violation->seq).role != raft::Role::leader;
 }
 
 // Violations before the event `grave` are only advice.
@@ -120,12 +86,16 @@ void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace
     auto cause = std::find_if(steps.begin(), steps.end(), [&](const Step& step) {
         return has(step, is_wrong) || has(step, is_lease);
     });
-    if (cause != steps.end()) explanation.gist = summary_of_step(*cause, trace);
+    if (cause != steps.end()) sum_up(*cause, trace, explanation);
     explanation.is_decision =
         cause != steps.end() && has(*cause, [&](const Claim& claim) {
-            return is_wrong(claim) && !is_only_harm(claim) && !is_read_of_follower(claim, *cause);
+            return is_wrong(claim) && !is_only_harm(claim) && !is_read_of_follower(claim, trace);
         });
-    if (explanation.is_decision) explanation.decision = decision_in(*cause);
+    if (explanation.is_decision)
+        explanation.decision = explanation.gist;
+    else
+        explanation.rule.clear();
+    if (!explanation.rule.empty()) explanation.decision += " " + explanation.rule;
     if (cause == steps.end())
         cause = std::find_if(steps.begin(), steps.end(),
                              [&](const Step& step) { return has(step, shows_the_failure); });
@@ -163,6 +133,8 @@ Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, si
         explanation.sentences.push_back(sentence_of(step));
     }
     find_cause(confirmed, grave, trace, explanation);
+    for (std::size_t i = 0; i < confirmed.size(); ++i)
+        explanation.sentences[i].abridged = abridged_words_of(confirmed[i], explanation, trace);
     return explanation;
 }
 
@@ -172,6 +144,7 @@ Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trac
     const raft::Traits traits = traits_in(trace);
     for (Sentence& each : explanation.sentences) {
         each.text = in_terms_of(traits, std::move(each.text));
+        if (each.abridged) each.abridged = in_terms_of(traits, std::move(*each.abridged));
         const sim::Seq seq = each.events.front();
         // The sentence about a refused start quotes these lines already.
         if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot)
@@ -211,19 +184,11 @@ void drop_circumstances(std::vector<Step>& steps, const sim::Record& decision) {
                        (wait->node != decision.node && wait->node != decision.peer);
             if (const auto* message = std::get_if<MessageClaim>(&claim))
                 return message->use == MessageClaim::Use::sent || message->sent.seq == decision.msg;
-            return std::holds_alternative<KnowledgeClaim>(claim) ||
-                   std::holds_alternative<BeliefClaim>(claim) ||
+            return std::holds_alternative<BeliefClaim>(claim) ||
                    std::holds_alternative<RepliesClaim>(claim);
         });
     }
     std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
-}
-
-bool names_a_message(const std::vector<Step>& steps, sim::Seq event) {
-    for (const Step& step : steps)
-        for (const Claim& claim : step.claims)
-            if (std::holds_alternative<MessageClaim>(claim) && seq_of(step) == event) return true;
-    return false;
 }
 
 void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
@@ -233,14 +198,17 @@ void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
     all.insert(later, added);
 }
 
-// A statement that can't say what a correct server does instead is only the place to start.
 void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.cause = decision.seq;
-    explanation.is_decision = decision.form.find(" correct ") != std::string::npos;
+    explanation.is_decision = !decision.rule.empty();
+    explanation.rule = decision.rule;
+    explanation.check.clear();
     const std::string words = words_of(decision);
     explanation.decision = explanation.is_decision ? words : "";
     explanation.gist = words_of(Statement{decision.seq, decision.gist, decision.cited_facts});
-    insert_in_order({words, events_in(decision)}, explanation.sentences);
+    Sentence sentence{words, events_in(decision)};
+    sentence.abridged = words_of(Statement{decision.seq, decision.form, decision.cited_facts});
+    insert_in_order(sentence, explanation.sentences);
 }
 
 // The checkers take a store's promises for the disk, so they would say that a vote "had been
@@ -260,11 +228,22 @@ Explanation around_failed_store(TraceIndex& index, const sim::Trace& trace) {
     return confirmed_steps(steps, trace, 0);
 }
 
+// The loss already says that two states differ, so the gist says how.
+void name_differing_part(Explanation& explanation, const sim::Trace& trace) {
+    const sim::TraceFinding* divergence = divergence_at(explanation.cause, trace);
+    if (divergence == nullptr || explanation.is_decision) return;
+    std::string difference = differing_part(*divergence, trace);
+    if (difference.empty()) return;
+    explanation.gist = std::move(difference);
+    explanation.check.clear();
+}
+
 // We can't read a store's format, so a loss is only the place to start.
 Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     const FileStory story = file_story(trace);
     std::vector<Sentence>& all = explanation.sentences;
-    for (const Sentence& each : sentences_of(story, trace)) {
+    for (Sentence& each : sentences_of(story, trace)) {
+        each.abridged = "";  // a report shows the files in a section of their own
         const auto tells_it = [&](const Sentence& told) {
             return told.events[0] == each.events[0];
         };
@@ -274,7 +253,9 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     if (!explanation.is_decision && !story.losses.empty()) {
         explanation.cause = story.losses.front().events.front();
         explanation.gist = first_sentence_of(story.losses.front().text);
+        explanation.check.clear();
     }
+    name_differing_part(explanation, trace);
     return in_words_of_the_raft(std::move(explanation), trace);
 }
 
@@ -294,7 +275,7 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
     const raft::Violation* grave = first_serious_violation(detected.findings);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
     const decisions::TraceQueries run(trace, index, detected.findings);
-    if (explanation.is_decision && !names_a_message(steps, explanation.cause))
+    if (explanation.is_decision)
         if (const Statement input = run.trigger_sentence(explanation.cause);
             is_confirmed(input, trace))
             explanation.decision.insert(0, words_of(input));

@@ -1,6 +1,7 @@
 // Explains why a run failed, for the command line and the replay page.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,9 @@ struct Sentence {
     std::vector<Remark> remarks{};
     std::string check{};             // that the step reports as violated; empty: none
     std::vector<std::string> log{};  // what another Raft logged in that call; only for the cause
+    // The text for a reader who has just seen the loss and the scenario, if that differs. It is
+    // empty if the step tells that reader nothing new.
+    std::optional<std::string> abridged{};
 };
 
 struct Explanation {
@@ -38,6 +42,8 @@ struct Explanation {
     std::string gist{};
     std::vector<sim::Seq> evidence{};  // a few events that show the cause and the harm, by time
     std::string complaint{};  // a warning that another Raft keeps logging while it is stalled
+    std::string rule{};   // the sentence of `decision` that says what a correct Raft does, if any
+    std::string check{};  // the check whose violation `gist` states; empty: none
 };
 
 // Returns the heading of the gist and the evidence, in lowercase.

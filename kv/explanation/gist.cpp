@@ -6,13 +6,15 @@
 #include <algorithm>
 
 #include "kv/explanation/claims/phrases.hpp"
+#include "kv/explanation/diverged_state.hpp"
 #include "kv/observe/membership.hpp"
+#include "raft/safety/names.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-constexpr std::size_t max_cited_events = 6;
+constexpr std::size_t max_cited_events = 4;
 
 template <class Kind>
 const Kind* wrong_claim_in(const Step& step) {
@@ -20,6 +22,36 @@ const Kind* wrong_claim_in(const Step& step) {
         if (std::holds_alternative<Kind>(claim) && is_wrong_decision(claim))
             return &std::get<Kind>(claim);
     return nullptr;
+}
+
+// Returns the arrival of the message that the server was handling, or 0.
+sim::Seq arrival_before(sim::Seq seq, const sim::Trace& trace) {
+    const sim::Record& event = trace.records[seq - 1];
+    if (event.cause == 0) return 0;
+    const sim::Record& input = trace.records[event.cause - 1];
+    return input.kind == sim::Kind::deliver && input.time == event.time ? input.seq : 0;
+}
+
+// Returns true if the read was served on the arrival of a follower's reply that is older than it.
+bool follows_older_reply(const sim::Record& served, const sim::Trace& trace) {
+    const sim::Seq arrival = arrival_before(served.seq, trace);
+    if (arrival == 0) return false;
+    const sim::Record& reply = trace.records[arrival - 1];
+    if (raft::MessageKind{reply.label} != raft::MessageKind::append_entries_reply) return false;
+    for (sim::Seq seq = served.seq; seq > reply.msg; --seq) {
+        const sim::Record& event = trace.records[seq - 1];
+        if (has_kind(event, TraceKind::invoke) && event.op == served.op) return true;
+    }
+    return false;
+}
+
+std::string summary_of_deposed(const DeposedClaim& deposed, const sim::Trace& trace) {
+    const sim::Record& served = trace.records[deposed.seq - 1];
+    const char* occasion = follows_older_reply(served, trace)
+                               ? " on a reply that had been sent before the read began"
+                               : "";
+    return fmt::format("{} answered a read{}, although {} had become leader of term {} by then.",
+                       name_of(served.node), occasion, name_of(deposed.leader), deposed.term.value);
 }
 
 std::string summary_of_read(const Step& step, const sim::Trace& trace) {
@@ -35,10 +67,7 @@ std::string summary_of_read(const Step& step, const sim::Trace& trace) {
             "{} answered a read before it had committed an entry of its own term {}, so it could "
             "not know what earlier leaders had committed.",
             name_of(c->node), c->term.value);
-    if (const auto* c = wrong_claim_in<DeposedClaim>(step))
-        return fmt::format("{} answered a read, although {} had become leader of term {} by then.",
-                           name_of(trace.records[c->seq - 1].node), name_of(c->leader),
-                           c->term.value);
+    if (const auto* c = wrong_claim_in<DeposedClaim>(step)) return summary_of_deposed(*c, trace);
     return {};
 }
 
@@ -75,6 +104,47 @@ std::string summary_of_agreement(const Step& step) {
     return {};
 }
 
+// Drops the words before a colon in the check's description, because they describe the check and
+// not Raft's rule.
+std::string_view requirement_of(raft::Check check) {
+    const std::string_view meaning = raft::check_row(check).meaning;
+    const std::size_t colon = meaning.find(": ");
+    return meaning.substr(colon == std::string_view::npos ? 0 : colon + 2);
+}
+
+std::string rule_sentence(raft::Check check) {
+    const std::string_view section = raft::check_row(check).section;
+    const std::string source =
+        section.empty() ? "" : fmt::format(" (Ongaro's dissertation, {})", section);
+    return fmt::format("In a correct Raft, {}{}.", requirement_of(check), source);
+}
+
+// Returns true if the claim only repeats the loss, the gist, or a step of the scenario.
+bool is_said_before_the_story(const Claim& claim, const Explanation& explanation,
+                              const sim::Trace& trace) {
+    if (const auto* violation = std::get_if<ViolationClaim>(&claim)) {
+        const bool is_loss =
+            !trace.findings.empty() && trace.findings.front().name == violation->check;
+        return is_loss ||
+               (violation->seq == explanation.cause && violation->check == explanation.check);
+    }
+    // `Step "isolate n1": 3 messages were lost` helps, but `Step "wait 1s": n2 became leader`
+    // doesn't.
+    if (const auto* step = std::get_if<ScenarioStepClaim>(&claim))
+        return step->kind < StepKind::fault || step->kind > StepKind::operation;
+    if (const auto* event = std::get_if<EventClaim>(&claim)) {
+        const sim::Record& record = event->record;
+        if (record.cause == 0) return false;
+        const std::optional<StepKind> step = step_kind(trace.records[record.cause - 1]);
+        return (has_kind(record, TraceKind::invoke) && step == StepKind::operation) ||
+               (has_kind(record, TraceKind::requested) && step == StepKind::request);
+    }
+    if (const auto* unnoticed = std::get_if<UnnoticedClaim>(&claim))
+        return unnoticed->lost_writes == 0;
+    return std::holds_alternative<ContradictionClaim>(claim) ||
+           std::holds_alternative<VerdictClaim>(claim);
+}
+
 // Returns the violation's first sentence, which usually says why the action is wrong. A short one,
 // such as "n1 saved term 2 after term 3", doesn't, so it gets the broken rule appended.
 std::string summary_of_violation(const ViolationClaim& violation) {
@@ -99,42 +169,36 @@ bool is_worth_citing(const sim::Record& event, const std::vector<sim::Seq>& cite
            std::none_of(cited.begin(), cited.end(), is_its_arrival);
 }
 
-// Returns the server's last restart or snapshot up to `seq`; 0 if there is none. It may be the
-// cause: etcd may lose a key while it restores a snapshot, and differ from the others much later.
-sim::Seq last_restore(NodeId server, sim::Seq seq, const sim::Trace& trace) {
-    for (; seq > 0; --seq) {
-        const sim::Record& event = trace.records[seq - 1];
-        const bool restores = (event.kind == sim::Kind::boot && event.a > 1) ||
-                              has_kind(event, TraceKind::snapshot_loaded) ||
-                              has_kind(event, TraceKind::snapshot_taken);
-        if (restores && event.node == server) break;
-    }
-    return seq;
-}
-
 }  // namespace
-
-// Drops the words before a colon in the check's description, because they describe the check and
-// not Raft's rule.
-std::string_view requirement_of(raft::Check check) {
-    const std::string_view meaning = raft::check_row(check).meaning;
-    const std::size_t colon = meaning.find(": ");
-    return meaning.substr(colon == std::string_view::npos ? 0 : colon + 2);
-}
 
 std::string first_sentence_of(std::string_view text) {
     text = text.substr(0, std::min(text.find(". "), text.find('\n')));
     return std::string(text) + (text.ends_with('.') ? "" : ".");
 }
 
-// Sums up a step of an explanation in one sentence. Prefers a server's wrong decision to the step's
-// violation, which shows only the effect.
-std::string summary_of_step(const Step& step, const sim::Trace& trace) {
-    for (std::string gist :
-         {summary_of_read(step, trace), summary_of_storing(step), summary_of_agreement(step)})
-        if (!gist.empty()) return gist;
+// Prefers a server's wrong decision to the step's violation, which shows only the effect.
+void sum_up(const Step& step, const sim::Trace& trace, Explanation& explanation) {
+    std::string& gist = explanation.gist;
+    gist = summary_of_read(step, trace);
+    if (gist.empty()) gist = summary_of_storing(step);
+    if (gist.empty()) gist = summary_of_agreement(step);
     const auto* violation = wrong_claim_in<ViolationClaim>(step);
-    return violation == nullptr ? "" : summary_of_violation(*violation);
+    if (violation == nullptr) return;
+    if (const auto check = raft::check_named(violation->check))
+        explanation.rule = rule_sentence(*check);
+    if (!gist.empty()) return;
+    gist = summary_of_violation(*violation);
+    explanation.check = violation->check;
+}
+
+std::string abridged_words_of(Step step, const Explanation& explanation, const sim::Trace& trace) {
+    std::erase_if(step.claims, [&](const Claim& claim) {
+        return is_said_before_the_story(claim, explanation, trace);
+    });
+    const bool has_news = std::any_of(
+        step.claims.begin(), step.claims.end(),
+        [](const Claim& claim) { return !std::holds_alternative<ScenarioStepClaim>(claim); });
+    return has_news ? words_of(step) : "";
 }
 
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace) {
@@ -151,7 +215,16 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
     }
     // If the cluster stalled and nobody is blamed, `cause` is only the last event, and shows
     // nothing.
-    if (essential.size() == 1 && explanation.gist.empty()) return {};
+    const bool has_stopped = trace.findings.front().verdict == "safety" && cited.size() > 1;
+    if (essential.size() == 1 && explanation.gist.empty() && !has_stopped) return {};
+    if (cited.size() < max_cited_events) cited.push_back(arrival_before(cause, trace));
+    std::erase(cited, 0);
+    if (const sim::TraceFinding* divergence = divergence_at(cause, trace)) {
+        for (const sim::Seq seq : divergence->events)
+            if (seq < cause) essential.push_back(seq);
+        for (const NodeId server : divergence->servers)
+            essential.push_back(last_restore(server, cause - 1, trace));
+    }
     if (traits_in(trace).has_own_state)
         for (const sim::Seq seq : cited) {
             const sim::Record& event = trace.records[seq - 1];

@@ -6,19 +6,18 @@
 #include <vector>
 
 #include "kv/explanation/explanation.hpp"
-#include "raft/safety/names.hpp"
 
 namespace whitewater::kv {
-
-// Returns what a correct Raft does, such as "a server votes for at most one candidate per term".
-std::string_view requirement_of(raft::Check check);
 
 // Returns the first sentence of the text, with its period.
 std::string first_sentence_of(std::string_view text);
 
-// Returns who did what in this step of an explanation, and why that is wrong. Returns an empty
-// string if the step has neither a wrong decision nor a violation.
-std::string summary_of_step(const Step& step, const sim::Trace& trace);
+// Fills in the explanation's `gist`, `check`, and `rule` from the step of its cause. They stay
+// empty if the step has neither a wrong decision nor a violation.
+void sum_up(const Step& step, const sim::Trace& trace, Explanation& explanation);
+
+// Returns the step's words without those that the loss, the gist, or the scenario says already.
+std::string abridged_words_of(Step step, const Explanation& explanation, const sim::Trace& trace);
 
 // Returns the events that show the cause and the harm, in the order of time.
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace);

@@ -39,6 +39,7 @@ std::string GuestLog::most_frequent_warning() const {
         if (event.time.us < trace_.records.back().time.us / 2 || !may_have_lines(event)) continue;
         for (const std::string_view line : lines_of(trace_.text_of(event.seq))) {
             if (!has_any(line, {"WARN", "warn", "ERRO", "error", "failed"})) continue;
+            if (has_any(line, {"DEBUG"})) continue;
             const std::size_t count = ++counts[{event.node, without_digits(line)}];
             if (count <= most) continue;
             most = count;

@@ -224,6 +224,7 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
         failures.push_back(
             {words_of(Claim{VerdictClaim{trace.last(), trace.verdict()}}), {trace.last()}});
     if (failures.empty()) return {};
+    for (Sentence& failure : failures) failure.abridged = "";  // these are the loss
     Explanation story = OwnStateStory(trace).leading_to(failures.front());
     if (failures.size() > 1) story.sentences.push_back(failures.back());
     std::stable_sort(story.sentences.begin(), story.sentences.end(),

@@ -123,6 +123,9 @@ struct Violation {
 
     // The writes that the sentence names as the origin of a value. Some may be in the core, too.
     std::vector<OperationId> origins{};
+
+    // True if the culprit is a get whose value was outdated before the get was called.
+    bool is_stale_read = false;
 };
 
 struct Verdict {

@@ -118,6 +118,7 @@ Violation Checkers::violation_at_event(Check check, ViolationDetails details) {
     violation.event = event_;
     violation.involved = std::move(details.involved);
     violation.entries = std::move(details.entries);
+    violation.is_about_read = details.is_about_read;
     violation.events = {event_};
     if (details.earlier_event != 0) violation.events.push_back(details.earlier_event);
     return violation;

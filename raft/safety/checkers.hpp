@@ -30,8 +30,13 @@ struct ViolationDetails {
     std::vector<NodeId> involved;
     std::vector<EntryId> entries{};
     std::uint64_t earlier_event = 0;  // the one that it conflicts with; 0: none or unknown
-    std::string danger{};  // follows the sentence, unless the judge finds that there is none
+    std::string danger{};        // follows the sentence, unless the judge finds that there is none
+    bool is_about_read = false;  // see Violation::is_about_read
 
+    ViolationDetails about_read(bool is_read) && {
+        is_about_read = is_read;
+        return std::move(*this);
+    }
     ViolationDetails with_danger(std::string text) && {
         danger = std::move(text);
         return std::move(*this);

@@ -61,7 +61,8 @@ void Checkers::resolve_uncommitted_writes() {
                            "A client was told in term {} that its {}, entry {}, succeeded, but "
                            "entry {} was committed at that index. The {} is lost.",
                            write.term, noun_for(write.access), write.entry,
-                           committed_at(write.entry.index), noun_for(write.access));
+                           committed_at(write.entry.index), noun_for(write.access))
+                .about_read(write.access == Access::read);
         });
         return true;
     });
@@ -77,7 +78,8 @@ void Checkers::durability_at_election(const ObservedServer& s) {
                            "{} became leader of term {} without entry {}, a {} that had been "
                            "acknowledged to a client.{}",
                            s.self, s.term, write.entry, noun_for(write.access),
-                           write.access == Access::write ? remaining_copies(write.entry) : "");
+                           write.access == Access::write ? remaining_copies(write.entry) : "")
+                .about_read(write.access == Access::read);
         });
     };
     const bool must_have_last = last_acknowledged_ <= committed_in_.last_before(s.term);
@@ -103,7 +105,8 @@ void Checkers::durability_at_acknowledgement(const AcknowledgedWrite& write) {
             return details({"at_acknowledgement", {e->leader}, {write.entry}, e->event},
                            "A client was told in term {} that its {}, entry {}, succeeded, but "
                            "{} had already become leader of term {} without it.",
-                           write.term, noun_for(write.access), write.entry, e->leader, e->term);
+                           write.term, noun_for(write.access), write.entry, e->leader, e->term)
+                .about_read(write.access == Access::read);
         });
         return;
     }
@@ -121,7 +124,8 @@ void Checkers::durability_at_convergence(const ObservedServer& s) {
             return details({variant, {s.self}, {write.entry}},
                            "The cluster converged, but {}'s {} lacks entry {}, a {} that had "
                            "been acknowledged to a client.",
-                           s.self, place, write.entry, noun_for(write.access));
+                           s.self, place, write.entry, noun_for(write.access))
+                .about_read(write.access == Access::read);
         });
     };
     const auto require = [&](const AcknowledgedWrite& write) {
@@ -152,7 +156,8 @@ void Checkers::acknowledged_before_durable(EntryId entry, NodeId by, Access acce
                        "{} acknowledged a {}, entry {}, to a client without a majority: of the "
                        "voters {}, {} had it on disk. A crash can lose it.",
                        is_node(by) ? name_of(by) : "A server", noun_for(access), entry,
-                       voters_in(own.configuration), only(holders));
+                       voters_in(own.configuration), only(holders))
+            .about_read(access == Access::read);
     });
 }
 

@@ -38,6 +38,7 @@ struct Violation {
     std::vector<EntryId> entries{};       // the main one first; a term of 0 is unknown
     std::vector<std::uint64_t> events{};  // `event`, and earlier ones that it conflicts with
     Gravity gravity{};                    // that of its check, or lighter
+    bool is_about_read = false;           // the acknowledged entry holds a read, and no write
 };
 
 // The violations with one ID that don't count, because of one known word.

@@ -183,7 +183,7 @@ inline constexpr std::array rows = {
     CheckRow{"acknowledged_before_durable", "A write is acknowledged before it is safe", rule,
              "§3.8", "a quorum has a write on disk before its client gets the answer",
              EvidenceSet{log, disk, members}, EvidenceSet{}, hazard, Harms{durability}},
-    CheckRow{"contiguous_log", "A log has a gap", rule, "§3.5",
+    CheckRow{"contiguous_log", "An entry is not appended at the end of its log", rule, "§3.5",
              "a log has no gaps, and its terms never fall", EvidenceSet{log}, EvidenceSet{}, hazard,
              Harms{log_matching}},
     CheckRow{"removes_only_conflicts", "A follower removes entries that it should keep", rule,

@@ -1,10 +1,6 @@
 // The table of common names.
 #include "scenarios/failure/common_name.hpp"
 
-#include "raft/safety/logged_read.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "sim/base/lines.hpp"
-
 namespace whitewater::scenarios {
 
 namespace {
@@ -94,13 +90,6 @@ const CommonName* common_name_for(const std::string& word) {
     return nullptr;
 }
 
-// Returns true if the linearizability checker has proven that a get returned a value that was
-// outdated before the get began. A value that nobody wrote, or a wrong cas, is no stale read.
-bool is_stale_read(const Finding& finding) {
-    return finding.verdict == Verdict::not_linearizable &&
-           finding.sentence.find(" before the get was called") != std::string::npos;
-}
-
 }  // namespace
 
 std::span<const CommonName> common_names() {
@@ -109,12 +98,11 @@ std::span<const CommonName> common_names() {
 
 std::string common_name(const Finding& finding) {
     if (finding.verdict == Verdict::internal_error) return name_of(finding.verdict);
-    if (is_stale_read(finding))
-        return has_any(finding.sentence, {after_recovery_suffix}) ? "lost data" : "stale read";
-    if (finding.id.starts_with("failure.") && has_any(finding.sentence, {broken_promise_prefix}))
-        return "broken promise";
+    if (finding.subcase == Subcase::stale_read) return "stale read";
+    if (finding.subcase == Subcase::lost_data) return "lost data";
+    if (finding.subcase == Subcase::broken_promise) return "broken promise";
     const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
-    if (check == "durability" && raft::tells_of_logged_read(finding.sentence)) return "lost commit";
+    if (check == "durability" && finding.subcase == Subcase::logged_read) return "lost commit";
     const CommonName* row = common_name_for(finding.id);
     if (row == nullptr) row = common_name_for(check);
     // The only voter may lead one term twice. That is harmless, so don't name it like two leaders.

@@ -20,7 +20,7 @@ std::span<const CommonName> common_names();
 // Returns a few words in lowercase that are true of the finding. Only harm gets the name of a harm:
 // a vote that wasn't saved is an "unsaved vote", until it leads to "two leaders". Without a better
 // name, returns that of the verdict. Reads only what a campaign saves: the ID, the verdict, the
-// gravity, and the sentence.
+// gravity, and the subcase.
 std::string common_name(const Finding& finding);
 
 }  // namespace whitewater::scenarios

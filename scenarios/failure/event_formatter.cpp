@@ -168,6 +168,10 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     if (placeholder == "peer") return {name_of(record.peer), record.peer == nobody};
     if (placeholder == "other")
         return {name_of(record.peer), record.peer == nobody || record.peer == record.node};
+    // A guest that knows of no leader names itself as the sender of a snapshot.
+    if (placeholder == "sender")
+        return {record.peer == nobody ? "its disk" : name_of(record.peer),
+                record.peer == record.node};
     if (placeholder == "label") {
         Value label = number(names.label.words, record.label);
         if (traits_.hides_log && record.msg != 0 && label.text == "other") label.text = "a message";

@@ -8,7 +8,6 @@
 #include <cctype>
 
 #include "kv/explanation/files/file_story.hpp"
-#include "kv/explanation/gist.hpp"
 #include "kv/observe/membership.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/files.hpp"
@@ -18,7 +17,6 @@
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/loss.hpp"
 #include "scenarios/search/shrink/convincing.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
@@ -44,25 +42,14 @@ std::string section(std::string_view heading, const std::string& body) {
     return body.empty() ? "" : fmt::format("\n## {}\n\n{}", heading, body);
 }
 
-// Returns the findings with which the report begins: the harm, and a client's wrong answer. A
-// broken rule sets the verdict of a run with a stale read, but the reader cares about the read.
-std::vector<const Finding*> leading_findings(const RunResult& result, const std::string& harm_id) {
-    const Finding* first = &gravest_of_failure(result);
-    for (const Finding& each : result.findings)
-        if (each.id == harm_id && first->id != harm_id && each.gravity == raft::Gravity::harm)
-            first = &each;
-    const Finding* const answer = wrong_answer_in(result);
-    if (answer == nullptr || answer == first) return {first};
-    if (first->gravity != raft::Gravity::harm) return {answer};
-    return {first, answer};
-}
-
 class ReportText {
   public:
     ReportText(const RecordedRun& run, const ReportContext& context)
         : run_(run),
           context_(context),
-          main_findings_(leading_findings(run.result, context.harm_id)) {
+          main_findings_(leading_findings(run.result.findings, context.harm_id)),
+          opening_(
+              short_explanation(run.result.findings, run.trace, run.explanation, context.harm_id)) {
         std::string steps;
         for (const std::string_view line : lines_of(context.scenario_text))
             if (!line.starts_with('#') && !(line.empty() && steps.empty()))
@@ -116,41 +103,27 @@ class ReportText {
         return rule.empty() ? "" : "\n" + rule + "\n";
     }
 
-    std::string loss_of(const Finding& finding) const {
-        const std::string loss = without_line_numbers(summary_headline(finding, run_.explanation));
-        return loss.ends_with('.') ? loss : loss + ".";
-    }
-
-    // Returns a collapsed section with the rest of the findings, and the Raft's wrong decision in
-    // full.
+    // Returns a collapsed section with the findings in full, as the checks have worded them.
     std::string details() const {
         std::string text;
-        for (const Finding* each : main_findings_) {
-            const std::string words =
-                without_line_numbers(each->summary.empty() ? each->sentence : each->summary);
-            const std::size_t states = start_of_states(words);
-            if (each->verdict == Verdict::liveness && states != std::string::npos)
-                text += "- The servers" + markdown_escaped(words.substr(states)) + "\n";
-            else if (!has_any(loss_of(*each) + run_.explanation.decision, {words}))
-                text += "- " + markdown_escaped(capitalized(words)) + "\n";
+        for (std::size_t i = 0; i < main_findings_.size(); ++i) {
+            const Finding& finding = *main_findings_[i];
+            const std::string& words = finding.summary.empty() ? finding.sentence : finding.summary;
+            const bool is_whole_above =
+                words.size() <= opening_.losses[i].size() || finding.name == run_.explanation.check;
+            if (!is_whole_above)
+                text += "- " + markdown_escaped(capitalized(without_line_numbers(words))) + "\n";
         }
-        const std::string above = loss_of(worst()) + run_.explanation.gist;
-        for (std::string_view rest = run_.explanation.decision; !rest.empty();) {
-            const std::string sentence = kv::first_sentence_of(rest);
-            if (!has_any(above, {sentence}))
-                text += "- " + markdown_escaped(capitalized(sentence)) + "\n";
-            rest.remove_prefix(std::min(rest.size(), sentence.size() + 1));
-        }
-        text += rule();
         return text.empty()
                    ? ""
                    : "\n<details><summary>In detail</summary>\n\n" + text + "\n</details>\n";
     }
 
     std::string cause() const {
-        const bool has_gist = !run_.explanation.gist.empty();
-        return section(has_gist ? capitalized(heading_of(run_.explanation)) : "The evidence",
-                       cause_section(run_));
+        std::string body = cause_section(opening_);
+        if (const std::string& rule = run_.explanation.rule; !rule.empty())
+            body += "\n" + markdown_escaped(rule) + "\n";
+        return section(capitalized(opening_.heading), body);
     }
 
     std::string members() const {
@@ -165,11 +138,11 @@ class ReportText {
 
     std::string harm() const {
         std::string text;
-        for (const Finding* each : main_findings_) {
-            text += fmt::format("\n{}\n", markdown_escaped(capitalized(loss_of(*each))));
-            if (!each->hint.empty())
-                text += fmt::format("\nHint: {}\n", markdown_escaped(each->hint));
-        }
+        for (const std::string& loss : opening_.losses)
+            text +=
+                fmt::format("\n{}\n", markdown_escaped(capitalized(without_line_numbers(loss))));
+        for (const std::string& hint : opening_.hints)
+            text += fmt::format("\nHint: {}\n", markdown_escaped(hint));
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)
             text += markdown_escaped(context_.harm_note) + "\n";
         return text;
@@ -228,19 +201,8 @@ class ReportText {
     // Returns the finding that a check reported at the wrong decision, or null.
     const Finding* finding_of_decision() const {
         for (const Finding& each : run_.result.findings)
-            if (run_.explanation.is_decision && each.event == run_.explanation.cause &&
-                has_any(run_.explanation.decision, {each.sentence}))
-                return &each;
+            if (run_.explanation.is_decision && each.event == run_.explanation.cause) return &each;
         return nullptr;
-    }
-
-    std::string rule() const {
-        const Finding* const broken = finding_of_decision();
-        const auto check = broken != nullptr ? raft::check_named(broken->name) : std::nullopt;
-        if (!check) return {};
-        const raft::CheckRow& row = raft::check_row(*check);
-        if (row.section.empty() || has_any(run_.explanation.decision, {row.section})) return {};
-        return fmt::format("- The rule is in Ongaro's dissertation, {}.\n", row.section);
     }
 
     std::string scenario() const {
@@ -326,6 +288,7 @@ class ReportText {
     const RecordedRun& run_;
     const ReportContext& context_;
     std::vector<const Finding*> main_findings_;
+    ShortExplanation opening_;
     std::string scenario_;  // without the comments, which repeat the finding
 };
 

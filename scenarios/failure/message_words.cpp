@@ -20,11 +20,14 @@ std::string entry_words(const sim::Record& sent, sim::Details details) {
     const auto previous = details.find(TraceDetail::prev_index);
     if (!previous && sent.a == 0) return ", empty log";
     if (!previous) return (kv::last_term_of_fetch(sent, details) ? " after " : " up to ") + last;
+    const std::uint64_t commit = details.find(TraceDetail::commit).value_or(0);
+    // A heartbeat of etcd's raft names no entry, and doesn't send the log "from the start".
+    if (sent.a == 0 && *previous == 0) return fmt::format(", commit {}", commit);
     const std::uint64_t previous_term = details.find(TraceDetail::prev_term).value_or(0);
     return fmt::format(
         "{} {}, commit {}", *previous >= sent.a ? "" : " up to " + last,
         *previous == 0 ? "from the start" : "after " + entry_text(*previous, previous_term),
-        details.find(TraceDetail::commit).value_or(0));
+        commit);
 }
 
 std::string chunk_words(sim::Details details) {

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <string_view>
 
 #include "sim/base/printable.hpp"
@@ -41,6 +42,34 @@ std::string time_with_six_decimals(Time time) {
 std::string cut_to(std::string_view text, std::size_t most_bytes) {
     if (text.size() <= most_bytes) return std::string(text);
     return std::string(utf8_prefix(text, most_bytes)) + "...";
+}
+
+std::string wrapped(std::string_view text, std::size_t width, std::size_t indent) {
+    if (count_characters(text) <= width) return std::string(text);
+    std::string result;
+    std::size_t used = 0;
+    for (std::size_t gap = 0; (gap = text.find_first_not_of(' ')) != std::string_view::npos;) {
+        const std::string_view word = text.substr(gap, text.find(' ', gap) - gap);
+        const std::size_t size = count_characters(word);
+        text.remove_prefix(gap + word.size());
+        if (used > 0 && used + gap + size > width) {
+            result += '\n';
+            used = 0;
+            gap = indent;
+        }
+        if (used == 0 && size <= width) gap = std::min(gap, width - size);
+        result.append(gap, ' ').append(word);
+        used += gap + size;
+    }
+    return result;
+}
+
+std::string without_first_comment(std::string_view scenario) {
+    while (scenario.starts_with('#') || scenario.starts_with('\n')) {
+        const std::size_t line_end = std::min(scenario.find('\n'), scenario.size() - 1);
+        scenario.remove_prefix(line_end + 1);
+    }
+    return std::string(scenario);
 }
 
 }  // namespace whitewater::scenarios

@@ -18,4 +18,13 @@ std::string time_with_six_decimals(Time time);
 // Returns the text or, if it is longer than `most_bytes`, its beginning and "...".
 std::string cut_to(std::string_view text, std::size_t most_bytes);
 
+// Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
+// `indent` spaces. A long word gets fewer spaces, and one that is longer than a line stays whole,
+// because it may be a path. The result has no final newline.
+// REQUIRES: `indent` < `width`.
+std::string wrapped(std::string_view text, std::size_t width, std::size_t indent);
+
+// Returns a shrunk scenario without its first comment, which states the finding.
+std::string without_first_comment(std::string_view scenario);
+
 }  // namespace whitewater::scenarios

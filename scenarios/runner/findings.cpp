@@ -10,6 +10,7 @@
 #include "raft/judge/table.hpp"
 #include "raft/safety/old_signatures.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {
@@ -28,7 +29,10 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     const bool has_fields = !failure.kind.empty() || !failure.frames.empty();
     const bool has_ended = failure.name == "exit";
     std::string_view text = failure.relation;
-    if (text.starts_with(broken_promise_prefix)) text.remove_prefix(broken_promise_prefix.size());
+    if (text.starts_with(broken_promise_prefix)) {
+        text.remove_prefix(broken_promise_prefix.size());
+        if (failure.name == "failure") finding.subcase = Subcase::broken_promise;
+    }
     const CrashReport told{crash_reason(failure.kind, text), first_own_function(failure.frames)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
     const CrashReport plain = has_ended ? CrashReport{std::string(last_own_line_in(text))} : told;
@@ -54,6 +58,11 @@ Finding make_finding(Verdict verdict, std::string id, std::string sentence,
     finding.signature = raft::old_signature(id, parts);
     finding.id = std::move(id);
     return finding;
+}
+
+void mark_as_after_recovery(Finding& finding) {
+    finding.sentence += after_recovery_suffix;
+    if (finding.subcase == Subcase::stale_read) finding.subcase = Subcase::lost_data;
 }
 
 Finding found_now(Finding finding, sim::World& world) {
@@ -115,6 +124,7 @@ Finding finding_of(const raft::Violation& violation) {
     finding.entries = violation.entries;
     finding.events = violation.events;
     finding.gravity = violation.gravity;
+    if (violation.is_about_read) finding.subcase = Subcase::logged_read;
     return finding;
 }
 
@@ -130,6 +140,7 @@ Finding finding_of(const linearizability::Violation& violation,
                    const std::function<sim::Record(OperationId)>& result_of) {
     Finding finding =
         make_finding(Verdict::not_linearizable, "linearizability.no_order", violation.sentence);
+    if (violation.is_stale_read) finding.subcase = Subcase::stale_read;
     const sim::Record wrong = result_of(violation.core.front());
     finding.at = wrong.time;
     finding.event = wrong.seq;
@@ -184,6 +195,7 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
         finding.servers = each.servers;
         finding.events = each.events;
         finding.operations = each.operations;
+        finding.subcase = stored_subcase(finding);
         const std::optional<raft::Check> check = raft::check_named(each.name);
         finding.gravity = raft::gravity_named(each.gravity)
                               .value_or(check ? check_row(*check).gravity : raft::Gravity{});

@@ -57,6 +57,9 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings);
 // Returns the findings in the trace's header, except those with an unknown verdict.
 std::vector<Finding> findings_of(const sim::Trace& trace);
 
+// Notes in the finding of a wrong answer that the cluster had recovered before it.
+void mark_as_after_recovery(Finding& finding);
+
 // Returns the finding with the present time and the latest event of the world.
 Finding found_now(Finding finding, sim::World& world);
 

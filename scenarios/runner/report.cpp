@@ -15,6 +15,7 @@
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/loss.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -50,6 +51,14 @@ std::string sentence_of(const Finding& finding) {
     return is_comparison ? printable_lines(finding.sentence) : printable(finding.sentence);
 }
 
+std::string moment_and_hint(const Finding& finding) {
+    std::string text;
+    if (finding.event != 0)
+        text += fmt::format("  at {}, event {}\n", to_text(finding.at), finding.event);
+    if (!finding.hint.empty()) text += fmt::format("  hint: {}\n", printable(finding.hint));
+    return text;
+}
+
 constexpr std::size_t max_other_findings = 5;
 
 // Returns "durability (harm)".
@@ -77,18 +86,14 @@ std::string excused_lines(const RunResult& result, Wording wording) {
 }
 
 // Describes the gravest findings after the first, and only names the rest.
-std::string other_lines(const RunResult& result, const kv::Explanation& explanation,
-                        Wording wording) {
-    constexpr std::size_t most_described = 3;
+std::string other_lines(const RunResult& result, std::size_t most_described, Wording wording) {
     const std::vector<Finding> findings = distinct_findings(result.findings);
     std::string text;
     std::set<std::string> described = {findings.front().name};  // one of each check
     std::vector<std::string> rest;
     for (std::size_t i = 1; i < findings.size(); ++i) {
         const Finding& each = findings[i];
-        if (is_told(each, explanation)) continue;
-        if (explanation.sentences.empty() && described.size() <= most_described &&
-            described.insert(each.name).second)
+        if (described.size() <= most_described && described.insert(each.name).second)
             text += fmt::format("  also: {}: {}\n", with_gravity(each.name, each, wording),
                                 each.summary.empty() ? sentence_of(each) : printable(each.summary));
         else
@@ -172,17 +177,28 @@ std::string failure(const Scenario& scenario, const RunResult& result,
 std::string failure_lines(const Scenario& scenario, const RunResult& result,
                           const kv::Explanation& explanation, Wording wording) {
     const Finding& first = result.findings.front();
+    FailureWords words;
+    if (is_told(first, explanation))
+        words.account = fmt::format("  {}\n{}", printable(summary_headline(first, explanation)),
+                                    moment_and_hint(first));
+    return failure_lines_with(scenario, result, words, wording);
+}
+
+std::string failure_lines_with(const Scenario& scenario, const RunResult& result,
+                               const FailureWords& words, Wording wording) {
+    constexpr std::size_t most_described = 3;
+    const Finding& first = result.findings.front();
     std::string text = failed_line(scenario, first);
     text += fmt::format("FAILED  {}  seed {}{}\n", printable(scenario.source.file), result.seed,
                         raft_of(result));
-    text += fmt::format("  {}: {}\n", name_of(result.verdict), first.name);
-    text += fmt::format("  {}\n", is_told(first, explanation)
-                                      ? printable(summary_headline(first, explanation))
-                                      : sentence_of(first));
-    if (first.event != 0)
-        text += fmt::format("  at {}, event {}\n", to_text(first.at), first.event);
-    if (!first.hint.empty()) text += fmt::format("  hint: {}\n", printable(first.hint));
-    text += other_lines(result, explanation, wording);
+    text += fmt::format("  {}: {}", name_of(result.verdict), first.name);
+    text += words.common_name.empty() ? "\n" : fmt::format(" ({})\n", words.common_name);
+    if (words.account.empty()) {
+        text += fmt::format("  {}\n{}", sentence_of(first), moment_and_hint(first));
+        text += other_lines(result, most_described, wording);
+    } else {
+        text += words.account + other_lines(result, 0, wording);
+    }
     text += stack_lines(first, result.stacks) + relevant_stderr_lines(first, result.standard_error);
     text += excused_lines(result, wording) + exemption_lines(result.exemptions);
     // Advice fails a run only on request, or with our own Raft. So the reader needs that word.
@@ -256,6 +272,7 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
                      {"operations", Json::array()},
                      {"gravity", gravity_of(finding).empty() ? Json() : Json(gravity_of(finding))}};
         if (!finding.hint.empty()) json["hint"] = finding.hint;
+        if (finding.subcase != Subcase::plain) json["subcase"] = name_of(finding.subcase);
         for (const NodeId id : finding.servers) json["servers"].push_back(name_of(id));
         for (const raft::EntryId entry : finding.entries)
             json["entries"].push_back({{"index", entry.index.value}, {"term", entry.term.value}});

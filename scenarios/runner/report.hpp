@@ -37,6 +37,16 @@ std::string failure(const Scenario& scenario, const RunResult& result,
 std::string failure_lines(const Scenario& scenario, const RunResult& result,
                           const kv::Explanation& explanation, Wording wording = Wording::complete);
 
+// The parts of a failure's lines that the caller has worded.
+struct FailureWords {
+    std::string common_name;  // such as "stale read"; may be empty
+    // Escaped lines that explain the failure. They replace the findings' sentences, unless they are
+    // empty.
+    std::string account;
+};
+std::string failure_lines_with(const Scenario& scenario, const RunResult& result,
+                               const FailureWords& words, Wording wording);
+
 // Returns true if a step of the explanation states the finding.
 bool is_told(const Finding& finding, const kv::Explanation& explanation);
 

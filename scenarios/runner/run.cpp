@@ -397,7 +397,7 @@ class Run {
         if (!judged.finding) return;
         if (judged.finding->verdict == Verdict::undecided) return add(std::move(*judged.finding));
         if (recovered_ != 0 && judged.finding->event > recovered_)
-            judged.finding->sentence += after_recovery_suffix;
+            mark_as_after_recovery(*judged.finding);
         judge_.admit(std::move(*judged.finding), result_);
     }
 

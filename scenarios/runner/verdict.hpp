@@ -39,6 +39,15 @@ constexpr int exit_code(Verdict verdict) {
     return static_cast<int>(verdict);
 }
 
+// Tells findings apart that have the same ID, but that people know under different names.
+enum class Subcase : std::uint8_t {
+    plain,
+    logged_read,     // the lost or endangered entry holds a read, so no data is at stake
+    stale_read,      // the wrong answer is a value that was outdated before the read began
+    lost_data,       // the same, after the cluster had recovered
+    broken_promise,  // the library keeps running, but has violated its own interface
+};
+
 // One thing that went wrong in a run.
 struct Finding {
     Verdict verdict{};
@@ -61,6 +70,7 @@ struct Finding {
     std::string old_id{};  // the former IDs of a crash, separated by spaces; --known takes them
     raft::Facts facts{};   // for the judge
     std::string hint{};    // a likely cause for which the run has evidence; it decides nothing
+    Subcase subcase{};
 
     bool was_called(const std::string& word) const {
         return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;

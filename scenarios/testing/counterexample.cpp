@@ -1,4 +1,4 @@
-// Writes a failure's folder without any other process.
+// Shrinks a failure and writes its folder without any other process.
 #include "scenarios/testing/counterexample.hpp"
 
 #include <fmt/format.h>
@@ -9,6 +9,7 @@
 
 #include "scenarios/failure/folder_writer.hpp"
 #include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/failure/report/saved_explanation.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
@@ -34,6 +35,23 @@ std::string raft_under_test() {
     const bool is_ours = function != nullptr && *function == kv::our_raft;
     return is_ours || !run_options().raft.empty() ? run_options().raft : "the Raft of a test";
 }
+
+class ProgressExecutor final : public PropertyExecutor {
+  public:
+    ProgressExecutor(const Property& property, detail::ShrinkProgress& progress)
+        : PropertyExecutor(property), progress_(progress) {}
+
+    void run(const std::vector<Scenario>& candidates, const Bounds& bounds,
+             const std::function<bool(const RunResult&)>& next) override {
+        PropertyExecutor::run(candidates, bounds, [&](const RunResult& result) {
+            progress_.count_run();
+            return next(result);
+        });
+    }
+
+  private:
+    detail::ShrinkProgress& progress_;
+};
 
 class TestFolderWriter final : public scenarios::FolderWriter {
   public:
@@ -101,6 +119,16 @@ scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
     return finder;
 }
 
+// Explains the shrunk run, whose finding is `finding`. `folder` is null if it wasn't saved.
+scenarios::ShortExplanation opening_of(const scenarios::Finding& finding,
+                                       const scenarios::FailureFolder* folder) {
+    // We can't know which events a user's property depends on, so any cause would be a guess.
+    if (finding.id == scenarios::failed_property)
+        return {.losses = {"The property doesn't hold: " + finding.sentence}};
+    const auto opening = folder == nullptr ? std::nullopt : explanation_in(*folder).opening;
+    return opening ? *opening : scenarios::short_explanation({finding}, {}, {});
+}
+
 }  // namespace
 
 std::string finding_text(const Scenario& scenario, const RunResult& result) {
@@ -110,6 +138,16 @@ std::string finding_text(const Scenario& scenario, const RunResult& result) {
                     name_of(result.verdict), finding.name, finding.sentence);
     if (!gravity_of(finding).empty()) text += fmt::format("  gravity: {}\n", gravity_of(finding));
     return text + fmt::format("  id: {}\n", finding.id);
+}
+
+std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
+                                                      const Property& property) {
+    detail::ShrinkProgress progress;
+    ProgressExecutor executor(property, progress);
+    const auto note_improvement = [&progress](const scenarios::Shrunk& best) {
+        progress.note_steps(best.scenario.steps.size());
+    };
+    return scenarios::Shrinker(executor, note_improvement).shrink(scenario, scenarios::symptom_in);
 }
 
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
@@ -130,14 +168,12 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
         writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk) &&
         writer.write(folder + ".scenario", text) &&
         writer.write(folder + ".trace", saved.text_of(scenarios::failure_files::shrunk_trace));
-    const std::string place =
-        is_saved
-            ? fmt::format(
-                  "  report: {}/{}\n  repeat it with\n    {}\n"
-                  "  write its replay page with\n    whitewater view {}\n",
-                  folder, scenarios::failure_files::report, finder.test_command, shell_word(folder))
-            : fmt::format("It could not be saved in {}.\n", folder);
-    return place + "This is the shortest scenario that fails in the same way.\n\n" + text;
+    std::string message = to_text(opening_of(shrunk.finding, is_saved ? &saved : nullptr), 0);
+    message += "\n" + scenarios::without_first_comment(text);
+    message += fmt::format("\n  id: {}\n", shrunk.finding.id);
+    if (!is_saved) return message + fmt::format("It could not be saved in {}.\n", folder);
+    message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
+    return message + fmt::format("  repeat it with\n    {}\n", finder.test_command);
 }
 
 std::optional<std::string> scenario_to_replay(const std::string& name) {

@@ -48,7 +48,12 @@ class PropertyExecutor : public scenarios::LocalExecutor {
 // Returns a few lines about the first finding.
 std::string finding_text(const scenarios::Scenario& scenario, const scenarios::RunResult& result);
 
-// Saves the failure of the test `name`. Returns what to print after finding_text().
+// Returns the shortest scenario that fails in the same way, or nullopt if this one now passes.
+std::optional<scenarios::Shrunk> shrink_with_progress(const scenarios::Scenario& scenario,
+                                                      const Property& property);
+
+// Saves the failure of the test `name`. Returns the test's message: the short explanation of the
+// shrunk run, its scenario, its ID, and the command that repeats it.
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
                                 const std::string& name, const PropertyExecutor& executor);
 

@@ -41,8 +41,8 @@ class ScenarioTest : public ::testing::Test {
         if (failure.empty()) failure = vacuity();
         if (!failure.empty()) ADD_FAILURE() << failure;
     }
-    void SetUp() override { std::cout << take_exemptions(); }  // those of other tests
-    void TearDown() override { std::cout << take_exemptions(); }
+    void SetUp() override { std::cout << take_known_failures(); }  // those of other tests
+    void TearDown() override { std::cout << take_known_failures(); }
 
   private:
     ScenarioPart part_;

@@ -79,15 +79,20 @@ struct Request {
 std::string describe(const Scenario& scenario, const RunResult& result, const Request& test) {
     const scenarios::Finding& finding = result.findings.front();
     if (test.handling == Handling::identify) return finding.id;
-    std::string text = finding_text(scenario, result);
-    if (result.verdict == Verdict::vacuous || result.verdict == Verdict::undecided) return text;
-    PropertyExecutor executor(test.property);
+    if (result.verdict == Verdict::vacuous || result.verdict == Verdict::undecided)
+        return finding_text(scenario, result);
+    // A generated failure was announced before its generator shrank it.
+    if (test.handling == Handling::shrink)
+        detail::announce_failure(scenario.source.file, result.seed, finding.id);
     const auto shrunk =
         test.handling == Handling::shrink || finding.id != scenarios::failed_property
-            ? scenarios::Shrinker(executor).shrink(scenario, scenarios::symptom_in)
+            ? shrink_with_progress(scenario, test.property)
             : scenarios::Shrunk{scenario, finding};
-    if (!shrunk) return text + "It passes if it runs again, so the code keeps some state.\n";
-    return text + save_counterexample({scenario, result}, *shrunk, test.name, executor);
+    if (!shrunk)
+        return finding_text(scenario, result) +
+               "It passes if it runs again, so the code keeps some state.\n";
+    return save_counterexample({scenario, result}, *shrunk, test.name,
+                               PropertyExecutor(test.property));
 }
 
 // A known failure has set the verdict. So this repeats and shrinks the run with these IDs known.
@@ -291,6 +296,20 @@ std::string take_exemptions() {
     return exemption_counts(runs, seed_of) +
            exemption_lines(judge_vacuity(runs, run_options().known).exemptions) +
            coverage_and_advice(runs, seed_of);
+}
+
+std::string take_known_failures() {
+    const char* const verbose = std::getenv("WHITEWATER_VERBOSE");
+    const bool is_verbose = verbose != nullptr && std::string_view(verbose) == "1";
+    if (is_verbose || have_all_ended()) return take_exemptions();
+    scenarios::Tally runs = std::exchange(recent_runs(), {});
+    const std::string known_vacuity =
+        exemption_lines(judge_vacuity(runs, run_options().known).exemptions);
+    std::erase_if(runs.exemptions, [](const auto& exemption) {
+        const std::string& id = exemption.first;
+        return !id.starts_with("known.") && !id.starts_with("kept.");
+    });
+    return exemption_counts(runs, seed_of) + known_vacuity;
 }
 
 std::vector<ScenarioPart> parts_of(const std::string& source, const std::string& file, int line) {

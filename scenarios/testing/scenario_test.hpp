@@ -2,6 +2,8 @@
 // report. googletest.hpp and rapidcheck.hpp make tests of this.
 #pragma once
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -44,7 +46,7 @@ using Property = std::function<std::string(const scenarios::RunResult&)>;
 // Runs the scenario with each seed from `first` to `last`, and stops at the first one that fails.
 // Shrinks the failure, saves it as the folder failure_of_NAME in the one that
 // WHITEWATER_COUNTEREXAMPLES names (default: the working directory), and returns a description.
-// Returns an empty string if every run passes.
+// Meanwhile, it prints its progress to standard error. Returns an empty string if every run passes.
 //
 // If the scenario has a `must` line, one of the seeds has to break that property instead. If a
 // known finding has ended all runs, they haven't passed, and the description says so.
@@ -92,6 +94,9 @@ bool have_all_ended();
 // why the first one did. A scenario with an obstacle counts as such a run. Then come the checks
 // that ran, and advice.
 std::string take_exemptions();
+// Does the same, but returns only the lines about known failures, so a plain pass has none. Returns
+// all lines if have_all_ended(), or if WHITEWATER_VERBOSE is 1.
+std::string take_known_failures();
 
 // A part of the seeds of a scenario: one test.
 struct ScenarioPart {
@@ -108,5 +113,27 @@ struct ScenarioPart {
 // `source` is the text of the scenario, if it has several lines, or the name of its file, which is
 // searched for in the working directory and next to `file`. That is the source file of the test.
 std::vector<ScenarioPart> parts_of(const std::string& source, const std::string& file, int line);
+
+namespace detail {
+
+// Says on standard error that a test has failed, because shrinking may take minutes. The line names
+// no server, since the shrunk run may have others.
+void announce_failure(const std::string& name, std::uint64_t seed, const std::string& id);
+
+// Prints a line to standard error every few seconds while a failure is shrunk.
+class ShrinkProgress {
+  public:
+    using Clock = std::chrono::steady_clock;
+
+    void count_run(Clock::time_point now = Clock::now());
+    void note_steps(std::size_t steps) { steps_ = steps; }
+
+  private:
+    Clock::time_point last_line_;
+    std::uint64_t runs_ = 0;
+    std::optional<std::size_t> steps_;  // of the shortest scenario so far
+};
+
+}  // namespace detail
 
 }  // namespace whitewater::testing

@@ -90,7 +90,7 @@ TEST(ReplayPage, ContainsTheReportAsJson) {
 TEST(ReplayPage, NamesTheCauseOfTheExplanation) {
     kv::Explanation explanation;
     explanation.cause = 7;
-    EXPECT_EQ(nlohmann::json::parse(report_json(report_of({}, explanation)))["cause"], 7);
+    EXPECT_EQ(nlohmann::json::parse(report_json(report_of({}, {}, explanation)))["cause"], 7);
 }
 
 TEST(ReplayPage, EscapesMarkupInTheTraceAndTheReport) {

@@ -86,22 +86,13 @@ void ExplanationBuilder::add_real_time_order(const linearizability::Violation& v
 void ExplanationBuilder::add_operation(const Call& call) {
     const bool has_no_entry = trace_.event(call.result).term == 0;
     if (has_no_entry && !call.reads.empty()) add_read(call.reads.back());
-    std::vector<Claim> claims{event_claim(call.result)};
-    const NodeId by = trace_.event(call.result).peer;
-    if (!has_no_entry && is_node(by) && is_wrong_answer(call))
-        claims.emplace_back(belief(by, call.result));
-    steps_.add(essential, std::move(claims));
+    add_event(essential, call.result);
     if (has_no_entry && call.proposals.empty()) return;
     const FateClaim fate = fate_of(call);
     // Nobody needs to read that an acknowledged operation had taken effect.
     const bool is_surprising = fate.fate != FateClaim::Fate::took_effect ||
                                fate.seq > call.result || !is_success(trace_.event(call.result));
     steps_.add(is_surprising ? detail : context, {fate});
-}
-
-bool ExplanationBuilder::is_wrong_answer(const Call& call) const {
-    const linearizability::Violation* found = detected_.contradiction();
-    return found != nullptr && found->core.front() == call.op;
 }
 
 // Adds the state of the server that answered a read without a log entry, and why it may have been

@@ -15,10 +15,10 @@ constexpr std::size_t max_steps = 14;
 constexpr std::size_t min_steps = 5;
 
 // Some fault events end a fault, and others cause a crash or a pause, which has an event of its
-// own.
+// own. The drops with which `elect` helps its candidate are part of that step.
 bool is_shown_by_other_events(const TraceIndex& trace, Seq fault) {
     return sim::row_of(trace.event(fault)).course == FaultRow::Course::repairs ||
-           trace.begins<Crash, Pause>(fault);
+           trace.begins<Crash, Pause>(fault) || trace.is(trace.event(fault).cause, StepKind::elect);
 }
 
 }  // namespace

@@ -111,7 +111,6 @@ class ExplanationBuilder {
     void add_operation(const Call& call);
     void add_read(sim::Seq served);
     void add_active_partition(sim::Seq seq);
-    bool is_wrong_answer(const Call& call) const;
 
     // fates.cpp: what became of operations
     void add_unknown_outcomes();

@@ -54,8 +54,7 @@ std::optional<RepliesClaim::Topic> topic_of(const TraceIndex& trace, Seq action)
     using enum TraceKind;
     for (const TraceKind kind : {committed, match_advanced, applied, configured})
         if (trace.is(action, kind)) return RepliesClaim::Topic::entries;
-    for (const TraceKind kind : {read_confirmed, read_served, leased})
-        if (trace.is(action, kind)) return RepliesClaim::Topic::time;
+    if (trace.is(action, leased)) return RepliesClaim::Topic::time;
     return std::nullopt;
 }
 
@@ -76,15 +75,12 @@ std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
     if (!trace.servers().contains(done.node) || action == 0) return {};
     const bool has_input = done.cause != 0 && done.kind != Kind::timer_fired &&
                            trace.event(done.cause).node == done.node;
-    Seq before = has_input ? done.cause : action;
+    const Seq before = has_input ? done.cause : action;
     if (trace.event(before).kind == Kind::boot || !trace.server(done.node, before).is_up) return {};
     std::vector<Claim> claims = trigger_of(trace, action);
-    if (const Seq request = claims.empty() ? request_before(trace, done) : 0; request != 0) {
+    if (const Seq request = claims.empty() ? request_before(trace, done) : 0; request != 0)
         claims.emplace_back(
             message_of(trace, trace.event(request).msg, action, MessageClaim::Use::received));
-        before = request;
-    }
-    claims.emplace_back(knowledge_of(trace, action, before));
     if (const auto topic = topic_of(trace, action))
         if (auto replies = replies_to(trace, action, *topic)) claims.emplace_back(*replies);
     return claims;

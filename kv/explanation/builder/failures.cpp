@@ -10,8 +10,6 @@ namespace whitewater::kv {
 
 namespace {
 
-constexpr std::size_t max_servers = 7;
-
 // Returns how long a step lasts. Returns nullopt for anything that no scenario can contain, because
 // a damaged trace may contain anything.
 std::optional<Duration> lasting_of(sim::Details step) {
@@ -21,23 +19,19 @@ std::optional<Duration> lasting_of(sim::Details step) {
     return Duration{static_cast<std::int64_t>(*lasting)};
 }
 
-// Returns what a server knew when it crashed, or failed the audit. If its process died, the trace
+// Returns the input on which a server crashed, or failed the audit. If its process died, the trace
 // may end before that call.
 std::vector<Claim> circumstances_of_stop(TraceIndex& trace, const sim::TraceFinding& finding) {
     if (finding.verdict != "safety" || finding.event > trace.last()) return {};
     const Record& event = trace.event(finding.event);
     const NodeId server = finding.servers.empty() ? event.node : finding.servers.front();
     if (event.node == server && event.time == finding.at) return circumstances_of(trace, event.seq);
-    const Seq last = trace.previous(server, trace.last(), [](const Record&) { return true; });
-    if (last == 0 || !trace.servers().contains(server) || !trace.server(server, last).is_up)
-        return {};
-    return {knowledge_of(trace, last, last)};
+    return {};
 }
 
 }  // namespace
 
-// Adds the verdict in the trace's header, its reason if that is known, and the states of the
-// servers.
+// Adds the verdict in the trace's header, and its reason if that is known.
 void ExplanationBuilder::add_scenario_failure() {
     const sim::TraceFinding* finding = trace_.finding();
     if (finding == nullptr || trace_.last() == 0) return;
@@ -50,15 +44,6 @@ void ExplanationBuilder::add_scenario_failure() {
     if (finding->verdict == "liveness" && !is_explained_by_load_) add_waits(trace_, steps_);
     const std::vector<Claim> known = circumstances_of_stop(trace_, *finding);
     claims.insert(claims.end(), known.begin(), known.end());
-    // A step that fails lists the states itself, and they can't explain why a planned fault never
-    // happened. A crash takes the latest changes with it, such as a role that waited for a save.
-    if (known.empty() && finding->name != "crash" && finding->verdict != "liveness" &&
-        finding->verdict != "expectation" && !is_vacuous()) {
-        std::size_t added = 0;
-        for (const NodeId server : trace_.servers())
-            if (trace_.server(server, trace_.last()).is_up && ++added <= max_servers)
-                claims.emplace_back(belief(server, trace_.last()));
-    }
     steps_.add(essential, std::move(claims));
 }
 

@@ -14,7 +14,6 @@ using raft::Violation;
 namespace {
 
 constexpr std::size_t max_later_violations = 2;  // properties violated after the first one
-constexpr std::uint32_t max_beliefs = 2;
 
 // Returns the first rule or the first property, whichever was violated earlier.
 // REQUIRES: there is a violation.
@@ -99,23 +98,8 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
             known = trigger_of(trace_, found.event);
         claims.insert(claims.end(), known.begin(), known.end());
     }
-    // The roles of the other servers matter only if the violation is about leaders. The election
-    // itself already says enough about the server that was elected.
-    const bool is_about_leaders =
-        check == raft::Check::election_safety || check == raft::Check::leader_append_only;
     const NodeId elected =
         trace_.is_election(found.event) ? trace_.event(found.event).node : nobody;
-    NodeSet described = NodeSet::of(elected);
-    if (place == ViolationClaim::Place::first_property && is_about_leaders) {
-        for (const NodeId server : found.involved) {
-            const bool is_described = described.contains(server) || described.size() > max_beliefs;
-            if (!is_node(server) || is_described) continue;
-            described.insert(server);
-            const BeliefClaim believed = belief(server, found.event);
-            if (server != trace_.event(found.event).node || believed.led != Term{})
-                claims.emplace_back(believed);
-        }
-    }
     // The explanation follows the write that the clients missed, so say if this leader lacked it.
     const bool may_lack_write = is_first && is_node(elected) && missing_write_acked_ != 0 &&
                                 found.event > missing_write_acked_ &&
@@ -236,7 +220,11 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
     if (check == raft::Check::quorum_recount && trace_.is(found.event, TraceKind::committed))
         add_unsafe_commit(found.event);
     if (check == raft::Check::monotonic_commit) add_commit_before(found.event);
-    if (check == raft::Check::state_machine_safety) add_differing_effects(found);
+    if (check == raft::Check::state_machine_safety) {
+        add_differing_effects(found);
+        for (const NodeId server : found.involved)
+            add_last(TraceKind::snapshot_loaded, server, found.event);
+    }
     if (check == raft::Check::state_machine_safety || check == raft::Check::log_matching)
         add_conflicting_entries(found);
 }

@@ -148,7 +148,7 @@ void add_waits(TraceIndex& trace, Steps& steps) {
         const WaitClaim wait = wait_of(trace, server, since);
         // If there is a leader, a server that sends no requests isn't waiting for anything.
         if ((has_leader && wait.requests.empty()) || ++added > max_waiting) continue;
-        steps.add(Step::Importance::essential, {wait, knowledge_of(trace, wait.seq, wait.seq)});
+        steps.add(Step::Importance::essential, {wait});
         if (trace.server(server, wait.seq).role != raft::Role::leader) continue;
         add_stuck_follower(trace, wait, steps);
         const auto replies = replies_to(trace, wait.seq, RepliesClaim::Topic::entries);

@@ -1,4 +1,4 @@
-// Sentences about what a server knew: its state, the logs of a vote, and the replies that it had.
+// Sentences about what a server knew: the logs of a vote, and the replies that it had.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -38,8 +38,6 @@ std::string acknowledgments(const RepliesClaim& claim) {
 std::string confirmations(const RepliesClaim& claim) {
     const std::string leader = name_of(claim.leader);
     std::string text;
-    if (claim.read_age)
-        text = fmt::format("The read had reached {} {}. ", leader, earlier(*claim.read_age));
     for (const RepliesClaim::Reply& reply : claim.replies) {
         text += fmt::format("{}'s last acknowledgment had arrived {}", name_of(reply.peer),
                             earlier(reply.received));
@@ -69,13 +67,6 @@ std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log) {
                        joined(runs));
 }
 
-// Returns a clause that states the commit index, or "" for index 0, which may be wrong. libraft
-// starts with commit index 1, but a trace has only the commits that follow.
-std::string commit_clause(raft::Index committed) {
-    if (committed == raft::Index{}) return {};
-    return fmt::format(", and its commit index was {}", committed.value);
-}
-
 std::string sentence(const ScenarioStepClaim& claim) {
     return steps_phrase({claim}) + ".";
 }
@@ -88,32 +79,6 @@ std::string steps_phrase(const std::vector<ScenarioStepClaim>& steps) {
         texts.push_back("\"" + (step.text.size() > longest ? shortened(step.text) : step.text) +
                         "\"");
     return fmt::format("{} {}", plural("Step", steps.size()), joined(texts));
-}
-
-std::string sentence(const KnowledgeClaim& claim) {
-    const std::string node = name_of(claim.node);
-    const std::string role = claim.role == raft::Role::leader
-                                 ? "the leader of"
-                                 : fmt::format("a {} in", spaced(raft::name_of(claim.role)));
-    const std::string vote = claim.role == raft::Role::leader ? ""
-                             : claim.vote == nobody           ? ", with no vote"
-                             : claim.vote == claim.node
-                                 ? ", with a vote for itself"
-                                 : ", with a vote for " + name_of(claim.vote);
-    std::string text = fmt::format("{} {} term {}{}. Its log {}",
-                                   claim.at == claim.seq ? "At that point, " + node + " was"
-                                                         : "Until then, " + node + " had been",
-                                   role, claim.term.value, vote, log_phrase(claim.log));
-    if (!claim.log.empty()) {
-        const bool is_durable = claim.durable == claim.log.back().last.index;
-        text +=
-            is_durable ? ", all durable" : fmt::format(", durable up to {}", claim.durable.value);
-    }
-    text += commit_clause(claim.committed) + ".";
-    if (claim.snapshot != raft::Index{})
-        text += fmt::format(" Its snapshot reached up to entry {}.", claim.snapshot.value);
-    if (!claim.members.empty()) text += fmt::format(" Its members were \"{}\".", claim.members);
-    return text;
 }
 
 std::string sentence(const VoteClaim& claim) {

@@ -115,20 +115,14 @@ std::string sentence(const ForgottenStateClaim& claim) {
 
 std::string sentence(const BeliefClaim& claim) {
     const std::string node = name_of(claim.node);
-    const std::string belief = [&] {
-        if (claim.led != raft::Term{})
-            return fmt::format(
-                "{} was stepping down as leader of term {}, because it had learned of term {}",
-                node, claim.led.value, claim.term.value);
-        if (claim.role == raft::Role::leader)
-            return fmt::format("{} believed it was the leader of term {}", node, claim.term.value);
-        return fmt::format("{} was a {} in term {}", node, spaced(raft::name_of(claim.role)),
-                           claim.term.value);
-    }();
-    const std::string log = claim.last == raft::Index{}
-                                ? std::string("was empty")
-                                : fmt::format("ended at entry {}", claim.last.value);
-    return fmt::format("{}. Its log {}{}.", belief, log, commit_clause(claim.committed));
+    if (claim.led != raft::Term{})
+        return fmt::format(
+            "{} was stepping down as leader of term {}, because it had learned of term {}.", node,
+            claim.led.value, claim.term.value);
+    if (claim.role == raft::Role::leader)
+        return fmt::format("{} believed it was the leader of term {}.", node, claim.term.value);
+    return fmt::format("{} was a {} in term {}.", node, spaced(raft::name_of(claim.role)),
+                       claim.term.value);
 }
 
 std::string sentence(const DeposedClaim& claim) {

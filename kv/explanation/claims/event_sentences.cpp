@@ -70,7 +70,8 @@ constexpr std::pair<TraceKind, const char*> event_forms[] = {
     {TraceKind::invoke, "{node} called {request}."},
     {TraceKind::proposed, "{node}, as leader, appended {request} to its log as {entry}."},
     {TraceKind::truncated, "{node} truncated its log from entry {index} on."},
-    {TraceKind::snapshot_taken, "{node} took a snapshot up to {entry}."},
+    // A guest has this event also for a snapshot from its leader, if its log has that entry.
+    {TraceKind::snapshot_taken, "{node} saved a snapshot up to {entry}."},
     {TraceKind::snapshot_loaded, "{node} loaded a snapshot up to {entry} from {peer}."},
     {TraceKind::committed, "{node} advanced its commit index to {index}."},
     {TraceKind::read_served,
@@ -100,6 +101,9 @@ const char* form_of(const EventClaim& claim) {
         return "{node} forgot its vote, although it stayed in term {term}.";
     if (kind == TraceKind::snapshot_loaded && record.peer == nobody)
         return "{node} loaded a snapshot up to {entry} from its disk.";
+    // A guest that knows of no leader names itself as the sender.
+    if (kind == TraceKind::snapshot_loaded && record.peer == record.node)
+        return "{node} loaded a snapshot up to {entry}.";
     return form_in(event_forms, kind, "Event {seq} happened on {node}.");
 }
 

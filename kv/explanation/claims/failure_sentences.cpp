@@ -16,7 +16,7 @@ std::string with_period(const std::string& text) {
 }  // namespace
 
 std::string sentence(const ViolationClaim& claim) {
-    constexpr std::array starts{"The first rule violated was", "The first property violated was",
+    constexpr std::array starts{"The run violated the rule", "The run violated the property",
                                 "The run also violated"};
     return fmt::format("{} \"{}\": {}",
                        name_in<ViolationClaim::Place::further>(starts, claim.place),
@@ -25,7 +25,7 @@ std::string sentence(const ViolationClaim& claim) {
 
 std::string sentence(const TriggerClaim& claim) {
     std::string text =
-        fmt::format("{} did this in response to a message from {} ({}, term {}) sent {} earlier.",
+        fmt::format("{} had just received a message from {} ({}, term {}), sent {} earlier.",
                     name_of(claim.node), name_of(claim.from), spaced(raft::name_of(claim.kind)),
                     claim.term.value, span_text(claim.age));
     if (claim.overtaken_by != 0) text += " A later message of this kind had overtaken it.";
@@ -59,10 +59,6 @@ std::string sentence(const UnnoticedClaim& claim) {
 
 std::string sentence(const VerdictClaim& claim) {
     return fmt::format("The run failed: {}", with_period(claim.verdict));
-}
-
-std::string sentence(const ServerStatesClaim& claim) {
-    return fmt::format("The servers at that point: {}.", claim.states);
 }
 
 std::string sentence(const UnfinishedLoadClaim& claim) {

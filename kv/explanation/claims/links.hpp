@@ -32,8 +32,14 @@ constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
 inline bool is_on_links(sim::Details fault, const sim::Record& sent) {
     using enum sim::DetailKey;
     if (fault.find(messages).value_or(sent.label) != sent.label) return false;
-    for (const NodeSet group : fault.groups(groups))
+    NodeSet divided;
+    for (const NodeSet group : fault.groups(groups)) {
         if (group.contains(sent.node) && group.contains(sent.peer)) return false;
+        divided = divided | group;
+    }
+    // A client that is in no group of a partition reaches all of them.
+    const bool has_both = divided.contains(sent.node) && divided.contains(sent.peer);
+    if (!divided.is_empty() && !has_both) return false;
     const auto leads = [&](NodeId sender, NodeId receiver) {
         return (fault.nodes(from).is_empty() || fault.nodes(from).contains(sender)) &&
                (fault.nodes(to).is_empty() || fault.nodes(to).contains(receiver));

@@ -135,7 +135,7 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
            who;
 }
 
-// Returns "asked for votes 12 times; the last time, n2 refused; n3 was down".
+// Returns "asked for votes 12 times: n2 refused; n3 was down".
 std::string requests_phrase(const WaitClaim::Requests& requests) {
     std::uint64_t count = 0;
     std::string fates;
@@ -153,13 +153,13 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
     }
     const char* verb = word_at(std::array{"asked for votes", "", "asked for pre-votes", "",
                                           "sent entries or heartbeats", "", "sent a snapshot", "",
-                                          "", "sent its request", "", "", "asked for a read index"},
+                                          "", "sent a request", "", "", "asked for a read index"},
                                static_cast<std::uint64_t>(requests.kind));
     if (count == 1) return fmt::format("{} once: {}", verb, fates);
     const bool is_uneven = requests.kind != MessageKind::request &&
                            std::any_of(requests.answers.begin(), requests.answers.end(),
                                        [count](const auto& each) { return each.sent != count; });
-    return fmt::format("{} {}{} times{}; the last time, {}", verb, is_uneven ? "up to " : "", count,
+    return fmt::format("{} {}{} times{}: {}", verb, is_uneven ? "up to " : "", count,
                        is_uneven ? " per server" : "", fates);
 }
 
@@ -196,9 +196,6 @@ std::string sentence(const WaitClaim& claim) {
     if (claim.requests.empty()) text += "never asked for votes";
     for (const WaitClaim::Requests& requests : claim.requests)
         text += (&requests == &claim.requests.front() ? "" : ". It ") + requests_phrase(requests);
-    if (claim.first_term != claim.term)
-        text +=
-            fmt::format(". Its term went from {} to {}", claim.first_term.value, claim.term.value);
     return text + ".";
 }
 

@@ -177,7 +177,8 @@ std::string words_of(const Statement& statement) {
                        statement.cited_facts.at(static_cast<std::size_t>(rest[open + 1] - '0')));
         rest.remove_prefix(close + 1);
     }
-    return text.append(rest);
+    text.append(rest);
+    return statement.rule.empty() ? text : text + " " + statement.rule;
 }
 
 std::vector<sim::Seq> events_in(const Statement& statement) {

@@ -82,10 +82,17 @@ struct Statement {
     std::string form{};
     std::vector<CitedFact> cited_facts{};
     std::string gist{};  // the template of a one-sentence summary, filled in from `cited_facts`
+    // A sentence about what a correct server does instead. Without one, the statement blames
+    // nobody, and is only the place to start.
+    std::string rule{};
 
     // Appends the template `more`, in which {0} is the first of `its_facts`. REQUIRES: there are
     // at most ten of those.
     Statement& add(const char* more, std::initializer_list<CitedFact> its_facts = {});
+    Statement& with_rule(const char* its_rule) {
+        rule = its_rule;
+        return *this;
+    }
     // Sets the template of the summary.
     Statement& with_summary(const char* its_gist) {
         gist = its_gist;
@@ -102,7 +109,5 @@ std::vector<sim::Seq> events_in(const Statement& statement);
 std::string message_phrase(const CitedEvent& message);
 // Describes a log: "held entries 1 to 3 (term 1) and 4 (term 2)".
 std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log);
-// Returns a clause such as ", and its commit index was 3"; empty for index 0.
-std::string commit_clause(raft::Index committed);
 
 }  // namespace whitewater::kv

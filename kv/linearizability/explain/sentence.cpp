@@ -46,7 +46,7 @@ class SentenceBuilder {
                 " (these {} answers contradict each other; a smaller set may do so, too, but the "
                 "budget for the explanation ran out before it was found)",
                 reduced_.core.size() + reduced_.superseded.size());
-        return {std::move(text), contradicted_by_, origins_};
+        return {std::move(text), contradicted_by_, origins_, is_stale_read_};
     }
 
   private:
@@ -62,7 +62,15 @@ class SentenceBuilder {
         std::string text = contradicts_itself();
         if (text.empty()) text = never_written();
         if (text.empty()) text = repeated_append_sentence(history_, reduced_, &origins_);
-        if (text.empty() && is_appended_to()) text = append_sentence(history_, reduced_, &origins_);
+        if (!text.empty()) return text;
+        text = about_an_outdated_value();
+        is_stale_read_ = !text.empty() && culprit_.request.kind == Kind::get;
+        return text;
+    }
+
+    std::string about_an_outdated_value() {
+        std::string text;
+        if (is_appended_to()) text = append_sentence(history_, reduced_, &origins_);
         if (text.empty()) text = overwritten();
         if (text.empty()) text = came_back();
         if (text.empty()) text = append_sentence(history_, reduced_, &origins_);
@@ -267,6 +275,7 @@ class SentenceBuilder {
     const std::string answer_;
     const Value value_;   // what the culprit saw, if it says so
     Position ended_ = 0;  // when all operations that could bring value_ about had returned
+    bool is_stale_read_ = false;
     bool has_cas_to_itself_ = false;  // true if there is a cas from value_ to value_
     std::optional<std::uint32_t> contradicted_by_;
     NamedWrites origins_;

@@ -18,6 +18,7 @@ struct ViolationSentence {
     std::optional<std::uint32_t> contradicted_by;
 
     std::vector<OperationId> origins{};  // see Violation::origins
+    bool is_stale_read = false;
 };
 
 // Describes the culprit, what contradicts it, and when. Claims only what was checked, and says so

@@ -5,7 +5,6 @@
 #include <deque>
 #include <utility>
 
-#include "raft/safety/logged_read.hpp"
 #include "scenarios/failure/harm/past.hpp"
 #include "scenarios/language/features.hpp"
 #include "scenarios/runner/observers/forgetful_starts.hpp"
@@ -30,7 +29,7 @@ enum class HarmRank : std::uint8_t { no_harm, stop, broken_property, wrong_answe
 HarmRank harm_rank_of(const Finding& finding) {
     if (finding.gravity != raft::Gravity::harm) return HarmRank::no_harm;
     const std::optional<raft::Check> check = raft::check_named(finding.name);
-    if (check == raft::Check::durability && !raft::tells_of_logged_read(finding.sentence))
+    if (check == raft::Check::durability && finding.subcase != Subcase::logged_read)
         return HarmRank::lost_write;
     if (check == raft::Check::linearizability) return HarmRank::wrong_answer;
     if (check) return HarmRank::broken_property;

@@ -9,6 +9,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 
@@ -30,6 +31,7 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         if (const Json gravity = saved.value("gravity", Json()); gravity.is_string())  // or null
             finding.gravity =
                 raft::gravity_named(gravity.get<std::string>()).value_or(finding.gravity);
+        finding.subcase = stored_subcase(finding, saved.value("subcase", ""));
         const Json& options = json.at("options");
         options.at("known").get_to(example.options.known);
         example.options.strict = options.value("strict", false);

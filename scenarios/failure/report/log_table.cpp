@@ -17,6 +17,12 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// The checks and the network add their events between those of a call.
+bool is_of_same_call(const sim::Record& event, const sim::Record& earlier) {
+    return event.time == earlier.time && earlier.kind != sim::Kind::deliver &&
+           event.kind != sim::Kind::deliver && event.kind != sim::Kind::timer_fired;
+}
+
 class LogTable {
   public:
     LogTable(const sim::Trace& trace, sim::Seq last) : trace_(trace) {
@@ -28,7 +34,12 @@ class LogTable {
             const bool is_starting =
                 start != nullptr && event.time == start->time &&
                 (event.node == start->node || has_kind(event, kv::TraceKind::violation));
-            if (event.seq > last && !is_starting) break;
+            if (event.seq > last && !is_starting) {
+                // Another Raft reports its new role at the end of a call, after the vote that it
+                // has sent in that role.
+                if (last == 0 || !is_of_same_call(event, trace.records[last - 1])) break;
+                if (!has_kind(event, kv::TraceKind::role_changed)) continue;
+            }
             if (has_kind(event, kv::TraceKind::recovered)) start = &event;
             if (const auto said = decoder.observation(event)) views_.follow(*said);
             follow(event);
@@ -53,7 +64,9 @@ class LogTable {
             rows += "\n";
         }
         std::string legend;
-        if (columns.empty()) legend += "All logs are empty.\n";
+        if (columns.empty()) legend += "No server has stored an entry.\n";
+        if (!trace_.raft.empty())
+            legend += "This is what each server has stored or reported; its memory may be ahead.\n";
         if (rows.find("|**") != std::string::npos) legend += "Bold: the server has committed it.\n";
         if (rows.find("|down") != std::string::npos && !columns.empty())
             legend += "A server that is down shows the log that it had before.\n";

@@ -59,13 +59,15 @@ class SmallDiagram {
         marked_ = event.seq;
     }
 
-    // Adds the event if it is a message, a crash, or a fault of the scenario.
+    // Adds the event if it is a message, a crash, a start, or a fault of the scenario.
     void add_if_message_or_fault(sim::Seq seq) {
         const sim::Record& event = at(event_drawn_for(seq));
         if (ends_message(event))
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
             add(event, CrashStyle{event.label} == CrashStyle::stopped ? "shuts down" : "crashes");
+        else if (has_kind(event, kv::TraceKind::recovered) && event.time != Time{})
+            add(event, "starts");
         else if (event.kind == sim::Kind::fault_on && !elect_faults_.contains(seq) &&
                  !crashes(event))
             add(event, fault_words(event));
@@ -181,12 +183,15 @@ std::string report_diagram(const RecordedRun& run) {
     const sim::Seq cause = run.explanation.cause;
     if (cause == 0) return {};
     SmallDiagram diagram(run.trace);
-    if (!has_stopped_unexplained(run)) diagram.add_cause(cause, label_of_cause(run));
+    if (sentence_of_cause(run) != nullptr) diagram.add_cause(cause, label_of_cause(run));
+    for (const sim::Seq event : run.explanation.evidence) diagram.add_if_message_or_fault(event);
     diagram.add_messages_before(cause, 2);
     // The harm comes next, and then the story from the cause outward.
     std::vector<std::pair<sim::Seq, const kv::Sentence*>> order;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
+        // A remark on the end of the run stands at its last event, whatever that is.
+        if (event == run.trace.records.size() && sentence.check.empty()) continue;
         const sim::Seq distance = std::max(event, cause) - std::min(event, cause);
         order.emplace_back(sentence.check.empty() ? distance : 0, &sentence);
     }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/failure/recorded_run.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
 
 namespace whitewater::scenarios {
 
@@ -26,7 +27,7 @@ std::string log_table(const RecordedRun& run, sim::Seq event, raft::Index focus)
 const kv::Sentence* sentence_of_cause(const RecordedRun& run);
 
 // Returns the gist of the explanation, a table with its evidence, and what the Raft logged.
-std::string cause_section(const RecordedRun& run);
+std::string cause_section(const ShortExplanation& explanation);
 
 // Returns a table of the last changes of members up to the event.
 std::string member_table(const RecordedRun& run, sim::Seq last);

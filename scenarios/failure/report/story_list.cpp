@@ -14,48 +14,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// An explanation names each step of the scenario: `Step "wait 1s": n2 became leader`. That only
-// helps if the step did something, as in `Step "isolate n1": 3 messages were lost`.
-std::string without_idle_steps(const kv::Sentence& sentence, const sim::Trace& trace) {
-    sim::Seq last = 0;
-    std::vector<std::string> active;
-    for (const sim::Seq event : sentence.events) {
-        const std::optional<kv::StepKind> kind = kv::step_kind(trace.records[event - 1]);
-        if (!kind || kind == kv::StepKind::closing) continue;
-        last = std::max(last, event);
-        if (kind >= kv::StepKind::fault && kind <= kv::StepKind::operation)
-            active.push_back(fmt::format("\"{}\"", trace.text_of(event)));
-    }
-    if (last == 0 || !sentence.text.starts_with("Step")) return sentence.text;
-    const std::string end = fmt::format("\"{}\": ", trace.text_of(last));
-    const std::size_t at = sentence.text.find(end);
-    if (at == std::string::npos) return sentence.text;
-    return fmt::format("{}{}{}", fmt::join(active, ", "), active.empty() ? "" : ": ",
-                       sentence.text.substr(at + end.size()));
-}
-
-std::string without_findings(std::string text, const std::vector<const Finding*>& above) {
-    text = without_line_numbers(std::move(text));
-    for (const Finding* finding : above)
-        for (const std::string& words : {without_line_numbers(finding->sentence), finding->summary})
-            if (const std::size_t at = text.find(words);
-                !words.empty() && at != std::string::npos) {
-                const std::size_t period = text.rfind(". ", at);
-                const std::size_t first = period == std::string::npos ? 0 : period + 2;
-                text.erase(first, text.find_first_not_of(". ", at + words.size()) - first);
-            }
-    return text.erase(text.find_last_not_of(' ') + 1);
-}
-
-bool is_about_files(const kv::Sentence& sentence, const sim::Trace& trace) {
-    return std::any_of(sentence.events.begin(), sentence.events.end(), [&](sim::Seq event) {
-        const sim::Record& each = trace.records[event - 1];
-        return each.kind == sim::Kind::file_call ||
-               (event == sentence.events.front() && has_kind(each, kv::TraceKind::persisting) &&
-                sentence.text.starts_with(name_of(each.node) + " promised term "));
-    });
-}
-
 // The priority of a sentence when the story must be shortened. Earlier ranks are kept first.
 enum class StoryRank : std::uint8_t { cause, harm, milestone, other, aftermath };
 
@@ -109,9 +67,8 @@ std::size_t word_count(std::string_view text) {
 
 const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
     const kv::Sentence* found = nullptr;
-    if (has_stopped_unexplained(run)) return found;
+    if (has_stopped_unexplained(run) || run.explanation.evidence.empty()) return found;
     for (const kv::Sentence& each : run.explanation.sentences) {
-        if (run.explanation.is_decision && each.text == run.explanation.decision) return &each;
         const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
         if (at == each.events.end()) continue;
         const bool is_better = found == nullptr || (at == each.events.begin() &&
@@ -129,16 +86,12 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
     std::vector<std::tuple<StoryRank, sim::Seq, std::size_t>> order;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const sim::Seq event = sentence.events.front();
-        if (is_about_files(sentence, run.trace)) continue;  // files have their own section
-        std::string words =
-            markdown_escaped(without_findings(without_idle_steps(sentence, run.trace), above));
+        std::string words = markdown_escaped(sentence.abridged.value_or(sentence.text));
         if (&sentence == cause && run.explanation.is_decision)
-            words = "**The wrong decision**, above.";
+            words.insert(
+                0, words.empty() ? "**The wrong decision**, above." : "**The wrong decision.** ");
         else if (&sentence == cause && !words.empty())
             words = fmt::format("**Start here** (event {}): {}", center, words);
-        else if (words.ends_with(" began to send it to the servers.") ||
-                 words.ends_with(" began to ask the leader for it."))
-            continue;  // the scenario's steps already show this
         if (words.empty()) continue;
         const StoryRank rank = is_outside_raft_log(run) ? rank_beyond_raft(event, run)
                                                         : story_rank(sentence, run.trace, above);

@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "kv/explanation/gist.hpp"
-#include "raft/safety/logged_read.hpp"
 #include "raft/safety/names.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 
@@ -38,9 +38,9 @@ std::string summary_opening(const Finding& finding) {
 std::string summary_headline(const Finding& finding, const kv::Explanation& explanation) {
     const std::optional<raft::Check> check = raft::check_named(finding.name);
     const std::string deed = kv::first_sentence_of(finding.sentence);
-    if (!check || !explanation.gist.starts_with(deed.substr(0, deed.size() - 1)))
+    if (!check || finding.name != explanation.check || finding.event != explanation.cause)
         return summary_opening(finding);
-    return fmt::format("{}.{}", raft::headline_of(*check, finding.sentence),
+    return fmt::format("{}.{}", headline_of(*check, finding.subcase),
                        finding.sentence.substr(std::min(deed.size(), finding.sentence.size())));
 }
 

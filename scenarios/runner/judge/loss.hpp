@@ -20,7 +20,7 @@ std::size_t start_of_states(std::string_view stall);
 // else three.
 std::string summary_opening(const Finding& finding);
 
-// Returns summary_opening(finding), unless the explanation's gist begins with the same sentence. To
+// Returns summary_opening(finding), unless the explanation's gist states this very finding. To
 // avoid the repeat, it then returns the check's headline and the rest of the finding's text.
 std::string summary_headline(const Finding& finding, const kv::Explanation& explanation);
 

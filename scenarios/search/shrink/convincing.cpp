@@ -6,7 +6,6 @@
 #include <string>
 #include <utility>
 
-#include "raft/safety/logged_read.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
@@ -73,8 +72,8 @@ const Finding& gravest_of_failure(const RunResult& result) {
 }
 
 bool is_less_severe(const Finding& finding, const Finding& other) {
-    return std::pair(finding.gravity, raft::tells_of_logged_read(finding.sentence)) >
-           std::pair(other.gravity, raft::tells_of_logged_read(other.sentence));
+    return std::pair(finding.gravity, finding.subcase == Subcase::logged_read) >
+           std::pair(other.gravity, other.subcase == Subcase::logged_read);
 }
 
 std::string first_hazard_in(const RunResult& result) {

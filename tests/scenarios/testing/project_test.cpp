@@ -43,7 +43,8 @@ class ProjectOfTests : public ::testing::Test {
 
 TEST_F(ProjectOfTests, ExcusesItsKnownFailureAndSaysSo) {
     EXPECT_EQ(failure_of(retries), "");
-    EXPECT_NE(take_exemptions().find("failures/duplicate-write"), std::string::npos);
+    EXPECT_EQ(failure_of("nodes 1\nwait 1s\n"), "");
+    EXPECT_NE(take_known_failures().find("failures/duplicate-write"), std::string::npos);
     EXPECT_NE(failure_of("nodes 1\nexpect n1 is down\n"), "");
     EXPECT_EQ(kept_failures(), "");
     EXPECT_EQ(swarm().base.setup.mutation, "no_dedup");

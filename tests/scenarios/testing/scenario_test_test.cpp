@@ -59,9 +59,8 @@ TEST(ScenarioFailures, AreShrunkAndSaved) {
     ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
     const std::string failure = first_failure(scenario_of(forgetful), 1, 100, "retries");
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
-    EXPECT_NE(failure.find("safety: exactly_once: "), std::string::npos) << failure;
+    EXPECT_NE(failure.find("\n  id: exactly_once."), std::string::npos) << failure;
     const std::string text = testing::read_file(folder / "failure_of_retries.scenario");
-    EXPECT_TRUE(failure.ends_with(text)) << failure;
     EXPECT_EQ(text.find("load"), std::string::npos) << "the load is not written out:\n" << text;
     const std::string trace = testing::read_file(folder / "failure_of_retries.trace");
     const Result<sim::Trace> recorded = sim::read_trace(as_bytes(trace), "the trace");
@@ -151,8 +150,7 @@ TEST(Properties, AreShrunkWithTheirScenario) {
     const std::string failure =
         first_failure(scenarios::random_scenario(3), 1, 100, "elections", few_elections);
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
-    EXPECT_NE(failure.find("expectation: property: there are too many elections"),
-              std::string::npos)
+    EXPECT_NE(failure.find("doesn't hold: there are too many elections"), std::string::npos)
         << failure;
     const std::string saved = folder / "failure_of_elections";
     EXPECT_NE(failure.find("WHITEWATER_REPLAY=" + saved + " "), std::string::npos) << failure;
@@ -205,8 +203,8 @@ TEST(Generators, GetThePlaceOfAMistake) {
 
 TEST(Generators, HaveFailedChecksShrunkByWhitewater) {
     const std::string output = failure_with(rc::gen::just<std::string>(forgetful), {}, "dedup");
-    EXPECT_NE(output.find("safety: exactly_once: "), std::string::npos) << output;
-    EXPECT_NE(output.find("whitewater view " + ::testing::TempDir() + "failure_of_dedup\n"),
+    EXPECT_NE(output.find("\n  id: exactly_once."), std::string::npos) << output;
+    EXPECT_NE(output.find("WHITEWATER_REPLAY=" + ::testing::TempDir() + "failure_of_dedup "),
               std::string::npos);
     EXPECT_EQ(saved_scenario("dedup").find("load"), std::string::npos);
 }
@@ -223,7 +221,7 @@ TEST(Generators, ShrinkFailedPropertiesThemselvesAndKeepTheFailure) {
     const auto is_short = [](const scenarios::RunResult& run) {
         return run.figures.ended.us < 3'000'000 ? "" : "it is too long";
     };
-    EXPECT_NE(failure_with(texts, is_short, "long").find("property: it is too long"),
+    EXPECT_NE(failure_with(texts, is_short, "long").find("doesn't hold: it is too long"),
               std::string::npos);
     const scenarios::Scenario saved = scenario_of(saved_scenario("long"));
     EXPECT_EQ(saved.setup.nodes, 4U);

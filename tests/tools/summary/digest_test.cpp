@@ -132,10 +132,10 @@ TEST(CommonName, TellsABrokenPromiseFromACrashWithTheSameId) {
 }
 
 TEST(CommonName, CallsNoReadStaleThatComesAfterTheRecovery) {
-    auto finding = make_finding(Verdict::not_linearizable, "linearizability.no_order",
-                                "a put was acknowledged 2 s before the get was called");
+    auto finding = make_finding(Verdict::not_linearizable, "linearizability.no_order", "any words");
+    finding.subcase = scenarios::Subcase::stale_read;
     EXPECT_EQ(common_name(finding), "stale read");
-    finding.sentence += scenarios::after_recovery_suffix;
+    mark_as_after_recovery(finding);
     EXPECT_EQ(common_name(finding), "lost data");
 }
 

@@ -44,11 +44,15 @@ list(FILTER sources EXCLUDE REGEX
 list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")
 list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp ${root}/sim/world_streams.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/tools/whitewater/report/replay_report.cpp)
-# The words for events, and the exports.
+  ${root}/kv/compat/state_sentences.cpp ${root}/tools/whitewater/report/replay_report.cpp)
+# The words for events, their reasons, and the exports.
 list(APPEND sources ${root}/tools/whitewater/recordings/traces/event_filter.cpp)
-foreach(name event_formatter events/event_phrases message_words words)
+foreach(name event_formatter events/event_phrases message_words words
+    report/short_explanation)
   list(APPEND sources ${root}/scenarios/failure/${name}.cpp)
+endforeach()
+foreach(name event_search fault_history obstacles reasons)
+  list(APPEND sources ${root}/tools/whitewater/recordings/traces/why/${name}.cpp)
 endforeach()
 foreach(name history perfetto shiviz)
   list(APPEND sources ${root}/tools/whitewater/recordings/traces/export/${name}.cpp)
@@ -81,7 +85,7 @@ add_executable(whitewater exchange.cpp simulator.cpp without_guests.cpp ${readin
 set_source_files_properties(simulator.cpp PROPERTIES COMPILE_OPTIONS -Oz)
 set_target_properties(whitewater PROPERTIES SUFFIX .wasm)
 target_link_libraries(whitewater fast small)
-set(calls request run judge read part rest describe export)
+set(calls request run judge read part rest describe why export)
 list(TRANSFORM calls PREPEND _whitewater_)
 list(JOIN calls , calls)
 # Deep searches of the linearizability checker need the stack.

@@ -1,5 +1,5 @@
-// The calls that read a trace, describe its events, and export it. The module holds one trace at a
-// time. The page's side is tools/page/ui/src/engine/read.ts.
+// The calls that read a trace, describe and explain its events, and export it. The module holds one
+// trace at a time. The page's side is tools/page/ui/src/engine/read.ts.
 #include <array>
 #include <cstring>
 #include <memory>
@@ -14,6 +14,7 @@
 #include "sim/trace/parts.hpp"
 #include "tools/page/engine/exchange.hpp"
 #include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tools/whitewater/recordings/traces/why/reasons.hpp"
 
 namespace whitewater::live {
 
@@ -165,6 +166,25 @@ extern "C" Answer whitewater_describe(std::size_t seq) {
         Parts lines = current->formatter->remarks(event);
         lines.insert(lines.begin(), current->formatter->describe(event));
         return lines;
+    });
+}
+
+// Answers as `whitewater show --why` does: with the number of omitted faults, and then the event
+// and the sentence of each reason. The request is a trace, or empty for that of the last call. This
+// needs all events in memory, so the page asks a worker's instance, in which no trace is open.
+extern "C" Answer whitewater_why(std::size_t seq) {
+    static sim::Trace trace;
+    return answer_of([&] {
+        if (!request().empty()) trace = trace_in(request());
+        if (seq == 0 || seq > trace.records.size())
+            throw std::runtime_error("the trace has no such event");
+        const tools::Reasons reasons = tools::reasons_for(trace, seq);
+        Parts parts{std::to_string(reasons.omitted_faults)};
+        for (const tools::Reason& reason : reasons.lines) {
+            parts.push_back(std::to_string(reason.event));
+            parts.push_back(reason.sentence);
+        }
+        return parts;
     });
 }
 

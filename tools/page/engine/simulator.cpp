@@ -43,7 +43,7 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
         const auto judged = tools::judge(trace, trace.scenario_file, mode);
         if (judged) explanation = judged.value().explanation;
     }
-    tools::ReplayReport report = tools::report_of(result.findings, explanation);
+    tools::ReplayReport report = tools::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
     Parts parts{"[]", report_json(report), fmt::format("{:016x}", result.fingerprint)};
     parts.emplace_back(as_text(ByteView(to_binary(trace))));
@@ -76,7 +76,7 @@ extern "C" Answer whitewater_judge() {
         const sim::Trace trace = trace_in(request());
         const auto judged = tools::judge(trace, "trace", tools::ExplainMode::with_explanation);
         if (!judged) throw std::runtime_error(judged.errors().front().message);
-        return {"[]", report_json(tools::report_of(findings_to_show(judged.value(), trace),
+        return {"[]", report_json(tools::report_of(findings_to_show(judged.value(), trace), trace,
                                                    judged.value().explanation))};
     });
 }

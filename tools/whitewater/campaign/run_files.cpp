@@ -7,7 +7,10 @@
 #include <utility>
 
 #include "scenarios/failure/common_name.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
+#include "sim/base/lines.hpp"
 #include "sim/trace/json.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
@@ -44,6 +47,46 @@ std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles
                        rank == RunFiles::Rank::failed ? "failed" : "shows the bug");
 }
 
+// Returns true if a failed run is repeated for its explanation, although nobody has asked for one.
+// A call that hangs would make the user wait for its limit of time again.
+bool is_worth_recording(const RunResult& result) {
+    constexpr std::uint64_t most_events = 500'000;
+    const scenarios::Finding& first = result.findings.front();
+    return !gravity_of(first).empty() && first.name != "hang" &&
+           result.figures.records <= most_events;
+}
+
+// Returns true if the recorded run has failed as the original did. A Raft that isn't deterministic
+// may not.
+bool has_same_failure(const sim::Trace& trace, const RunResult& result) {
+    const scenarios::Finding& first = result.findings.front();
+    return !trace.findings.empty() && trace.findings.front().id == first.id &&
+           trace.findings.front().at == first.at;
+}
+
+// Returns a name such as "stale read", or "" if the verdict or the check says the same.
+std::string added_name(const scenarios::Finding& finding) {
+    const std::string name = common_name(finding);
+    const bool is_said = finding.verdict == scenarios::Verdict::expectation ||
+                         name == name_of(finding.verdict) || has_any(finding.name, {name});
+    return is_said ? "" : name;
+}
+
+// Returns the lines of the short explanation.
+std::string account_of(const RunResult& result, const sim::Trace& trace,
+                       const kv::Explanation& story, const RunCommandOptions& options) {
+    auto opening = short_explanation(result.findings, trace, story);
+    if (options.explain) {
+        // The cause follows under its own heading.
+        opening = {opening.losses, opening.hints};
+    } else if (opening.cause.empty()) {
+        // A step that fails lists the servers' states, which are then the best that we have.
+        const scenarios::Finding& first = result.findings.front();
+        opening.losses = {first.summary.empty() ? first.sentence : first.summary};
+    }
+    return to_text(opening, 2, explanation_width());
+}
+
 }  // namespace
 
 // Ctrl-C doesn't stop this run: its result is known, so finish recording it.
@@ -71,10 +114,11 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     }
     if (!options_.trace_file.empty())
         write_trace(trace, fmt::format("{}{} events", run, result.figures.records));
-    if (!options_.html_file.empty())
-        tools::write(options_.html_file,
-                     page_of_run(trace, result, explanation_of(trace_in(trace)), reproduction),
-                     run + "open it in a browser");
+    if (options_.html_file.empty()) return;
+    const sim::Trace events = trace_in(trace);
+    tools::write(options_.html_file,
+                 page_of_run(trace, events, result, explanation_of(events), reproduction),
+                 run + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
@@ -94,9 +138,9 @@ std::string RunFiles::unwritten_files() const {
     return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
 }
 
-std::string page_of_run(const Bytes& binary, const RunResult& result,
+std::string page_of_run(const Bytes& binary, const sim::Trace& trace, const RunResult& result,
                         const kv::Explanation& explanation, const std::string& reproduction) {
-    ReplayReport report = report_of(result.findings, explanation);
+    ReplayReport report = report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
     report.reproduction = reproduction;
     return replay_page(binary, report);
@@ -129,20 +173,22 @@ void RunFiles::explain(scenarios::RunId run) {
 
 void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
                              const std::string& command) {
-    const std::optional<sim::Trace> trace = trace_to_explain({result.seed, scenario});
-    const kv::Explanation explanation = trace ? explanation_of(*trace) : kv::Explanation();
-    std::string lines = failure_lines(options_.scenarios[scenario], result, explanation, wording());
-    // Insert the common name, such as "(stale read)". failure_lines() can't, because it is also
-    // compiled into the web page, which lacks the table of those names.
+    const scenarios::RunId run{result.seed, scenario};
     const scenarios::Finding& first = result.findings.front();
-    const std::string heading = fmt::format("\n  {}: {}", name_of(result.verdict), first.name);
-    const std::string name = common_name(first);
-    if (const std::size_t at = lines.find(heading);
-        at != std::string::npos && heading.find(name) == std::string::npos &&
-        first.verdict != scenarios::Verdict::expectation)
-        lines.insert(at + heading.size(), " (" + name + ")");
-    print_wrapped(lines);
-    if (trace) print_lines(to_text(explanation, *trace, title_of_explanation(true)));
+    sim::Trace trace;
+    kv::Explanation story;
+    if ((options_.explain || is_worth_recording(result)) && !binary(run).empty()) {
+        trace = trace_in(binary(run));
+        if (options_.explain || has_same_failure(trace, result)) story = explanation_of(trace);
+    }
+    scenarios::FailureWords words{added_name(first), ""};
+    if (!options_.verbose && !gravity_of(first).empty())
+        words.account = account_of(result, trace, story, options_);
+    print_wrapped(failure_lines_with(options_.scenarios[scenario], result, words, wording()));
+    if (options_.explain)
+        print_lines(to_text(story, trace, title_of_explanation(true)));
+    else if (options_.verbose)
+        print_lines(cause_lines(story, trace));
     print_wrapped("reproduce with\n  " + command + "\n");
 }
 

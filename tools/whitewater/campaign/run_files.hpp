@@ -63,8 +63,9 @@ class RunFiles {
 };
 
 // Returns the replay page for a run and its binary trace.
-std::string page_of_run(const Bytes& binary, const scenarios::RunResult& result,
-                        const kv::Explanation& explanation, const std::string& reproduction);
+std::string page_of_run(const Bytes& binary, const sim::Trace& trace,
+                        const scenarios::RunResult& result, const kv::Explanation& explanation,
+                        const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);

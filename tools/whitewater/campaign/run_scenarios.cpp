@@ -6,6 +6,7 @@
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/observers/own_files.hpp"
 #include "scenarios/runner/report.hpp"
+#include "scenarios/search/shrink/convincing.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
@@ -208,8 +209,21 @@ class Runner final : RunSource {
         if (next_command_.empty()) next_command_ = next_after(result);
         progress_.clear();
         if (!prints_runs()) return;
-        files_.print_failure(current_, to_print(result), reproduction(result));
+        print_failure(result);
         flush_output();  // before the next messages on standard error
+    }
+
+    // One unsaved vote may end in two leaders with seed 3, and in nothing worse with seed 1. Both
+    // begin with the same broken rule, so only the first such run is explained.
+    void print_failure(const RunResult& result) {
+        const std::string rule = first_hazard_in(result);
+        const auto [first, is_first] = first_seeds_.try_emplace({current_, rule}, result.seed);
+        if (is_first || rule.empty() || options_.verbose || options_.explain)
+            return files_.print_failure(current_, to_print(result), reproduction(result));
+        const std::string account =
+            fmt::format("  It begins with the same broken rule as seed {}.\n", first->second);
+        print_wrapped(
+            failure_lines_with(scenario(), to_print(result), {"", account}, files_.wording()));
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
@@ -220,7 +234,7 @@ class Runner final : RunSource {
     }
 
     std::string next_after(const RunResult& failed) const {
-        if (!options_.explain) return next_step_to_explain(reproduction(failed));
+        if (!options_.explain) return advice_to_explain;
         if (!can_shrink(failed.verdict) || options_.twice || depends_on_earlier_runs(failed))
             return {};
         const std::string words = reproduction(failed).substr(std::size("whitewater run"));
@@ -325,6 +339,8 @@ class Runner final : RunSource {
     // The current scenario's first run with the violation that it expects.
     std::optional<RunResult> first_expected_;
     std::string next_command_;  // the command to suggest after the first failure
+    // The first printed seed, by scenario and by the ID of the rule that the run breaks first.
+    std::map<std::pair<std::size_t, std::string>, std::uint64_t> first_seeds_;
     Stopwatch watch_;
 };
 

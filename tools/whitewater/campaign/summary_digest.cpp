@@ -6,8 +6,8 @@
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/report/course_lab.hpp"
-#include "tools/whitewater/adapters/libraries/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/failure/causes.hpp"
+#include "tools/whitewater/campaign/failure/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -114,12 +114,8 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
                 std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
                 failure.advice.push_back(advice.first);
         }
-    // Look up similar bugs of the library, except for a known failure, which the user has
-    // explained.
-    for (ListedFailure& each : list)
-        if (!plan_.raft_name.empty() && each.status < ListedFailure::Status::known)
-            each.resembles =
-                similar_upstream_bugs(plan_.raft_name, each.finding.id, each.other_ids);
+    for (ListedFailure& failure : list)
+        failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
     for (ListedFailure& each : list)
         for (const std::string& note : scenarios::notes_for_student(
                  plan_.raft_title, each.finding.id, each.needs, each.first_run))

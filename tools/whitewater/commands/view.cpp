@@ -48,8 +48,8 @@ int view_one(const std::string& file, const std::string& page) {
     if (!judged) return report_errors(judged.errors());
     report_refuted_steps(judged.value().explanation, file);
     // The page gets the binary form in today's format, so it has nothing to convert.
-    const ReplayReport report =
-        report_of(findings_to_show(judged.value(), trace.value()), judged.value().explanation);
+    const ReplayReport report = report_of(findings_to_show(judged.value(), trace.value()),
+                                          trace.value(), judged.value().explanation);
     write_page(replay_page(sim::to_binary(trace.value()), report), page);
     return 0;
 }

@@ -1,14 +1,16 @@
 // Writes the HTML of a campaign's page, and keeps each part within its share of the size.
 #include "tools/whitewater/report/campaign_page.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
 #include <cctype>
 
+#include "scenarios/failure/words.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
+#include "tools/whitewater/report/campaign_lanes.hpp"
 #include "tools/whitewater/report/campaign_style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -24,7 +26,6 @@ constexpr std::size_t max_bytes_of_explanations = 400'000;
 constexpr std::size_t max_bytes_per_kind =
     60'000;  // for one kind of findings, without explanations
 constexpr std::size_t max_bytes_per_list = 10'000;
-constexpr std::size_t max_bytes_of_steps = 20'000;
 constexpr std::size_t longest_name = 300;
 constexpr std::size_t longest_fact = 600;
 constexpr std::size_t longest_sentence = 2'000;
@@ -71,36 +72,51 @@ std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all) {
                        html_of(finding.first_run, longest_name));
 }
 
-std::string steps_of(const kv::Explanation& explanation) {
-    if (explanation.sentences.empty()) return {};
-    std::string html;
-    bool has_marked = !explanation.is_decision;
-    for (const kv::Sentence& step : explanation.sentences) {
-        if (html.size() > max_bytes_of_steps) {
-            html += "<li>The replay has the other steps.</li>";
-            break;
-        }
-        const bool is_cause = !has_marked && step.events.front() == explanation.cause;
-        has_marked = has_marked || is_cause;
-        html += fmt::format("<li{}{}</li>\n",
-                            is_cause ? " class=\"cause\"><b>The first wrong decision:</b> " : ">",
-                            html_of(step.text));
-    }
-    return "<div><h3>How it happened</h3><ol>" + html + "</ol></div>";
+std::string picture_of(const std::vector<scenarios::ShortExplanation::Event>& events) {
+    if (events.empty()) return {};
+    const EventLanes lanes(events);
+    std::string rows;
+    for (const scenarios::ShortExplanation::Event& event : events)
+        rows += fmt::format("<li{}>{}<span>{}</span> <small>{}</small></li>\n",
+                            event.is_cause ? " class=\"cause\"" : "", lanes.row(event.record),
+                            html_of(event.sentence),
+                            scenarios::time_with_six_decimals(event.record.time));
+    return fmt::format("<figure style=\"--lanes: {}\"><div>{}</div><ol>{}</ol></figure>\n",
+                       lanes.count(), lanes.names(), rows);
 }
 
-std::string html_of(const FailureDetails& story) {
+// Returns the cause and its evidence. The finding's summary has the losses and the hint.
+std::string cause_and_events(const scenarios::ShortExplanation& opening) {
+    std::string html;
+    if (!opening.cause.empty()) html += "<p class=\"gist\">" + html_of(opening.cause) + "</p>\n";
+    html += picture_of(opening.events);
+    for (const std::string& line : opening.log) html += "<samp>" + html_of(line) + "</samp>\n";
+    if (!opening.complaint.empty()) html += "<p>" + html_of(opening.complaint) + "</p>\n";
+    if (html.empty()) return {};
+    return fmt::format("<div class=\"opening\"><h3>{}</h3>{}</div>\n", html_of(opening.heading),
+                       html);
+}
+
+std::string html_of(const FailureDetails& details) {
+    std::string html = "<div class=\"columns\">";
+    if (details.opening) html += cause_and_events(*details.opening);
+    if (!details.scenario.empty())
+        html += fmt::format("<div><h3>The shrunk scenario</h3><pre>{}</pre></div>\n",
+                            markup_of(printable_lines(details.scenario), longest_scenario));
+    html += "</div>\n";
+    if (!details.harm.empty()) html += "<p>" + html_of(details.harm) + "</p>\n";
     std::string links;
-    for (const FailureDetails::Link& link : story.links)
+    for (const FailureDetails::Link& link : details.links)
         if (const std::string address = relative_url(link.path); address.size() < longest_sentence)
             links += fmt::format("<a href=\"{}\">{}</a>", address, html_of(link.title));
-    std::string html = links.empty() ? "" : "<p class=\"links\">" + links + "</p>\n";
-    if (!story.harm.empty()) html.insert(0, "<p><b>" + html_of(story.harm) + "</b></p>\n");
-    html += "<div class=\"columns\">";
-    if (!story.scenario.empty())
-        html += fmt::format("<div><h3>The shrunk scenario</h3><pre>{}</pre></div>\n",
-                            markup_of(printable_lines(story.scenario), longest_scenario));
-    return html + steps_of(story.explanation) + "</div>\n";
+    return links.empty() ? html : html + "<p class=\"links\">" + links + "</p>\n";
+}
+
+// The first run may lose a write on n4, and the shrunk one on n1. The picture shows the shrunk run,
+// so the sentence above it must describe that one.
+std::string loss_sentence(const CampaignPage::Finding& finding, const FailureDetails* details) {
+    if (details == nullptr || !details->opening) return finding.sentence;
+    return fmt::to_string(fmt::join(details->opening->losses, " "));
 }
 
 class FindingList {
@@ -145,6 +161,9 @@ class FindingList {
     std::size_t size_without_details() const { return list_.size() - size_of_details_; }
 
     void add(const CampaignPage::Finding& finding) {
+        const bool has_details =
+            !finding.folder.empty() && size_of_details_ <= max_bytes_of_explanations;
+        const FailureDetails* const details = has_details ? &details_in_(finding.folder) : nullptr;
         const bool has_title = !finding.title.empty() && finding.title != finding.id;
         std::string facts;
         for (const std::string& fact : finding.facts)
@@ -156,10 +175,14 @@ class FindingList {
             "<span class=\"rate\">{3}</span> <span class=\"sentence\">{4}</span>{6}</summary>\n"
             "<div class=\"story\">",
             kind, list_.empty() ? " open" : "", html_of(finding.id, longest_name),
-            rate_of(finding, page_.runs), html_of(finding.sentence),
+            rate_of(finding, page_.runs), html_of(loss_sentence(finding, details)),
             has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "", facts,
             finding.label.empty() ? kind : finding.label);
-        if (!finding.folder.empty()) add_failure_details(finding.folder);
+        if (has_details)
+            add_failure_details(*details);
+        else if (!finding.folder.empty())
+            list_ +=
+                fmt::format("<p>Its story is in <code>{}</code>.</p>", html_of(finding.folder));
         list_ += finding.command.empty()
                      ? "<p class=\"quiet\">No single run shows this.</p>"
                      : fmt::format("<h3>Repeat the first run</h3><pre class=\"command\">{}</pre>",
@@ -167,12 +190,8 @@ class FindingList {
         list_ += "</div></details>\n";
     }
 
-    void add_failure_details(const std::string& folder) {
-        if (size_of_details_ > max_bytes_of_explanations) {
-            list_ += fmt::format("<p>Its story is in <code>{}</code>.</p>", html_of(folder));
-            return;
-        }
-        const std::string story = html_of(details_in_(folder));
+    void add_failure_details(const FailureDetails& details) {
+        const std::string story = html_of(details);
         list_ += story;
         size_of_details_ += story.size();
     }
@@ -228,7 +247,7 @@ std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
         "<meta http-equiv=\"Content-Security-Policy\" "
         "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
         "<title>{0} · Whitewater</title>\n<style>{1}</style>\n"
-        "<header><p class=\"quiet\">Whitewater search</p><h1 class=\"{2}\">{0}</h1>\n"
+        "<header class=\"{2}\"><p class=\"brand\">Whitewater search</p><h1>{0}</h1>\n"
         "<p class=\"figures\">{3}</p>\n",
         html_of(page.verdict), campaign_style, state_names[static_cast<std::size_t>(page.state)],
         html_of(page.figures));

@@ -3,11 +3,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
@@ -61,8 +62,8 @@ struct FailureDetails {
         std::string title;
         std::string path;  // relative to the page
     };
-    std::string scenario;  // the shrunk one
-    kv::Explanation explanation;
+    std::string scenario;                                // the shrunk one
+    std::optional<scenarios::ShortExplanation> opening;  // of that scenario, or of the first run
     std::vector<Link> links;
     std::string harm{};  // a sentence about what a broken rule leads to
 };

@@ -1,4 +1,4 @@
-// The style sheet of a campaign's page. Its colors are those of the replay page.
+// The style sheet of a campaign's page. Its colors and fonts are those of the replay page.
 #pragma once
 
 #include <string_view>
@@ -6,28 +6,37 @@
 namespace whitewater::tools {
 
 inline constexpr std::string_view campaign_style = R"(
-:root { color-scheme: light dark; --paper: #fafaf8; --panel: #fff; --lane: #f1f1ee;
-  --line: #dcdcd7; --ink: #1b1f24; --quiet: #59606a; --accent: #315b9d; --good: #0f6b48;
-  --bad: #a3170f; --warning: #8a4b08; }
-@media (prefers-color-scheme: dark) { :root { --paper: #121518; --panel: #191d21; --lane: #22282d;
-  --line: #30373d; --ink: #e7eaec; --quiet: #a3abb3; --accent: #5aa9f5; --good: #6fd6ac;
-  --bad: #ff7d8d; --warning: #f0a35e; } }
+:root { color-scheme: light dark; --paper: #f8f5ee; --panel: #fffefb; --lane: #efebe1;
+  --line: #ddd7c9; --ink: #17202e; --quiet: #454d5a; --faint: #bdb8ab; --accent: #1d46c8;
+  --accent-ink: #fff; --good: #086632; --bad: #a3101a; --good-paper: #e8f4e6; --bad-paper: #fceae4;
+  --fault: #94490a;
+  --serif: "Iowan Old Style", Charter, Georgia, "Noto Serif", "DejaVu Serif", serif; }
+@media (prefers-color-scheme: dark) { :root { --paper: #10151d; --panel: #171d27; --lane: #202834;
+  --line: #303a48; --ink: #f1eee6; --quiet: #c2c7cf; --faint: #525d6c; --accent: #8fb0ff;
+  --accent-ink: #0b1520; --good: #6be8a3; --bad: #ff8791; --good-paper: #13281f;
+  --bad-paper: #2f181d; --fault: #f5a25a; } }
 * { box-sizing: border-box; }
-body { margin: 0 auto; padding: 24px 16px 48px; max-width: 1040px; background: var(--paper);
-  color: var(--ink); font: 14px/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
+body { margin: 0 0 48px; background: var(--paper); color: var(--ink);
+  font: 14px/1.5 system-ui, "DejaVu Sans", sans-serif; overflow-wrap: anywhere; }
+header, main { padding-inline: max(12px, 50% - 580px); }
+header { padding-block: 14px; border-bottom: 1px solid var(--line); background: var(--lane); }
+header.failed { background: var(--bad-paper); }
+header.passed { background: var(--good-paper); }
 a { color: var(--accent); }
-h1 { margin: 0; font-size: 26px; color: var(--tone); }
-h2 { margin: 32px 0 10px; font-size: 17px; }
+h1 { margin: 0; font: 700 28px/1.3 var(--serif); letter-spacing: -0.015em; color: var(--tone); }
+h2 { margin: 28px 0 10px; font: 700 19px var(--serif); }
 h3 { margin: 12px 0 6px; font-size: 13px; color: var(--quiet); }
+h3::first-letter { text-transform: uppercase; }
+.brand, summary b { font: 700 17px/21px var(--serif); }
 p { margin: 4px 0; }
-code, pre { font: 13px/1.5 ui-monospace, monospace; }
+code, pre, samp { font: 12px/1.5 ui-monospace, "DejaVu Sans Mono", monospace; }
 pre { margin: 0; padding: 10px 12px; border-radius: 6px; background: var(--lane);
   white-space: pre-wrap; }
 .command { user-select: all; }
 .figures { font-size: 16px; }
 .quiet, .rate, .fact, dd { color: var(--quiet); }
 .failed, .harm { --tone: var(--bad); }
-.unfinished, .hazard, .never { --tone: var(--warning); }
+.unfinished, .hazard, .never { --tone: var(--fault); }
 .passed, .exercised { --tone: var(--good); }
 .advice { --tone: var(--accent); }
 .known, .other { --tone: var(--quiet); }
@@ -54,14 +63,30 @@ details .panel { margin: 0; border: 0; }
 .sentence, .fact { flex-basis: 100%; }
 .story, .panel { padding: 4px 14px 14px; }
 .story { border-top: 1px solid var(--line); }
-.links { margin-top: 10px; }
+.story > p { margin-top: 12px; }
 .links a { display: inline-block; margin: 0 8px 4px 0; padding: 4px 12px; border-radius: 6px;
   border: 1px solid; text-decoration: none; }
+.links a:first-child { border-color: var(--accent); background: var(--accent);
+  color: var(--accent-ink); font-weight: 600; }
 .columns { display: flex; flex-wrap: wrap; gap: 0 24px; }
 .columns > * { flex: 1 1 24em; min-width: 0; }
-ol { margin: 0; padding-left: 28px; }
-li { margin-bottom: 4px; }
-.cause b { color: var(--bad); }
+.columns > .opening { flex-basis: 36em; }
+.gist { font: 17px/1.45 var(--serif); }
+samp { display: block; margin-top: 4px; padding-left: 8px; border-left: 2px solid var(--line); }
+figure { --width: min(var(--lanes) * 52px, 42%); margin: 8px 0; }
+figure ol { margin: 0; padding: 0; list-style: none; }
+figure div, figure li { position: relative; display: flex; flex-wrap: wrap; gap: 0 10px;
+  align-items: baseline; min-height: 24px; padding: 5px 8px 5px calc(var(--width) + 8px); }
+figure span { flex: 1 1 14em; }
+figure small { color: var(--quiet); font-variant-numeric: tabular-nums; }
+figure svg { overflow: visible; fill: currentColor; }
+figure :is(div, li) > svg { position: absolute; inset: 0; width: var(--width); height: 100%; }
+figure text { font-size: 12px; font-weight: 600; text-anchor: middle; }
+figure :is(line, path) { fill: none; stroke: currentColor; stroke-width: 1.75; }
+figure .lane { stroke: var(--faint); stroke-width: 1; }
+figure :is(.lost, .everywhere) { stroke: var(--fault); stroke-dasharray: 4 3; }
+.cause { border-radius: 6px; background: var(--bad-paper); color: var(--bad); }
+.cause span { font-weight: 600; }
 .panel h3 { color: var(--tone); }
 dl { margin: 0; }
 dl div { display: flex; flex-wrap: wrap; gap: 0 12px; padding: 2px 0; }

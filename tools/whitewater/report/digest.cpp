@@ -10,6 +10,7 @@
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -17,6 +18,13 @@ namespace whitewater::tools {
 using scenarios::Verdict;
 
 namespace {
+
+Words resemblance_sentences(const ListedFailure& failure) {
+    Words sentences;
+    for (const SimilarBug& bug : failure.resembles)
+        sentences.push_back(bug.words_before_link() + " " + bug.link);
+    return sentences;
+}
 
 // Shortens "It leads to ID: sentence" to the ID and its common name.
 std::string short_harm_note(const std::string& note) {
@@ -26,8 +34,9 @@ std::string short_harm_note(const std::string& note) {
     const std::string id = note.substr(opening.size(), colon - opening.size());
     const Verdict verdict =
         id.starts_with("linearizability.") ? Verdict::not_linearizable : Verdict::safety;
-    return fmt::format("{}{} ({}).", opening, id,
-                       common_name(scenarios::make_finding(verdict, id, note)));
+    scenarios::Finding harm = scenarios::make_finding(verdict, id, note);
+    harm.subcase = stored_subcase(harm);
+    return fmt::format("{}{} ({}).", opening, id, common_name(harm));
 }
 
 nlohmann::ordered_json text_or_null(std::string_view text) {
@@ -60,7 +69,7 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
             {"advice", failure.advice},
             {"notes", failure.notes},
             {"first_difference", text_or_null(failure.first_difference)},
-            {"resembles", failure.resembles}};
+            {"resembles", resemblance_sentences(failure)}};
 }
 
 nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
@@ -164,7 +173,7 @@ Words facts_about(const ListedFailure& failure, Length length) {
     add("It also fails: ", failure.other_ids, Length::complete);
     add("Also in: ", failure.other_scenarios, length);
     if (length == Length::complete) add("Advice on the same rule: ", failure.advice, length);
-    facts.insert(facts.end(), failure.resembles.begin(), failure.resembles.end());
+    for (const std::string& sentence : resemblance_sentences(failure)) facts.push_back(sentence);
     return facts;
 }
 

@@ -15,6 +15,14 @@
 
 namespace whitewater::tools {
 
+// A known bug of the library that a failure resembles.
+struct SimilarBug {
+    std::string title;
+    std::string link;  // the address of its issue, or else the name of its scenario
+
+    std::string words_before_link() const { return "It resembles \"" + title + "\":"; }
+};
+
 // One entry of the summary: the failed runs with one cause. Several entries may have the same ID.
 struct ListedFailure {
     // `found` is for commands such as `run` and `explore`, which can't tell new failures from
@@ -37,7 +45,7 @@ struct ListedFailure {
     Words other_scenarios{};         // in which it happened, too
     bool was_printed = false;        // the terminal already shows its sentence
     std::string first_difference{};  // where the version before the change first acts differently
-    Words resembles{};               // a sentence for each similar known bug of the library
+    std::vector<SimilarBug> resembles{};
     std::set<std::string> scenario_files{};  // if it is a step of these that fails, with a base
 
     bool fails() const { return status == Status::found || status == Status::is_new; }

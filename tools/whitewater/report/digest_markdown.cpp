@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/failure/markdown.hpp"
+#include "scenarios/failure/report/saved_explanation.hpp"
 #include "tools/whitewater/report/digest.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -34,11 +35,23 @@ std::string markdown_link(const std::string& link) {
     return is_address ? "<" + link + ">" : markdown_escaped(link);
 }
 
-// Returns the sentence as Markdown. An https address at its end becomes a link.
-std::string with_link(const std::string& sentence) {
-    const std::size_t link = std::min(sentence.rfind(" https://"), sentence.size());
-    return markdown_escaped(sentence.substr(0, link)) +
-           (link == sentence.size() ? "" : " " + markdown_link(sentence.substr(link + 1)));
+std::string markdown_sentence(const SimilarBug& bug) {
+    return markdown_escaped(bug.words_before_link()) + " " + markdown_link(bug.link);
+}
+
+// Returns the loss, its cause, and the shrunk scenario. Without a saved run, there is only the
+// finding.
+std::string markdown_explanation(const ListedFailure& failure) {
+    constexpr std::size_t largest_scenario = 2'000;  // in bytes
+    scenarios::SavedExplanation saved;
+    if (!failure.folder.empty()) saved = explanation_in(scenarios::FailureFolder(failure.folder));
+    if (!saved.opening) return markdown_escaped(failure.finding.sentence) + "\n\n";
+    std::string text;
+    for (const std::string& loss : saved.opening->losses) text += markdown_escaped(loss) + "\n\n";
+    if (!saved.opening->cause.empty()) text += markdown_escaped(saved.opening->cause) + "\n\n";
+    if (!saved.shrunk_scenario.empty())
+        text += fenced("text", saved.shrunk_scenario, largest_scenario) + "\n";
+    return text;
 }
 
 std::string markdown_section(const ListedFailure& failure) {
@@ -47,13 +60,16 @@ std::string markdown_section(const ListedFailure& failure) {
                     markdown_escaped(title_of(failure)), markdown_escaped(id_or_files_of(failure)));
     if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
     if (!failure.first_run.empty()) text += ", first with " + markdown_escaped(failure.first_run);
-    text += ": " + markdown_escaped(failure.finding.sentence) + "\n\n";
+    text += ": " + markdown_explanation(failure);
     if (!failure.first_difference.empty())
         text += "The first difference from the base:\n\n" +
                 fenced("text", failure.first_difference, max_difference_bytes) + "\n";
     text += markdown_line(failure.reason);
-    for (const std::string& fact : facts_about(failure, Length::complete))
-        text += "- " + with_link(fact) + "\n";
+    ListedFailure without_links = failure;
+    without_links.resembles.clear();
+    for (const std::string& fact : facts_about(without_links, Length::complete))
+        text += "- " + markdown_escaped(fact) + "\n";
+    for (const SimilarBug& bug : failure.resembles) text += "- " + markdown_sentence(bug) + "\n";
     if (!failure.folder.empty()) text += markdown_line("Its folder: " + failure.folder);
     text += markdown_line(failure.command);
     for (const std::string& note : failure.notes) text += markdown_line(note);
@@ -64,7 +80,7 @@ std::string markdown_row(const ListedFailure& failure) {
     std::string why = markdown_escaped(failure.reason);
     if (!failure.link.empty()) why += " " + markdown_link(failure.link);
     for (const std::string& note : failure.notes) why += " " + markdown_escaped(note);
-    for (const std::string& each : failure.resembles) why += " " + with_link(each);
+    for (const SimilarBug& bug : failure.resembles) why += " " + markdown_sentence(bug);
     return fmt::format("| {} | {} | {} | {} | {} |\n", label_of(failure),
                        markdown_escaped(title_of(failure)),
                        markdown_escaped(id_or_files_of(failure)), failure.runs, why);

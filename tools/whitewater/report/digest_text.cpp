@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/failure/files.hpp"
+#include "scenarios/failure/report/saved_explanation.hpp"
 #include "scenarios/runner/judge/loss.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
@@ -36,6 +37,12 @@ std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> fail
     return failures;
 }
 
+// Returns true if the terminal already shows all that the entry would say.
+bool has_no_news(const ListedFailure& failure) {
+    return failure.was_printed && failure.folder.empty() && failure.notes.empty() &&
+           failure.resembles.empty();
+}
+
 class DigestText {
   public:
     DigestText(Length length, std::size_t columns) : length_(length), columns_(columns) {}
@@ -46,6 +53,7 @@ class DigestText {
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         std::string old_failures = old_failures_line(failures);
         for (const ListedFailure& each : failures) {
+            if (is_brief() && has_no_news(each)) continue;
             if (each.needs_attention() || !is_brief())
                 add_paragraph(each);
             else if (each.status == ListedFailure::Status::old)
@@ -115,20 +123,41 @@ class DigestText {
         add(has_report ? folder.file(report) : folder.path());
     }
 
-    void add_paragraph(const ListedFailure& failure) {
-        const scenarios::Finding& finding = failure.finding;
-        add_heading(failure);
-        add(failure.reason);
-        add(failure.link);
+    void add_block(const std::string& lines) {
+        for (const std::string_view line : lines_of(lines))
+            if (!line.empty())
+                text_ += fmt::format("{:<{}}{}\n", "", label_width + 2, printable(line));
+    }
+
+    // Appends the short explanation of the run in the failure's folder, and its shrunk scenario.
+    void add_explanation(const ListedFailure& failure) {
+        scenarios::SavedExplanation saved;
+        if (failure.fails() && !failure.folder.empty())
+            saved = explanation_in(scenarios::FailureFolder(failure.folder));
         // Shorten the sentence only if a run or a folder has the rest. A problem of the whole
         // campaign has neither, and its sentence ends with what to do.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
-        if (!failure.was_printed)
-            add(is_brief() && has_more ? summary_opening(finding) : finding.sentence);
+        if (!failure.was_printed && !(is_brief() && saved.opening))
+            add(is_brief() && has_more ? summary_opening(failure.finding)
+                                       : failure.finding.sentence);
+        if (!failure.was_printed && saved.opening)
+            text_ += to_text(*saved.opening, label_width, explanation_columns());
+        if (!saved.shrunk_scenario.empty()) add("The shrunk scenario:");
+        add_block(saved.shrunk_scenario);
+    }
+
+    std::size_t explanation_columns() const {
+        if (columns_ <= label_width) return scenarios::explanation_columns;
+        return std::min(columns_, scenarios::explanation_columns);
+    }
+
+    void add_paragraph(const ListedFailure& failure) {
+        add_heading(failure);
+        add(failure.reason);
+        add(failure.link);
+        add_explanation(failure);
         if (!failure.first_difference.empty()) add("The first difference from the base:");
-        for (const std::string_view line : lines_of(failure.first_difference))
-            if (!line.empty())
-                text_ += fmt::format("{:<{}}{}\n", "", label_width + 2, printable(line));
+        add_block(failure.first_difference);
         for (const std::string& fact : facts_about(failure, length_)) add(fact);
         add_command_and_folder(failure);
         for (const std::string& note : failure.notes) add(note);

@@ -1,11 +1,12 @@
 // Writes the report of the replay page as JSON.
 #include "tools/whitewater/report/replay_report.hpp"
 
+#include <fmt/ranges.h>
+
 #include <nlohmann/json.hpp>
 
-#include "raft/safety/logged_read.hpp"
 #include "raft/safety/names.hpp"
-#include "scenarios/runner/judge/loss.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "scenarios/runner/report.hpp"
 
 namespace whitewater::tools {
@@ -19,13 +20,28 @@ using OrderedJson = nlohmann::ordered_json;
 void add_check(const scenarios::Finding& finding, OrderedJson& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
-    json["title"] = is_violation ? headline_of(*check, finding.sentence) : "";
+    json["title"] = is_violation ? headline_of(*check, finding.subcase) : "";
     json["severity"] = !is_violation ? "" : is_property(*check) ? "property" : "rule";
 }
 
-OrderedJson step_json(const kv::Sentence& step) {
+OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
+    OrderedJson evidence = OrderedJson::array();
+    for (const scenarios::ShortExplanation::Event& event : opening.events)
+        evidence.push_back(event.record.seq);
+    return {{"loss", fmt::to_string(fmt::join(opening.losses, " "))},
+            {"heading", opening.heading},
+            {"gist", opening.cause},
+            {"evidence", evidence},
+            {"complaint", opening.complaint}};
+}
+
+OrderedJson step_json(const kv::Sentence& step, const std::vector<scenarios::Finding>& findings) {
+    scenarios::Subcase subcase{};
+    for (const scenarios::Finding& finding : findings)
+        if (finding.name == step.check && finding.event == step.events.front())
+            subcase = finding.subcase;
     const auto check = raft::check_named(step.check);
-    OrderedJson json = {{"title", check ? headline_of(*check, step.text) : ""},
+    OrderedJson json = {{"title", check ? headline_of(*check, subcase) : ""},
                         {"text", step.text},
                         {"events", step.events},
                         {"entries", OrderedJson::array()},
@@ -40,14 +56,12 @@ OrderedJson step_json(const kv::Sentence& step) {
 
 }  // namespace
 
-ReplayReport report_of(std::vector<scenarios::Finding> findings,
+ReplayReport report_of(std::vector<scenarios::Finding> findings, const sim::Trace& trace,
                        const kv::Explanation& explanation) {
     const auto verdict = findings.empty() ? scenarios::Verdict{} : findings.front().verdict;
     ReplayReport report{verdict, std::move(findings), explanation.sentences, "", explanation.cause};
     if (report.findings.empty()) return report;
-    report.opening = {scenarios::summary_headline(report.findings.front(), explanation),
-                      heading_of(explanation), explanation.gist, explanation.evidence,
-                      explanation.complaint};
+    report.opening = short_explanation(report.findings, trace, explanation);
     return report;
 }
 
@@ -64,14 +78,9 @@ std::string report_json(const ReplayReport& report) {
     }
     json["explanation"] = OrderedJson::array();
     for (const kv::Sentence& step : report.explanation)
-        json["explanation"].push_back(step_json(step));
+        json["explanation"].push_back(step_json(step, report.findings));
     json["cause"] = report.cause;
-    if (const ReplayReport::Opening& opening = report.opening; !opening.loss.empty())
-        json["opening"] = {{"loss", opening.loss},
-                           {"heading", opening.heading},
-                           {"gist", opening.gist},
-                           {"evidence", opening.evidence},
-                           {"complaint", opening.complaint}};
+    if (!report.opening.losses.empty()) json["opening"] = opening_json(report.opening);
     json["reproduction"] = report.reproduction;
     std::string text = json.dump(-1, ' ', true, OrderedJson::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.

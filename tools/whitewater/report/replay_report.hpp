@@ -5,32 +5,24 @@
 #include <vector>
 
 #include "kv/explanation/explanation.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::tools {
 
 // The content of the page in addition to the trace.
 struct ReplayReport {
-    // The words with which a report begins, too. kv::Explanation describes them.
-    struct Opening {
-        std::string loss;
-        std::string heading;
-        std::string gist;
-        std::vector<sim::Seq> evidence;
-        std::string complaint;
-    };
-
     scenarios::Verdict verdict{};
     std::vector<scenarios::Finding> findings;  // the first one determines the verdict
     // The steps of the guided tour, which jumps to the first event of each. May be empty.
     std::vector<kv::Sentence> explanation;
     std::string reproduction;  // a command line; may be empty
     sim::Seq cause = 0;        // the event at which the page opens; 0: the page chooses one
-    Opening opening{};
+    scenarios::ShortExplanation opening{};
 };
 
 // REQUIRES: the findings are ranked.
-ReplayReport report_of(std::vector<scenarios::Finding> findings,
+ReplayReport report_of(std::vector<scenarios::Finding> findings, const sim::Trace& trace,
                        const kv::Explanation& explanation);
 
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`

@@ -96,26 +96,6 @@ std::string counted(std::uint64_t count, const char* what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }
 
-std::string wrapped(std::string_view text, std::size_t width, std::size_t indent) {
-    if (count_characters(text) <= width) return std::string(text);
-    std::string result;
-    std::size_t used = 0;
-    for (std::size_t gap = 0; (gap = text.find_first_not_of(' ')) != std::string_view::npos;) {
-        const std::string_view word = text.substr(gap, text.find(' ', gap) - gap);
-        const std::size_t size = count_characters(word);
-        text.remove_prefix(gap + word.size());
-        if (used > 0 && used + gap + size > width) {
-            result += '\n';
-            used = 0;
-            gap = indent;
-        }
-        if (used == 0 && size <= width) gap = std::min(gap, width - size);
-        result.append(gap, ' ').append(word);
-        used += gap + size;
-    }
-    return result;
-}
-
 std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t more,
                           std::string (*decorate)(std::string_view)) {
     if (width == 0 && decorate == nullptr) return std::string(text);
@@ -145,11 +125,6 @@ std::string with_wrapped_comment(std::string_view scenario, std::size_t width) {
     for (std::string_view rest = lines; !rest.empty();)
         result += fmt::format("# {}\n", take_line(rest));
     return result.append(scenario);
-}
-
-std::string without_first_comment(std::string_view scenario) {
-    while (scenario.starts_with('#') || scenario.starts_with('\n')) take_line(scenario);
-    return std::string(scenario);
 }
 
 Words without_lines(Words all, const Words& others) {

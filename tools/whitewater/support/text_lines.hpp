@@ -21,13 +21,9 @@ std::string counted(std::uint64_t count, const char* what);
 
 // NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
 using scenarios::time_with_six_decimals;
+using scenarios::without_first_comment;
+using scenarios::wrapped;
 // NOLINTEND(misc-unused-using-decls)
-
-// Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
-// `indent` spaces. A long word gets fewer spaces, and one that is longer than a line stays whole,
-// because it may be a path. The result has no final newline.
-// REQUIRES: `indent` < `width`.
-std::string wrapped(std::string_view text, std::size_t width, std::size_t indent);
 
 // Wraps each line of the text. The rest of a line is indented by `more` spaces more than its start.
 // An indented command of ours goes on after a backslash, so that people can paste it. A line with
@@ -38,9 +34,6 @@ std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t 
 
 // Returns a scenario whose first comment is wrapped again for this width, unless that is 0.
 std::string with_wrapped_comment(std::string_view scenario, std::size_t width);
-
-// Returns a shrunk scenario without its first comment, which states the finding.
-std::string without_first_comment(std::string_view scenario);
 
 // Returns `all` without the lines of `others`. Each line there removes only one equal line.
 Words without_lines(Words all, const Words& others);

@@ -47,9 +47,9 @@ void find_ignored_term(Stall& stall, NodeId server) {
     if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
     stall.blame(
         run.on_arrival(arrival)
-            .add(" That message had term {0.term}, but {0.node} never entered that term. A "
-                 "correct server adopts a later term at once, as a follower (§3.3).",
+            .add(" That message had term {0.term}, but {0.node} never entered that term.",
                  {run.cite(arrival), run.never(adopts, arrival)})
+            .with_rule("A correct server adopts a later term at once, as a follower (§3.3).")
             .with_summary("{0.node} never entered term {0.term}, although {0.peer} had told it "
                           "of that term."));
 }
@@ -86,8 +86,9 @@ void find_missing_reply(Stall& stall, const EventPattern& requests, const EventP
     stall.blame(
         run.on_arrival(arrival)
             .add(" Such requests arrived {0.times} in {0.span}: {0.node} received them and never "
-                 "answered. A correct server answers each one, with yes or no.",
+                 "answered.",
                  {run.count(requests, arrival - 1), run.never(replies, arrival)})
+            .with_rule("A correct server answers each one, with yes or no.")
             .with_summary(
                 "{0.node} never answered {0.message} from {0.peer}, although more kept arriving."));
 }

@@ -75,18 +75,32 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                          {run.cite(begin)});
         }
         said.add(is_real ? " It had the votes of a majority ({0.servers}), but never showed the "
-                           "role of leader in the next {1.span}. A correct candidate waits for the "
-                           "votes, leads once it has a majority, and appends an entry (§3.4)."
+                           "role of leader in the next {1.span}."
                          : " It had the pre-votes of a majority ({0.servers}), but never began the "
-                           "real election in the next {1.span}. A correct server waits for the "
-                           "pre-votes, and with a majority votes for itself in a new term (§9.6).",
+                           "real election in the next {1.span}.",
                  {run.majority(votes, begin, won), run.never(success, won)})
+            .with_rule(is_real ? "A correct candidate waits for the votes, leads once it has a "
+                                 "majority, and appends an entry (§3.4)."
+                               : "A correct server waits for the pre-votes, and with a majority "
+                                 "votes for itself in a new term (§9.6).")
             .with_summary(
                 is_real ? "{0.node} never became leader, although a majority had voted for it."
                         : "{0.node} never began the election, although it had a majority of "
                           "pre-votes.");
         return stall.blame(said);
     }
+}
+
+// Returns true if the voter was right to refuse this request. n2 may have had the better log at
+// that moment, or n3 may still have led, although neither is so at the end of the run.
+bool has_reason_to_refuse(const TraceQueries& run, const Record& arrival) {
+    const EntryId offered = last_entry(run.index(), arrival.peer, arrival.msg);
+    if (offered < last_entry(run.index(), arrival.node, arrival.seq)) return true;
+    for (const NodeId server : run.index().servers()) {
+        const ServerView& view = run.index().server(server, arrival.seq);
+        if (view.is_up && view.role == Role::leader) return true;
+    }
+    return false;
 }
 
 // Blames a voter that keeps refusing a candidate with a later term and a log as good as its own.
@@ -109,25 +123,27 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
         if (arrival == 0 || refusal == 0) return;
         if (run[arrival].term <= run.index().server(requests.node, arrival).term.value) continue;
         const Seq sent = run[arrival].msg;
+        if (has_reason_to_refuse(run, run[arrival])) continue;
         const EntryId told{Term{run.detail(sent, TraceDetail::last_term)}, Index{run[sent].a}};
         const CitedFact own_log = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
             told < last_entry(run.index(), requests.peer, sent))
             return stall.blame(
                 Statement{sent}
-                    .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct "
-                         "candidate names its last entry (§3.6.1).",
+                    .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}.",
                          {run.cite(sent), own_log})
+                    .with_rule("A correct candidate names its last entry (§3.6.1).")
                     .with_summary(
                         "{0.node} asked {0.peer} for a vote, but named an earlier last entry "
                         "than its log had."));
         return stall.blame(
             run.on_arrival(arrival)
                 .add(" It refused, {0.times} from then on. But its own log {1.log}, and {2.node}'s "
-                     "{2.log}. Without a leader, a correct voter says yes to a later term and a "
-                     "log as good as its own (§3.6.1).",
+                     "{2.log}.",
                      {run.count(replies.with_answer(no), arrival),
                       run.state(requests.node, arrival), own_log})
+                .with_rule("Without a leader, a correct voter says yes to a later term and a log "
+                           "as good as its own (§3.6.1).")
                 .with_summary("{0.node} kept refusing {0.peer} its vote, although nobody led, and "
                               "{0.peer} had a later term and a log as good as its own."));
     }
@@ -141,8 +157,9 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
         stall.blame(
             Statement{stood}
                 .add("{0.node} stood for election in term {0.term}, but never asked {1.peer} for "
-                     "its vote. A correct candidate asks every voter (§3.4).",
+                     "its vote.",
                      {run.cite(stood), run.never(requests, stood)})
+                .with_rule("A correct candidate asks every voter (§3.4).")
                 .with_summary(
                     "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
     // Many Rafts ignore a request from a server that they don't know as a voter, or from an earlier
@@ -181,12 +198,13 @@ void find_blocking_learner(Stall& stall, NodeId server) {
     if (refusal == 0 || refusal > stall.middle) return;
     stall.blame(
         Statement{refusal}
-            .add("{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and "
-                 "{0.peer}'s {2.log}. But {0.node} never asked for votes itself in the next "
-                 "{3.span}. A correct server stands while others need its log, even if it is no "
-                 "voter in its own configuration (§4.2.2).",
-                 {run.cite(refusal), run.state(server, refusal),
-                  run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
+            .add(
+                "{0.node}, {1.role}, refused its vote to {0.peer}. Its log {1.log}, and {0.peer}'s "
+                "{2.log}. But {0.node} never asked for votes itself in the next {3.span}.",
+                {run.cite(refusal), run.state(server, refusal),
+                 run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
+            .with_rule("A correct server stands while others need its log, even if it is no voter "
+                       "in its own configuration (§4.2.2).")
             .with_summary(
                 "{0.node} kept refusing its vote, but never stood itself, although no voter "
                 "could win without it."));
@@ -213,8 +231,8 @@ void find_missing_candidate(Stall& stall, NodeId server) {
         if (run.first_majority(votes, began) == began)
             said.add(" Its own pre-vote was a majority.", {run.majority(votes, began, began)});
         return stall.blame(
-            said.add(" A correct pre-candidate asks the other voters, counts its own pre-vote, and "
-                     "with a majority begins the real election (§9.6).")
+            said.with_rule("A correct pre-candidate asks the other voters, counts its own "
+                           "pre-vote, and with a majority begins the real election (§9.6).")
                 .with_summary(
                     "{0.node} became a pre-candidate, but neither asked for a vote nor began "
                     "the election."));
@@ -230,7 +248,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
     // If the silence begins with a restart, the trace doesn't show what went wrong, so the
     // statement cites no rule.
     if (!has_kind(run[last], TraceKind::recovered))
-        said.add(" A correct voter starts an election whenever its timeout passes (§3.4).");
+        said.with_rule("A correct voter starts an election whenever its timeout passes (§3.4).");
     stall.blame(said);
 }
 
@@ -257,24 +275,25 @@ void find_lost_leadership(Stall& stall) {
     if (lost.term == won.term && later > won.seq) {
         said.add(
                 ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
-                "stayed in term {1.term}. A correct server adopts the later term (§3.3).",
+                "stayed in term {1.term}.",
                 {run.cite(later), run.cite(lost.seq)})
+            .with_rule("A correct server adopts the later term (§3.3).")
             .with_summary("{0.node} stepped down because of a later term, but stayed in its own.");
     } else if (lost.term == won.term && run.last(news, lost.seq) < won.seq && confirmed != 0 &&
                confirmed < lost.seq) {
         said.add(
                 ", and stepped down in that term, although it had heard from a majority "
-                "({1.servers}) in the last {1.span}. A correct leader stays while a majority "
-                "answers (§6.2).",
+                "({1.servers}) in the last {1.span}.",
                 {run.cite(lost.seq), run.majority(acks, recently, lost.seq)})
+            .with_rule("A correct leader stays while a majority answers (§6.2).")
             .with_summary(
                 "{0.node} stepped down as leader, although a majority still answered it.");
     } else if (sent.count == 0 && !has_handed_over &&
                stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
-        said.add(
-                ", but sent no heartbeat in the {0.span} before it lost that role. A correct "
-                "leader sends heartbeats more often than followers time out (§3.4).",
-                {sent, run.cite(lost.seq)})
+        said.add(", but sent no heartbeat in the {0.span} before it lost that role.",
+                 {sent, run.cite(lost.seq)})
+            .with_rule(
+                "A correct leader sends heartbeats more often than followers time out (§3.4).")
             .with_summary(
                 "{0.node} stopped sending heartbeats while it led, and then lost that role.");
     } else {

@@ -81,11 +81,11 @@ class FollowerExchange {
         if (fetch == 0 || !stall_.lacks(useful)) return;
         stall_.blame(
             run_.on_arrival(fetch)
-                .add(" Its log {0.log}, but it never sent entry {1.index}, although "
-                     "{1.peer} asked {2.times} more. A correct leader answers with the "
-                     "next entries, or with its snapshot.",
+                .add(" Its log {0.log}, but it never sent entry {1.index}, although {1.peer} asked "
+                     "{2.times} more.",
                      {run_.state(leader_, fetch), run_.never(useful, fetch),
                       run_.count(replies(), fetch)})
+                .with_rule("A correct leader answers with the next entries, or with its snapshot.")
                 .with_summary("{0.node} never sent {0.peer} the next entry, although {0.peer} "
                               "kept asking for it."));
     }
@@ -95,9 +95,9 @@ class FollowerExchange {
         if (news == 0 || news > stall_.middle) return;
         stall_.blame(
             run_.on_arrival(news)
-                .add(" It fetched nothing in the next {0.span}, and in the end, its log "
-                     "{1.log}. A correct follower keeps fetching from its leader.",
+                .add(" It fetched nothing in the next {0.span}, and in the end, its log {1.log}.",
                      {run_.never(answers(), news), run_.state(follower_, run_.end())})
+                .with_rule("A correct follower keeps fetching from its leader.")
                 .with_summary("{0.node} stopped fetching from its leader {0.peer}, although "
                               "it lacked entries."));
     }
@@ -114,9 +114,10 @@ class FollowerExchange {
             Statement{last}
                 .add("From here on, {0.node}, {1.role}, sent the member {0.peer} neither entries "
                      "nor a heartbeat for {0.span}. In the end, its log {1.log}, and {0.peer}'s "
-                     "{2.log}. A correct leader keeps sending to every member (§3.5).",
+                     "{2.log}.",
                      {run_.never(appends(), last), run_.state(leader_, run_.end()),
                       run_.state(follower_, run_.end())})
+                .with_rule("A correct leader keeps sending to every member (§3.5).")
                 .with_summary(
                     "The leader {0.node} sent {0.peer} neither entries nor a heartbeat for "
                     "{0.span}, although {0.peer} was behind."));
@@ -151,8 +152,8 @@ class FollowerExchange {
             said.add(" Instead, it sent {0.message}.",
                      {run_.cite(run_.first(appends().index_at_least(1), reply))});
         stall_.blame(
-            said.add(" A correct leader goes on after what a follower has acknowledged, and "
-                     "retries until it has every entry (§3.5).")
+            said.with_rule("A correct leader goes on after what a follower has acknowledged, and "
+                           "retries until it has every entry (§3.5).")
                 .with_summary(
                     "The leader {0.node} did not go on to send {0.peer} the first entry "
                     "for which it had no acknowledgment, although {0.peer} kept answering."));
@@ -168,12 +169,12 @@ class FollowerExchange {
         if (arrival == 0 || arrival > stall_.middle) return;
         stall_.blame(
             run_.on_arrival(arrival)
-                .add(" It neither acknowledged entry {0.index} nor sent a rejection, "
-                     "although such messages arrived {0.times} in {0.span}. In the end, "
-                     "its log {1.log}. A correct follower acknowledges what it has "
-                     "stored, and rejects what doesn't fit (§3.5).",
+                .add(" It neither acknowledged entry {0.index} nor sent a rejection, although such "
+                     "messages arrived {0.times} in {0.span}. In the end, its log {1.log}.",
                      {run_.count(useful, arrival - 1), run_.state(follower_, run_.end()),
                       run_.never(acks, arrival), run_.never(rejections, arrival)})
+                .with_rule("A correct follower acknowledges what it has stored, and rejects what "
+                           "doesn't fit (§3.5).")
                 .with_summary("{0.node} neither acknowledged nor rejected the entries that "
                               "{0.peer} kept sending."));
     }
@@ -196,11 +197,12 @@ class FollowerExchange {
         stall_.blame(
             run_.on_arrival(rejection)
                 .add(" {0.node}'s log {0.log}, but {1.node} next sent {1.message}. It never went "
-                     "back far enough, and was rejected {2.times} more. A correct leader answers a "
-                     "rejection with earlier entries, or with its snapshot (§3.5).",
+                     "back far enough, and was rejected {2.times} more.",
                      {run_.state(follower_, rejection), run_.cite(next),
                       run_.count(replies().with_answer(no), rejection),
                       run_.never(earlier, rejection)})
+                .with_rule("A correct leader answers a rejection with earlier entries, or with its "
+                           "snapshot (§3.5).")
                 .with_summary("The leader {0.node} never went back far enough in its log, although "
                               "{0.peer} kept rejecting its appends."));
     }
@@ -216,10 +218,10 @@ class FollowerExchange {
         if (!stall_.repeats(snapshots) || !stall_.lacks(replies().with_answer(no))) return;
         stall_.blame(
             run_.on_arrival(receipt)
-                .add(" {0.node} had loaded the snapshot up to entry {0.index}, but "
-                     "{1.node} sent a snapshot {1.times} more. A correct leader goes on "
-                     "with the entries after it (§5.1).",
+                .add(" {0.node} had loaded the snapshot up to entry {0.index}, but {1.node} sent a "
+                     "snapshot {1.times} more.",
                      {run_.cite(loaded), run_.count(snapshots, receipt)})
+                .with_rule("A correct leader goes on with the entries after it (§5.1).")
                 .with_summary("The leader {0.node} kept sending {0.peer} a snapshot, although "
                               "{0.peer} had loaded it."));
     }
@@ -237,10 +239,11 @@ class FollowerExchange {
         if (!run_.index().details(run_[arrival].msg).is_empty()) return true;
         stall_.blame(run_.on_arrival(arrival)
                          .add(" Its log {0.log}, but it never installed a snapshot, although one "
-                              "arrived {1.times}. A correct follower replaces its log with a "
-                              "snapshot that reaches further (§5.1).",
+                              "arrived {1.times}.",
                               {run_.state(follower_, arrival), run_.count(snapshots, arrival - 1),
                                run_.never(loads, arrival)})
+                         .with_rule("A correct follower replaces its log with a snapshot that "
+                                    "reaches further (§5.1).")
                          .with_summary("{0.node} never installed the snapshot that {0.peer} kept "
                                        "sending, although it reached beyond its log."));
         return true;
@@ -264,9 +267,10 @@ class FollowerExchange {
             return stall_.blame(
                 run_.on_arrival(told)
                     .add(" It had acknowledged entry {1.index}, but never committed it in the next "
-                         "{1.span}. A correct follower adopts the leader's commit index for such "
-                         "entries (§3.5).",
+                         "{1.span}.",
                          {run_.cite(acked), run_.never(commits, told)})
+                    .with_rule("A correct follower adopts the leader's commit index for such "
+                               "entries (§3.5).")
                     .with_summary("{0.node} never committed an entry that it had acknowledged, "
                                   "although {0.peer} kept saying that it was committed."));
         const EventPattern tells = appends().where(&EventPattern::min_commit, next);
@@ -281,11 +285,11 @@ class FollowerExchange {
         stall_.blame(
             Statement{sent}
                 .add("{0.node}, {1.role}, had commit index {1.commit}, and {0.peer} had "
-                     "acknowledged entry {2.index}. But it sent {0.peer} {0.message}, and "
-                     "did not tell it of the commit in the next {3.span}. A correct "
-                     "leader keeps sending its commit index (§3.5).",
+                     "acknowledged entry {2.index}. But it sent {0.peer} {0.message}, and did not "
+                     "tell it of the commit in the next {3.span}.",
                      {run_.cite(sent), run_.state(leader_, sent), run_.cite(heard),
                       run_.never(tells, sent)})
+                .with_rule("A correct leader keeps sending its commit index (§3.5).")
                 .with_summary("The leader {0.node} never told {0.peer} of a commit, although "
                               "{0.peer} had acknowledged that entry."));
     }
@@ -305,10 +309,10 @@ void find_missing_commit(Stall& stall, const Record& election) {
     if (run.last(own) == 0 && view.committed < view.last)
         return stall.blame(
             Statement{election.seq}
-                .add("{0.node} became {0.role}, but appended no entry in the next "
-                     "{1.span}. A correct leader appends one of its own term, "
-                     "because only that can commit earlier ones (§3.6.2).",
+                .add("{0.node} became {0.role}, but appended no entry in the next {1.span}.",
                      {run.state(leader, election.seq), run.never(own, election.seq)})
+                .with_rule("A correct leader appends one of its own term, because only that can "
+                           "commit earlier ones (§3.6.2).")
                 .with_summary("{0.node} appended no entry as leader, although only an "
                               "entry of its own term can commit the earlier ones."));
     const Record& entry = run[run.first(own.index_at_least(view.committed.value + 1), 0)];
@@ -326,11 +330,12 @@ void find_missing_commit(Stall& stall, const Record& election) {
                                                             {run.state(leader, begin)});
     stall.blame(
         said.add(" A majority ({0.servers}) stored entry {0.index}, but {0.node} never committed "
-                 "it in the next {1.span}. A correct leader counts each stored copy, also its own, "
-                 "and commits an entry of its term once a majority has it (§3.5).",
+                 "it in the next {1.span}.",
                  {run.majority(acks, begin, enough),
                   run.never(does(leader, TraceKind::committed).index_at_least(entry.a), enough),
                   run.cite(entry.seq), run.state(leader, stall.middle)})
+            .with_rule("A correct leader counts each stored copy, also its own, and commits an "
+                       "entry of its term once a majority has it (§3.5).")
             .with_summary(
                 "The leader {0.node} never committed its next entry, although a majority had "
                 "stored it."));
@@ -351,10 +356,11 @@ void find_missing_apply(Stall& stall, NodeId server) {
     if (commit == 0 || commit > stall.middle || run.first(applies, commit) != 0) return;
     stall.blame(
         Statement{commit}
-            .add("{0.node}, {1.role}, advanced its commit index to {0.index}, but never "
-                 "applied entry {2.index} in the next {2.span}. A correct server hands "
-                 "each committed command to its state machine (Figure 3.1).",
+            .add("{0.node}, {1.role}, advanced its commit index to {0.index}, but never applied "
+                 "entry {2.index} in the next {2.span}.",
                  {run.cite(commit), run.state(server, commit), run.never(applies, commit)})
+            .with_rule(
+                "A correct server hands each committed command to its state machine (Figure 3.1).")
             .with_summary("{0.node} stopped applying commands, although it had committed up to "
                           "entry {0.index}."));
 }

@@ -59,19 +59,21 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
             run.first(does(leader, TraceKind::applied).index_at_least(run[proposed].a), proposed);
         if (applied == 0) return;
         said.add(
-            " It appended it as entry {0.index} and applied that, but never returned the result. A "
-            "correct leader answers when it has applied the entry (Figure 3.1).",
-            {run.cite(proposed), run.cite(applied), unserved});
+                " It appended it as entry {0.index} and applied that, but never returned the "
+                "result.",
+                {run.cite(proposed), run.cite(applied), unserved})
+            .with_rule("A correct leader answers when it has applied the entry (Figure 3.1).");
     } else if (traits_in(run.trace()).has_own_state) {
         said.add(
             " It still heard from a majority ({0.servers}), but returned no result in the next "
             "{1.span}.",
             {run.majority(acks, arrival, confirmed), unserved});
     } else if (access == Access::write) {
-        said.add(
-            " It never appended the write to its log in the next {0.span}. A correct leader "
-            "refuses writes only for a while, as during a transfer of leadership (§3.10).",
-            {run.never(proposes, arrival)});
+        said.add(" It never appended the write to its log in the next {0.span}.",
+                 {run.never(proposes, arrival)})
+            .with_rule(
+                "A correct leader refuses writes only for a while, as during a transfer of "
+                "leadership (§3.10).");
     } else {
         said.add(
             " It still heard from a majority ({0.servers}), but never served the read in the next "
@@ -79,8 +81,8 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
             {run.majority(acks, arrival, confirmed), unserved});
         // A refusal may have a good reason that the trace lacks, such as a pending barrier.
         if (refusal == 0)
-            said.add(
-                " A correct leader has a majority confirm that it still leads, and then answers at "
+            said.with_rule(
+                "A correct leader has a majority confirm that it still leads, and then answers at "
                 "its commit index (§6.4).");
     }
     stall.blame(said);
@@ -102,12 +104,12 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     if (unused != 0 && commit > used && commit < stall.middle)
         return stall.blame(
             Statement{commit}
-                .add("After the request {0.text}, the leader {1.node} committed "
-                     "entry {1.index}, a change of members. But its configuration "
-                     "stayed the same for {2.span}. A correct server uses the new "
-                     "one when it applies the entry, at the latest (§4.1).",
+                .add("After the request {0.text}, the leader {1.node} committed entry {1.index}, a "
+                     "change of members. But its configuration stayed the same for {2.span}.",
                      {run.cite(asked), run.cite(unused), run.never(switches, commit),
                       run.cite(commit)})
+                .with_rule("A correct server uses the new one when it applies the entry, at the "
+                           "latest (§4.1).")
                 .with_summary("The leader {1.node} committed a change of members, but "
                               "never began to use it."));
     const Seq due = std::max({used, change, election.seq});
@@ -115,10 +117,10 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     if (used != 0 && stall.members_of(leader).is_joint())
         return stall.blame(
             Statement{due}
-                .add("The leader {0.node} used the joint configuration {0.text}, "
-                     "but appended no other in the next {1.span}. A correct leader "
-                     "leaves it once it is committed (§4.3).",
+                .add("The leader {0.node} used the joint configuration {0.text}, but appended no "
+                     "other in the next {1.span}.",
                      {run.cite(used), run.never(changes, due)})
+                .with_rule("A correct leader leaves it once it is committed (§4.3).")
                 .with_summary("The leader {0.node} never left its joint configuration, "
                               "although that was committed."));
     const auto kind = static_cast<RequestKind>(run[asked].label);
@@ -131,10 +133,10 @@ void find_unfinished_change(Stall& stall, const Record& election) {
     const Seq idle = std::max(due, asked);
     stall.blame(
         Statement{idle}
-            .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended "
-                 "no change of members in the next {2.span}. A correct leader begins one "
-                 "when all earlier ones are committed (§4.1).",
+            .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended no change "
+                 "of members in the next {2.span}.",
                  {run.cite(asked), run.state(leader, idle), run.never(changes, idle)})
+            .with_rule("A correct leader begins one when all earlier ones are committed (§4.1).")
             .with_summary("The leader {1.node} never began the change {0.text}, although all "
                           "earlier ones were committed."));
 }

@@ -49,11 +49,12 @@ WrongDecision commit_beyond_log(const TraceQueries& run, const Record& arrival) 
     return Statement{arrival.msg}
         .add(
             "{0.node}, {1.role}, sent {0.peer} {0.message}, although {0.peer} had not acknowledged "
-            "entry {2.index} in that term. {0.peer}'s log {3.log}, and it stopped on that message. "
-            "If a heartbeat names no previous entry, a correct leader limits its commit index to "
-            "what that follower has acknowledged.",
+            "entry {2.index} in that term. {0.peer}'s log {3.log}, and it stopped on that message.",
             {run.cite(arrival.msg), run.state(arrival.peer, arrival.msg), had,
              run.state(arrival.node, arrival.seq)})
+        .with_rule(
+            "If a heartbeat names no previous entry, a correct leader limits its commit index to "
+            "what that follower has acknowledged.")
         .with_summary(
             "The leader {0.node} sent {0.peer} {0.message}, although {0.peer} had not acknowledged "
             "that entry.");
@@ -74,9 +75,13 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sai
     if (const Seq crash = run.last({Kind::crash, event.node}, start); crash != 0)
         said.add(" At {0.time}, it had restarted with term {0.term} on its disk.",
                  {run.cite(start), run.cite(crash)});
-    if (const Seq loaded = run.last(does(event.node, TraceKind::snapshot_loaded)); loaded > start)
+    const Seq loaded = run.last(does(event.node, TraceKind::snapshot_loaded));
+    if (loaded > start)
         said.add(" At {0.time}, it had loaded a snapshot up to entry {0.index}.",
                  {run.cite(loaded)});
+    const Seq offered = run.last(gets(event.node, install_snapshot), event.seq);
+    if (offered > std::max(start, loaded) && offered != said.seq)
+        said.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
     const Seq asked = last_request(run, event.seq);
     if (asked == 0) return;
     if (const Seq used = run.last(does(event.node, TraceKind::configured)); used > start)
@@ -99,7 +104,7 @@ Statement failed_start(const TraceQueries& run, const Record& boot, const ExitMe
         "log {2.log}.",
         {run.cite(boot.seq), words, run.state(boot.node, crash - 1)});
     if (const Seq taken = run.last(does(boot.node, TraceKind::snapshot_taken), crash); taken != 0)
-        said.add(" It had taken a snapshot up to entry {0.index}.", {run.cite(taken)});
+        said.add(" It had saved a snapshot up to entry {0.index}.", {run.cite(taken)});
     return said.with_summary("{0.node} failed while it restarted from its disk.");
 }
 
@@ -111,7 +116,6 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event, const Ex
     const bool is_named = !run.index().finding()->servers.empty();
     if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
         return {};
-    const CitedFact state = run.state(event.node, event.seq);
     Statement said = event.kind == Kind::sync_done ? run.trigger_sentence(event.seq) : Statement{};
     said.seq = event.seq;
     if (event.kind == Kind::deliver)
@@ -128,7 +132,7 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event, const Ex
     if (event.kind == Kind::sync_done)
         said.add(" when a write reached its disk,")
             .with_summary("{0.node} failed when a write reached its disk.");
-    said.add(" with {0.words}. Its log {1.log}.", {words, state});
+    said.add(" with {0.words}.", {words});
     add_background(run, event, said);
     return said;
 }

@@ -78,10 +78,9 @@ class WrongMessageFinder {
             if (last - reply.time <= run_[run_.end()].time - last) return {};
         }
         return run_.on_arrival(arrival.seq)
-            .add(
-                " It answered with {0.message}, although its log {1.log}. A correct follower "
-                "accepts an append if it has the entry before it (§3.5).",
-                {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)})
+            .add(" It answered with {0.message}, although its log {1.log}.",
+                 {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)})
+            .with_rule("A correct follower accepts an append if it has the entry before it (§3.5).")
             .with_summary(
                 "{0.node} rejected {0.message} from {0.peer}, although it had the preceding "
                 "entry.");
@@ -104,10 +103,11 @@ class WrongMessageFinder {
             entry.term)
             return {};
         return run_.on_arrival(arrival.seq)
-            .add(
-                " It appended entry {0.index}, although its log {1.log}. A correct follower "
-                "rejects an append unless it has the entry before it, with the same term (§3.5).",
-                {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
+            .add(" It appended entry {0.index}, although its log {1.log}.",
+                 {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
+            .with_rule(
+                "A correct follower rejects an append unless it has the entry before it, with the "
+                "same term (§3.5).")
             .with_summary(
                 "{0.node} accepted {0.message} from {0.peer}, although it lacked that preceding "
                 "entry.");
@@ -122,11 +122,11 @@ class WrongMessageFinder {
         if (run_.last(does(role.node, TraceKind::voted).with(role.node).in_term(role.term)) != 0)
             return {};
         return run_.on_arrival(arrival.seq)
-            .add(
-                " That message had term {0.term}, and {0.node} went on as a leader of that term. A "
-                "correct server becomes a follower when it hears from the leader of a later term "
-                "(§3.3).",
-                {run_.cite(role.seq)})
+            .add(" That message had term {0.term}, and {0.node} went on as a leader of that term.",
+                 {run_.cite(role.seq)})
+            .with_rule(
+                "A correct server becomes a follower when it hears from the leader of a later term "
+                "(§3.3).")
             .with_summary(
                 "{0.node} went on leading, although it had heard from {0.peer}, the leader of the "
                 "later term {0.term}.");
@@ -138,10 +138,8 @@ class WrongMessageFinder {
         if (vote.term == 0 || run_[arrival].term == 0) return {};
         if (run_.last(requests.in_term(vote.term), vote.seq) != 0) return {};
         return run_.on_arrival(arrival)
-            .add(
-                " It answered with {0.message}. A correct voter grants a vote only in the term of "
-                "the request (§3.4).",
-                {run_.cite(vote.seq)})
+            .add(" It answered with {0.message}.", {run_.cite(vote.seq)})
+            .with_rule("A correct voter grants a vote only in the term of the request (§3.4).")
             .with_summary(
                 "{0.node} granted {0.peer} a vote in a term for which {0.peer} had not asked.");
     }
@@ -154,10 +152,9 @@ class WrongMessageFinder {
         if (sent.a != view.last.value || own == Term{}) return {};
         if (run_.detail(sent.seq, TraceDetail::last_term) <= own.value) return {};
         return Statement{sent.seq}
-            .add(
-                "{0.node} sent {0.peer} {0.message}, although its log {1.log}. A correct candidate "
-                "names its last entry (§3.6.1).",
-                {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
+            .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}.",
+                 {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
+            .with_rule("A correct candidate names its last entry (§3.6.1).")
             .with_summary(
                 "{0.node} asked {0.peer} for a vote, but named a later term than its last entry "
                 "had.");
@@ -169,14 +166,17 @@ class WrongMessageFinder {
         const Term own = view.term_at(previous);
         if (view.role != Role::leader || view.term.value != sent.term || own == Term{}) return {};
         // The trace only suggests the terms of entries within a snapshot, so they prove nothing.
+        // But no entry has the term 0.
+        const std::uint64_t named = run_.detail(sent.seq, TraceDetail::prev_term);
         const auto snapshot = compacted_.find(sent.node);
-        if (snapshot != compacted_.end() && previous.value < snapshot->second) return {};
-        if (own.value == run_.detail(sent.seq, TraceDetail::prev_term)) return {};
+        const bool is_compacted = snapshot != compacted_.end() && previous.value < snapshot->second;
+        if (is_compacted && named != 0) return {};
+        if (own.value == named) return {};
         return Statement{sent.seq}
-            .add(
-                "{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}. A "
-                "correct leader names the term that the preceding entry has in its log (§3.5).",
-                {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
+            .add("{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}.",
+                 {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
+            .with_rule(
+                "A correct leader names the term that the preceding entry has in its log (§3.5).")
             .with_summary(
                 "The leader {0.node} sent {0.peer} {0.message}, although the preceding entry has "
                 "another term in its log.");

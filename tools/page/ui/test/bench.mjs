@@ -26,7 +26,7 @@ for (let i = 0; i < 5; ++i) {
   page = await (await chrome.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   client = await page.context().newCDPSession(page);
   await client.send('Performance.enable', { timeDomain: 'threadTicks' });
-  await page.goto(`file://${file}`);
+  await page.goto(`file://${file}#cluster=on&panel=logs`);
   await page.waitForFunction(() => window.whitewater, null, { timeout: 60_000 });
   ready.push(await page.evaluate(() => window.whitewater.ready));
   busy.push(await cpuTime());

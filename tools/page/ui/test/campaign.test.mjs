@@ -66,14 +66,36 @@ test('a finding has its kind, rate, first seed, and story', async () => {
   assert.deepEqual(await texts(finding, '.kind'), ['harm']);
   assert.deepEqual(await texts(finding, 'summary b'), ['duplicate write']);
   assert.match(await finding.locator('.rate').textContent(), new RegExp(`^${failed.length} of 12 runs .*, first with seed ${failed[0].seed}$`));
-  assert.deepEqual(await texts(finding, '.sentence'), [failed[0].sentence]);
+  assert.notDeepEqual(await texts(finding, '.sentence'), [failed[0].sentence], 'it must describe the shrunk run');
   const [name] = readdirSync(at('found/failures'));
   const [scenario, command] = await texts(finding, 'pre');
   assert.match(scenario, /^nodes/);
   assert.ok(readFileSync(at('found/failures', name, 'shrunk.scenario'), 'utf8').endsWith(scenario));
-  assert.match((await texts(finding, 'li')).join(' '), /twice|again/);
+  assert.match((await texts(finding, '.sentence, .gist')).join(' '), /twice|again/);
   assert.equal(await finding.locator('.cause').count(), 1);
   assert.match(run(...command.split(' ').slice(1), '--no-shrink').stdout, new RegExp(failed[0].id));
+});
+
+test('a failure opens with a picture, in which each event is on the lane of its server', async () => {
+  for (const width of [1200, 360]) {
+    const page = await open('found/index.html', { viewport: { width, height: 800 } });
+    const picture = page.locator('details[open] .columns > :first-child figure');
+    const middleOf = async (shape) => shape.boundingBox().then((box) => box.x + box.width / 2);
+    const rows = await picture.locator('li').all();
+    assert.ok(rows.length >= 2);
+    for (const row of rows) {
+      const [actor] = /\b[nc]\d+/.exec(await row.textContent());
+      const lane = await middleOf(picture.locator('text', { hasText: actor }));
+      const mark = await middleOf(row.locator('circle'));
+      assert.ok(Math.abs(lane - mark) < 2, `${actor} is at ${lane}, but its event is at ${mark}`);
+    }
+  }
+});
+
+test('its colors are those of the replay page', () => {
+  const replayStyle = readFileSync(join(root, 'tools/page/ui/src/style.css'), 'utf8');
+  const colors = readFileSync(at('found/index.html'), 'utf8').match(/--[\w-]+: #\w+;/g);
+  assert.deepEqual(colors.filter((color) => !replayStyle.includes(color)), []);
 });
 
 test('its links work wherever the folder is published', async () => {
@@ -151,6 +173,13 @@ test('the words of a guest and the names of files stay text', async () => {
   assert.ok(existsSync(new URL(await page.locator('a').first().evaluate((link) => link.href))));
 });
 
+test('a key stays text in the explanation and its picture', async () => {
+  const steps = 'elect n1\ndrop reply from n1 to c1 for 100ms\nc1 append "<i>" a -> ok\nc1 get "<i>"\n';
+  writeFileSync(at('key'), `nodes 3\nmutation no_dedup\n${steps}`);
+  assert.equal(run('explore', 'key', '--seeds', '1', '--no-shrink', '--out', 'keys').status, 1);
+  assert.match((await texts(await open('keys/index.html'), 'figure'))[0], /<i>/);
+});
+
 test('a million runs need less than a megabyte', async () => {
   invent('million', 1e6, (seed) => (seed % 1000 ? {} : { verdict: 'safety', id: `a.n${seed % 7}`, signature: '', sentence: 'It broke.' }));
   rmSync(at('million'), { recursive: true });
@@ -191,7 +220,7 @@ test('merge writes the page of the whole campaign', async () => {
   for (const shard of [1, 2]) run(...withBug, '--no-shrink', '--shard', `${shard}/2`, '--out', `shards/${shard}`);
   assert.match(run('merge', 'shards/1', 'shards/2').stderr, /wrote whitewater-out\/index.html/);
   const [merged, whole] = [await open('whitewater-out/index.html'), await open('found/index.html')];
-  for (const part of ['header', 'summary', 'dl']) assert.deepEqual(await texts(merged, part), await texts(whole, part));
+  for (const part of ['header', 'summary > :not(.sentence)', 'dl']) assert.deepEqual(await texts(merged, part), await texts(whole, part));
   assert.ok(existsSync(new URL(await merged.locator('a').first().evaluate((link) => link.href))));
   assert.equal(run('merge', 'shards/1', '--html', 'shards/1/results.jsonl').status, 2);
   run('explore', 'good', '--seeds', '1', '--out', 'passing');

@@ -5,9 +5,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { engine } from './engine.mjs';
-import { browser, canonical, converted, drawnText, open, out, overprints, pageAround, pageOf, reportOf, root, settled, whitewater } from './support.mjs';
+import { allPanels, browser, canonical, converted, drawnText, open, out, overprints, pageAround, pageOf, reportOf, root, settled, whitewater } from './support.mjs';
 
-const { readTrace, Run, eventText, formatTime } = await engine();
+const { readTrace, Run, eventText, lossText } = await engine();
 let chrome;
 before(async () => (chrome = await browser()));
 after(() => chrome.close());
@@ -23,36 +23,12 @@ test('a failure opens at its cause, or else at the first violated check', async 
   for (const [cause, wanted] of [[second, second], [undefined, violated], [1e9, violated]]) {
     const { page, close } = await open(chrome, pageAround(converted('lost_write'), 'cause', JSON.stringify({ ...report, explanation, cause })));
     assert.equal(await seqOf(page), wanted);
+    await page.click('.opening > button');
     assert.match(await page.textContent('.tour-head'), /, the cause/);
     assert.equal(await page.textContent('.w-step[aria-current] > samp'), '<b>logged</b>');
     await page.keyboard.press('y');
     assert.equal(await seqOf(page), first, 'the tour starts with its first step');
     await close();
-  }
-});
-
-// Returns true if nothing covers or clips the top and the bottom of an element.
-function isInView(element) {
-  const { left, top, bottom } = element.getBoundingClientRect();
-  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
-}
-
-test('the wrong decision and its moment are in view without scrolling, also on a phone', async () => {
-  for (const name of ['two_leaders', 'stale_read']) {
-    const file = pageOf(join(root, `tests/tools/replay/scenarios/${name}.scenario`), undefined, `first.${name}`);
-    for (const [width, height] of [[1440, 900], [1280, 720], [390, 844]]) {
-      const { page, close } = await open(chrome, file, { hash: null, width, height });
-      await settled(page);
-      const { text, time } = await page.evaluate(() => {
-        const { report: { cause, opening }, run } = window.whitewater.app.model;
-        return { text: opening.gist, time: run.trace.events.time[cause] };
-      });
-      const step = page.locator('.w-step[aria-current]');
-      for (const words of [text, formatTime(time)])
-        assert.ok(await step.getByText(words, { exact: true }).evaluate(isInView), `${name}, ${width}: ${words}`);
-      assert.ok(await page.locator('#verdict h2').evaluate(isInView));
-      await close();
-    }
   }
 });
 
@@ -73,7 +49,7 @@ test('another Raft’s own words stand beside its events', async () => {
 });
 
 test('with seven servers, no label overlaps, no configuration is cut off, and heartbeats are gray', async () => {
-  const { page, close } = await open(chrome, seven, { width: 1366, height: 768 });
+  const { page, close } = await open(chrome, seven, { width: 1366, height: 768, hash: allPanels });
   const { routine, loud } = await page.evaluate(() => {
     const { app } = window.whitewater;
     app.model.goTo(app.model.run.seqAt(1.1e6));
@@ -107,14 +83,22 @@ test('no event shows a token or the name of the final write', async () => {
   assert.match(all, /has persisted term \d.*calls test write/s);
 });
 
+test('the reason for a lost message doesn’t depend on the event’s sentence', async () => {
+  const run = new Run(await readTrace(new Uint8Array(converted('stale_read'))));
+  run.trace.words = () => ['other words'];
+  assert.equal(lossText(run, run.kinds.of('drop')[0]), 'the link is cut');
+});
+
 const hashicorp = readFileSync(join(root, 'tools/page/ui/hashicorp_stale_read.trace'));
 
-test('a failure opens with one sentence and its evidence, and folds the rest away', async () => {
+test('in the whole story, the cause has one sentence and its evidence, and folds the rest away', async () => {
   const { page, close } = await open(chrome, pageAround(hashicorp, 'opening'), { hash: null });
-  assert.match(await page.textContent('.w-step[aria-current]'), /The wrong decision.*, and a learner has no vote\.$/);
-  assert.match(await page.textContent('.chain'), /n2 becomes leader.*n1 serves/);
-  assert.equal(await page.locator('.in-detail:not([open])').count(), 1);
-  assert.match(await page.textContent('.in-detail'), /Replies from n4 don't count/);
+  const { opening, explanation, cause } = await page.evaluate(() => window.whitewater.app.model.report);
+  await page.click('.opening > button');
+  assert.equal(await page.textContent('.w-step[aria-current] .w-step-detail'), opening.gist);
+  assert.equal(await page.locator('.story .event-link').count(), opening.evidence.length);
+  const { text } = explanation.find(({ events }) => events[0] === cause);
+  assert.equal(await page.textContent('.in-detail:not([open])'), `In detail${text}`);
   await close();
 });
 

@@ -76,7 +76,7 @@ function factsOf(trace) {
   const stateAt = (seq) => ({
     links: pairs.map(([from, to]) => run.links.at(from, to, seq).state),
     gestures: pairs.map(([from, to]) => page.linkGestures(run, from, to, seq)),
-    servers: page.serversAt({ run, seq }, {}),
+    servers: page.serversAt({ run, seq }, { servers: new Set(run.servers) }),
     groups: run.faults.groups(seq),
   });
   return {

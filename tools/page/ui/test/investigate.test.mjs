@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { browser, canonical, drawnText, open, out, pageAround, pageOf, pageOfRun, root, settled, startPage } from './support.mjs';
+import { allPanels, browser, canonical, drawnText, open, out, pageAround, pageOf, pageOfRun, root, settled, startPage } from './support.mjs';
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -18,7 +18,7 @@ const misfits = (page) => page.evaluate(() => [...document.querySelectorAll('#pa
 }).flat());
 
 test('the diagrams fit their panels after a switch between Logs and Events', async () => {
-  const { page, close } = await open(chrome, recorded('stale_read'));
+  const { page, close } = await open(chrome, recorded('stale_read'), { hash: allPanels });
   const height = async () => (await page.locator('#picture').boundingBox()).height;
   const before = await height();
   for (const panel of ['table', 'logs']) {
@@ -88,12 +88,12 @@ test('a passed run opens with its whole picture, and text about the future stays
 
 test('on a wide screen, the diagram fills the center, and the servers are evenly spaced', async () => {
   for (const [width, height] of [[2560, 1200], [3840, 2160]]) {
-    const { page, close } = await open(chrome, recorded('stale_read'), { width, height });
+    const { page, close } = await open(chrome, recorded('stale_read'), { width, height, hash: allPanels });
     const { places, lanes, bottom, right } = await page.evaluate(() => {
       const { cluster, spacetime, model } = window.whitewater.app;
       const { layout } = spacetime;
       return {
-        places: model.run.servers.map((node) => cluster.stage.layout.servers.get(node)),
+        places: model.servers.map((node) => cluster.stage.layout.servers.get(node)),
         lanes: [...layout.lanes.values()], bottom: layout.bottom, right: layout.x(model.view.to),
       };
     });
@@ -108,7 +108,7 @@ test('on a wide screen, the diagram fills the center, and the servers are evenly
 });
 
 test('on a phone, the panel of a tapped server is visible', async () => {
-  const { page, close } = await open(chrome, recorded('stale_read'), { width: 390, height: 844, hasTouch: true });
+  const { page, close } = await open(chrome, recorded('stale_read'), { width: 390, height: 844, hasTouch: true, hash: allPanels });
   for (const node of [1, 4]) {
     const place = await page.evaluate((n) => {
       const { cluster } = window.whitewater.app;
@@ -132,7 +132,7 @@ test('on a phone, the panel of a tapped server is visible', async () => {
 test('the ring names the faults of slow, lossy, and one-way links', async () => {
   const scenario = join(out, 'links_shown.scenario');
   writeFileSync(scenario, 'nodes 5\nawait leader within 5s\nslow n1 <-> n2 by 50ms\ndrop any from n3 to n4 20%\ncut n1 -> n5\nwait 10ms\n');
-  const { page, close } = await open(chrome, pageOf(scenario, 1));
+  const { page, close } = await open(chrome, pageOf(scenario, 1), { hash: allPanels });
   const seq = await page.evaluate(() => {
     const { run } = window.whitewater.app.model;
     return run.kinds.of('step').find((at) => run.text(at) === 'wait 10ms');
@@ -148,11 +148,11 @@ test('the ring names the faults of slow, lossy, and one-way links', async () => 
 });
 
 test('each step of an explanation outlines the entries that it speaks of', async () => {
-  const { page, close } = await open(chrome, pageOfRun('lost_write'));
+  const { page, close } = await open(chrome, pageOfRun('lost_write'), { hash: allPanels });
   const outlined = () => page.evaluate(() => window.whitewater.app.inspector.tour.entries());
-  const steps = await page.evaluate(() => window.whitewater.app.model.report.explanation.map(({ text }) => text));
-  const both = steps.findIndex((text) => /entry 2 \(term 2\), but entry 2 \(term 1\)/.test(text));
-  assert.ok(both > 0, steps.join('\n'));
+  const steps = await page.evaluate(() => window.whitewater.app.model.report.explanation);
+  const both = steps.findIndex(({ entries }) => entries.map(({ term }) => term).join() === '2,1');
+  assert.ok(both > 0, JSON.stringify(steps));
   await page.evaluate((i) => window.whitewater.app.inspector.tour.go(i), both);
   await settled(page);
   assert.deepEqual(await outlined(), [{ index: 2, term: 2 }, { index: 2, term: 1 }]);
@@ -192,9 +192,8 @@ test('the page says why a client sent a request again, and links both entries', 
     return { seq: verdictEvent, proposals: run.logs.proposalsOf(run.logs.operationIn(a[verdictEvent], term[verdictEvent])) };
   });
   assert.ok(found.seq > 0);
-  const explanation = await page.textContent('.explain');
-  assert.match(explanation, /c\d sent ".*" again, to n\d, because n\d had not answered for \d/);
-  assert.match(explanation, /took effect again/);
+  await page.click('.opening > button');
+  assert.match(await page.textContent('.story'), /c\d sent .* again/);
   await close();
 });
 

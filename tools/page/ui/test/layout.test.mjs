@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { browser, canonical, converted, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled, whitewater } from './support.mjs';
+import { allPanels, browser, canonical, converted, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled, whitewater } from './support.mjs';
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -35,7 +35,7 @@ const isServer = ({ address }) => address < 64;
 test('every server has a readable lane and a name in the ring', async () => {
   const file = crowd(7, 6, '5s');
   for (const [width, height, scheme] of [[1000, 700, 'light'], [1280, 800, 'dark'], [1440, 900, 'light']]) {
-    const { page, problems, close } = await open(chrome, file, { width, height, scheme });
+    const { page, problems, close } = await open(chrome, file, { width, height, scheme, hash: allPanels });
     for (const share of [0, 0.3, 0.6, 1]) {
       await page.evaluate((at) => {
         const { model } = window.whitewater.app;
@@ -49,7 +49,7 @@ test('every server has a readable lane and a name in the ring', async () => {
       if (hidden === 0) for (const lane of lanes) assert.ok(lane.y + lane.height / 2 <= bottom + 1);
       assert.ok(ruler > bottom && ruler < room, `${ruler}, ${bottom}, ${room}`);
       const words = await drawnText(page, 'spacetime');
-      const times = words.filter(({ text }) => /^\d+\.\d{3}\D\d{3}\Ds$/.test(text));
+      const times = words.filter(({ text }) => /^[\d.]+\u202fs$/.test(text));
       assert.ok(times.length >= 2 && times.every(({ y1 }) => y1 >= bottom), JSON.stringify(times));
       const ring = await drawnText(page, 'ring');
       for (let n = 1; n <= 7; ++n) {
@@ -64,7 +64,7 @@ test('every server has a readable lane and a name in the ring', async () => {
 });
 
 test('there are rows for faults only if faults are visible', async () => {
-  const { page, close } = await open(chrome, pageOfRun('stale_read'));
+  const { page, close } = await open(chrome, pageOfRun('stale_read'), { hash: allPanels });
   const rows = (from, to) => page.evaluate(([first, last]) => {
     const { app } = window.whitewater;
     const { axis } = app.model;
@@ -78,7 +78,7 @@ test('there are rows for faults only if faults are visible', async () => {
 });
 
 test('with very many servers, the lanes scroll to the event, with the wheel, and by dragging', async () => {
-  const { page, problems, close } = await open(chrome, crowd(63, 63, '200ms'), { width: 1280, height: 800 });
+  const { page, problems, close } = await open(chrome, crowd(63, 63, '200ms'), { width: 1280, height: 800, hash: allPanels });
   const seen = async () => {
     const { lanes, top, bottom } = await layout(page);
     return lanes.filter(({ y }) => y > top && y < bottom).map(({ address }) => address);
@@ -145,7 +145,7 @@ wait 100ms
 resume all
 await converged within 9s
 `);
-  const { page, close } = await open(chrome, pageOf(scenario, 1));
+  const { page, close } = await open(chrome, pageOf(scenario, 1), { hash: allPanels });
   const pauses = await page.evaluate(() => {
     const { run } = window.whitewater.app.model;
     const { time } = run.trace.events;
@@ -221,14 +221,14 @@ test('a small window has room for the search box and the contents of log entries
   await close();
 });
 
-test('in a small window, the current step of the tour is visible, and the diagram follows it', async () => {
+test('in a small window, the current step of the tour is visible below the diagram', async () => {
   const { page, close } = await open(chrome, pageOfRun('stale_read'), { width: 800, height: 600 });
   for (let step = 1; step <= 3; ++step) {
     await page.keyboard.press('y');
     await settled(page);
     const [words, foot, picture] = await Promise.all(['.w-step[aria-current] .w-words', 'footer', '#spacetime'].map((name) => page.locator(name).first().boundingBox()));
     assert.ok(words.y > 0 && words.y + words.height <= foot.y, `step ${step}: ${JSON.stringify([words, foot])}`);
-    assert.ok(picture.y < foot.y + 2, JSON.stringify(picture));
+    assert.ok(picture.y >= 0 && picture.y < words.y, JSON.stringify(picture));
   }
   await close();
 });
@@ -279,7 +279,7 @@ test('truncated text ends with an ellipsis', async () => {
 });
 
 test('commands and help list only servers that exist', async () => {
-  const { page, close } = await open(chrome, pageOfRun('two_leaders'));
+  const { page, close } = await open(chrome, pageOfRun('two_leaders'), { hash: allPanels });
   const { servers } = await page.evaluate(() => window.whitewater.app.model.run);
   await page.keyboard.press('Control+k');
   await page.fill('#palette-input', 'server n');

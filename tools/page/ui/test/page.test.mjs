@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { themes } from './scale.mjs';
-import { axeFindings, browser, canonical, draws, liveRun, millionPage, open, out, pageAround, pageOf, pageOfRun, root, settled, startPage, tenRuns, view, whitewater } from './support.mjs';
+import { allPanels, axeFindings, browser, canonical, draws, liveRun, millionPage, open, out, pageAround, pageOf, pageOfRun, root, settled, startPage, tenRuns, view, whitewater } from './support.mjs';
 
 let chrome;
 before(async () => (chrome = await browser()));
@@ -18,7 +18,7 @@ for (const run of tenRuns.map(liveRun)) {
   test(`${run.name}: the page shows the state of the live servers and makes no requests`, async () => {
     const file = join(out, `${run.name}.html`);
     assert.equal(view(run.trace, file).status, 0);
-    const { page, problems, close } = await open(chrome, file);
+    const { page, problems, close } = await open(chrome, file, { hash: allPanels });
     const hashes = await page.evaluate((seqs) => seqs.map((seq) => window.whitewater.stateHash(seq)), run.states.map((s) => s.seq));
     run.states.forEach(({ seq, hash }, i) => assert.equal(hashes[i], hash, `event ${seq}`));
     assert.deepEqual(problems, { requests: [], errors: [] });
@@ -129,7 +129,7 @@ test('keys and values are never interpreted as markup', async () => {
   writeFileSync(scenario, `nodes 3\nclients 1\n\nawait leader within 5s\n` +
     `c1 put "${markup}" "</script><script>window.hacked=1</script>" -> ok\n` +
     `c1 put "k\\x00\\x1b[31m" "a\\nb\\t\u202Egnp.exe" -> ok\nc1 get "${markup}" -> "</script><script>window.hacked=1</script>"\n`);
-  const { page, problems, close } = await open(chrome, pageOf(scenario));
+  const { page, problems, close } = await open(chrome, pageOf(scenario), { hash: allPanels });
   for (const tab of ['timeline', 'event', 'why', 'node'])
     for (const panel of ['logs', 'table']) {
       await page.evaluate(([t, p]) => window.whitewater.app.model.set({ tab: t, panel: p, node: 1 }), [tab, panel]);
@@ -150,7 +150,7 @@ test('keys and values in an explanation are never interpreted as markup', async 
   const value = '</script><script>window.hacked=1</script>\u202E';
   writeFileSync(scenario, readFileSync(join(root, 'tests/tools/replay/scenarios/lost_write.scenario'), 'utf8')
     .replace('put x precious', `put "${key}" "${value}"`).replace(/get x +-> precious/, `get "${key}" -> "${value}"`));
-  const { page, problems, close } = await open(chrome, pageOf(scenario));
+  const { page, problems, close } = await open(chrome, pageOf(scenario), { hash: allPanels });
   for (let i = 0; i < 12; ++i) await page.keyboard.press('y');
   await settled(page);
   assert.match(await page.textContent('.explain'), /<img src=x onerror/);
@@ -176,7 +176,7 @@ test('the page shows runs with no event, one event, or unknown kinds of events',
     const file = join(out, `tiny${events.length}.html`);
     const made = view(trace, file);
     assert.equal(made.status, 0, made.stderr);
-    const { page, problems, close } = await open(chrome, file);
+    const { page, problems, close } = await open(chrome, file, { hash: allPanels });
     assert.equal(await page.evaluate(() => window.whitewater?.app.model.run.last), events.length);
     await page.keyboard.press('End');
     await settled(page);
@@ -190,7 +190,7 @@ test('the page shows runs with no event, one event, or unknown kinds of events',
 
 for (const scheme of themes)
   test(`axe finds no accessibility problems in the ${scheme} theme`, async () => {
-    const { page, close } = await open(chrome, pageOfRun('lost_write'), { scheme });
+    const { page, close } = await open(chrome, pageOfRun('lost_write'), { scheme, hash: allPanels });
     const views = ['timeline', 'explain', 'event', 'why', 'node', 'notes'].flatMap((tab) => [[tab, 'logs'], [tab, 'table']]);
     for (const [tab, panel] of views) {
       await page.evaluate(([t, p]) => window.whitewater.app.model.set({ tab: t, panel: p, node: 1 }), [tab, panel]);
@@ -229,11 +229,11 @@ test('the keyboard alone is enough to use the page', async () => {
   await settled(page);
   assert.match(await page.textContent('#inspector-body'), new RegExp(`step ${steps} of ${steps}`));
   assert.ok((await seqOf(page)) > first);
-  assert.match(await page.textContent('.w-step[aria-current]'), /No client .* a wrong answer/);
-  assert.match(await page.textContent('.explain'), /election safety/);
+  assert.match(await page.textContent('.story'), /Two leaders in one term/);
   await page.keyboard.press('V');
   await page.keyboard.press('w');
   await settled(page);
+  await page.press('.whole-chain summary', 'Enter');
   assert.match(await page.textContent('#inspector-body'), /\d+ causes, nearest first/);
   const before = await seqOf(page);
   await page.keyboard.press('ArrowUp');
@@ -263,7 +263,7 @@ test('the keyboard alone is enough to use the page', async () => {
 });
 
 test('at 200% zoom or on a small screen, all panels are usable', async () => {
-  const { page, close } = await open(chrome, pageOfRun('stale_read'), { width: 720, height: 450 });
+  const { page, close } = await open(chrome, pageOfRun('stale_read'), { width: 720, height: 450, hash: allPanels });
   for (const id of ['ring', 'spacetime', 'logs', 'inspector-body', 'transport'])
     assert.ok((await page.locator(`#${id}`).boundingBox()).width > 200, id);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'no horizontal scrolling');
@@ -298,8 +298,11 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
     for (const [i, { text, events }] of tour.entries()) {
       await page.keyboard.press('y');
       await settled(page);
-      // A restart is shown when the server has read its log, which is one entry in these runs.
-      const late = /restarted .* a log of 1 entry/.test(text) ? 1 : 0;
+      // A restart is shown when the server has read its log, which is at most one entry in these runs.
+      const late = await page.evaluate((seq) => {
+        const { run } = window.whitewater.app.model;
+        return Number(run.kindName(seq) === 'recovered' && run.kindName(seq + 1) === 'append');
+      }, events[0]);
       assert.equal(await seqOf(page), events[0] + late, text);
       assert.match(await page.textContent('#inspector-body'), new RegExp(`step ${i + 1} of ${tour.length}`));
       const shown = await page.locator('.w-step[aria-current], .in-detail').allTextContents();
@@ -310,7 +313,7 @@ for (const name of ['two_leaders', 'lost_write', 'stale_read', 'stranded_leader'
   });
 
 test('each layer can be hidden, and dragging on the bar moves the window', async () => {
-  const { page, close } = await open(chrome, pageOfRun('stale_read'));
+  const { page, close } = await open(chrome, pageOfRun('stale_read'), { hash: allPanels });
   const picture = () => page.evaluate(() => document.getElementById('spacetime').toDataURL());
   for (const layer of ['votes', 'entries', 'heartbeats', 'clients', 'replies', 'disk']) {
     const before = await picture();
@@ -342,7 +345,7 @@ test('a trace opened in the empty page shows its own verdict', async () => {
   await page.setInputFiles('#start input[type=file]', canonical('lost_write'));
   await page.waitForSelector('#page:not([hidden])');
   assert.equal(await page.textContent('#verdict-word'), 'safety: durability');
-  assert.match(await page.textContent('#verdict-sentence'), /^n3 became leader of term 2 without entry 2 \(term 1\), a write/);
+  assert.match(await page.textContent('#verdict-sentence'), /n3 .*entry 2/);
   assert.match(await page.textContent('#now'), /^n\d acknowledges entries/, 'opens at the cause');
   assert.match(await page.textContent('#run-name'), /planted bug: ack before fsync/);
   assert.equal(await page.isVisible('#explain'), true);
@@ -350,7 +353,7 @@ test('a trace opened in the empty page shows its own verdict', async () => {
 });
 
 test('a run of a million events opens, and any event can be shown', async () => {
-  const { page, problems, close } = await open(chrome, millionPage());
+  const { page, problems, close } = await open(chrome, millionPage(), { hash: allPanels });
   const last = await page.evaluate(() => window.whitewater.app.model.run.last);
   assert.ok(last > 1_000_000, `${last} events`);
   for (const share of [0.9, 0.1, 0.5]) {

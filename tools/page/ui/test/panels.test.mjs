@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { scaled } from './scale.mjs';
 import {
-  browser, canonical, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled,
+  allPanels, browser, canonical, drawnText, open, out, overprints, pageAround, pageOf, pageOfRun, root, settled,
 } from './support.mjs';
 
 let chrome;
@@ -74,13 +74,14 @@ test('the Why tab keeps the event visible and lists the nearest causes first', a
   const body = page.locator('#inspector-body');
   const seqsIn = async () => {
     const seqs = [];
-    for (const link of await body.locator('.chain').first().locator('.event-link:not(.quiet)').all()) seqs.push(await link.textContent());
+    for (const link of await body.locator('.whole-chain .chain').first().locator('.when').all()) seqs.push(await link.getAttribute('title'));
     return seqs;
   };
   const times = await page.evaluate(() => {
     const { run, view } = window.whitewater.app.model;
     return run.causes.back(view.seq).map((seq) => run.trace.events.time[seq]);
   });
+  await page.click('.whole-chain summary');
   const atFirst = await seqsIn();
   assert.equal(atFirst.length, 9, 'the nearest eight and the first cause');
   assert.match(await body.locator('.gap').first().textContent(), new RegExp(`^… ${causes.length - 9} earlier causes$`));
@@ -108,6 +109,7 @@ test('an event without direct effects leads to the next event of the same step',
   const body = page.locator('#inspector-body');
   const here = () => page.evaluate(() => [window.whitewater.app.model.view.seq, document.getElementById('now').textContent]);
   assert.match((await here())[1], /^n4 serves c\d's get x from its store/);
+  await page.click('.whole-chain summary');
   assert.match(await body.textContent(), /Next in the same step.*n4 sends reply to c2/);
   const seen = [];
   for (let i = 0; i < 5; ++i) {
@@ -121,6 +123,7 @@ test('an event without direct effects leads to the next event of the same step',
   await close();
   // After an election, a checker's finding must not end the chain.
   const lost = await open(chrome, pageOfRun('lost_write'), { hash: 'e=217&tab=why' });
+  await lost.page.click('.whole-chain summary');
   assert.match(await lost.page.locator('#inspector-body').textContent(), /Next in the same step.*violation of durability.*n3 appends entry 2 \(term 2\)/);
   await lost.page.keyboard.press('ArrowDown');
   await settled(lost.page);
@@ -132,17 +135,19 @@ test('an event without direct effects leads to the next event of the same step',
 test('the tour shows a restarted server with its log, and returns to the first step at the end', async () => {
   const file = pageOf(join(root, 'scenarios/library/bugs/forget_vote_on_restart.scenario'));
   const { page, close } = await open(chrome, file);
-  const steps = await page.evaluate(() => window.whitewater.app.model.report.explanation.map(({ text }) => text));
-  const at = steps.findIndex((text) => /^n\d .*\ba log of [1-9]/.test(text));
+  const steps = await page.evaluate(() => window.whitewater.app.model.report.explanation);
+  const restarts = await page.evaluate(() => [...window.whitewater.app.model.run.kinds.of('recovered')]);
+  const at = steps.findIndex(({ events }) => restarts.includes(events[0]));
   assert.ok(at > 0);
   await page.evaluate((i) => window.whitewater.app.inspector.tour.go(i), at);
   await settled(page);
-  const [, node, entries] = /^n(\d) .*\ba log of (\d+)/.exec(steps[at]);
-  const last = await page.evaluate((n) => {
+  const [shown, recovered] = await page.evaluate((restart) => {
     const { run, view } = window.whitewater.app.model;
-    return run.server(n, view.seq).last;
-  }, Number(node));
-  assert.equal(last, Number(entries));
+    const { node, time } = run.trace.events;
+    return [view.seq, run.seqAt(time[restart])].map((seq) => run.server(node[restart], seq).last);
+  }, steps[at].events[0]);
+  assert.ok(shown > 0);
+  assert.equal(shown, recovered);
   assert.match(await page.locator('#inspector-body').textContent(), new RegExp(`step ${at + 1} of`));
   for (let i = at + 1; i < steps.length; ++i) await page.keyboard.press('y');
   await settled(page);
@@ -162,7 +167,7 @@ test('text in the diagrams never overlaps or runs out of the canvas', async () =
   const chaos = pageOf(join(root, 'scenarios/library/bugs/vote_before_persist.scenario'), 24);
   const files = [many, chaos, ...['weather', 'two_leaders', 'lost_write', 'stale_read', 'stranded_leader'].map(pageOfRun)];
   for (const file of files) {
-    const { page, close } = await open(chrome, file, { width: 1100 });
+    const { page, close } = await open(chrome, file, { width: 1100, hash: allPanels });
     const opened = await page.evaluate(() => ({ ...window.whitewater.app.model.view }));
     for (const width of [1100, 1440].slice(0, scaled(2))) {
       await page.setViewportSize({ width, height: 900 });
@@ -242,7 +247,7 @@ test('after a series of far jumps, the logs and the inspector catch up', async (
 });
 
 test('the ring shows which servers and clients are in the same group of a partition', async () => {
-  const { page, close } = await open(chrome, pageOfRun('stale_read'));
+  const { page, close } = await open(chrome, pageOfRun('stale_read'), { hash: allPanels });
   const partitions = async () => (await drawnText(page, 'ring')).map(({ text }) => text).filter((text) => text.includes('|'));
   assert.deepEqual(await partitions(), ['partition n4 c2 | n1 n2 n3 n5']);
   await page.keyboard.press('End');

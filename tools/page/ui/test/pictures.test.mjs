@@ -63,6 +63,7 @@ for (const [name, options] of pictures)
     // Watch hides some buttons once it has found that today's simulator can't repeat this old run.
     if (options.hash?.includes('view=watch'))
       await page.waitForFunction(() => window.whitewater.router.frame.session.readOnlyReason);
+    await page.waitForSelector('.reasons[aria-busy]', { state: 'detached' });
     await settled(page);
     const seen = await halved(await page.screenshot());
     await close();

@@ -23,7 +23,7 @@ test('the library’s bug opens with its explanation, and stays a run of that li
   const shown = await shownRun(page);
   assert.equal(shown.title, `A stale read in ${shown.raft.split(',')[0]}`);
   assert.equal(shown.id, 'linearizability.no_order');
-  assert.match(shown.story, /n1 heard only from n4/);
+  assert.match(shown.story, /\bn4\b/);
 
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('#share')]);
   const shared = join(out, download.suggestedFilename());

@@ -58,6 +58,13 @@ export function pageOf(scenario, seed, name = basename(scenario, '.scenario')) {
   return page;
 }
 
+// Saves a scenario as NAME.scenario in `out`, and returns its page.
+export function pageOfText(name, text, seed) {
+  const scenario = join(out, `${name}.scenario`);
+  writeFileSync(scenario, text);
+  return pageOf(scenario, seed);
+}
+
 const chaos = `nodes      5
 clients    4
 network    latency 1ms..8ms exponential loss 1% duplicate 1%
@@ -71,10 +78,8 @@ await      converged                  within 10s
 `;
 
 // Returns a page with more than a million events: five servers under load and chaos.
-export function millionPage() {
-  const scenario = join(out, 'million.scenario');
-  writeFileSync(scenario, `raft snapshot-every off\n${chaos}`); // restarts replay the whole log
-  return pageOf(scenario, 3, 'million');
+export function millionPage(name = 'million') {
+  return pageOfText(name, `raft snapshot-every off\n${chaos}`, 3); // restarts replay the whole log
 }
 
 export function view(trace, page) {
@@ -112,6 +117,9 @@ export function pageAround(bytes, name, report = '{}') {
 // Returns the page without a run, as “whitewater view” writes it: it begins with the start page.
 export const startPage = (name) => pageAround([], name);
 
+// The hash that opens Investigate with the cluster and the logs.
+export const allPanels = 'cluster=on&panel=logs';
+
 // Opens a page and waits until it shows a run or an error. Collects network requests and script
 // errors in `problems`. Unless the hash names a view or a run, the page opens in Investigate. Without
 // a hash (null) or with `isExact`, the page decides.
@@ -148,6 +156,12 @@ export async function axeFindings(page) {
 // Waits two frames, after which all changes are drawn.
 export function settled(page) {
   return page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done()))));
+}
+
+// Returns true if nothing covers or clips the top and the bottom of an element. Runs in the browser.
+export function isInView(element) {
+  const { left, top, bottom } = element.getBoundingClientRect();
+  return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
 }
 
 // Redraws the page and returns the text on a canvas: [{text, x1, y1, x2, y2}].

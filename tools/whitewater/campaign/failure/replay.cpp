@@ -184,7 +184,7 @@ class Replay {
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         if (has_failed && !has_saved_failure(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
-        if (has_failed && !options_.explain) next_command_ = next_step_to_explain(command);
+        if (has_failed && !options_.explain) next_command_ = advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
         if (!has_failed) files.explain({result.seed, 0});

@@ -173,7 +173,7 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
     kv::Explanation explanation = run.explanation;
     if (difference_ && difference_->exists())
         add_first_difference(*difference_, explanation.sentences);
-    return page_of_run(trace, run.result, explanation, command);
+    return page_of_run(trace, run.trace, run.result, explanation, command);
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {

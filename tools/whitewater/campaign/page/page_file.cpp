@@ -4,13 +4,11 @@
 #include <filesystem>
 #include <utility>
 
+#include "scenarios/failure/report/saved_explanation.hpp"
 #include "tools/whitewater/campaign/saved/saved_verdict.hpp"
-#include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -18,28 +16,12 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// A larger trace would take too long to explain while the campaign runs.
-constexpr std::uintmax_t largest_file = 1'000'000;
-
-bool is_small_file(const std::string& name) {
-    std::error_code none;
-    return fs::file_size(name, none) <= largest_file && !none;
-}
-
-// Returns the file's text, or an empty string if it is missing or large.
-std::string text_in(const std::string& name) {
-    if (!is_small_file(name)) return {};
-    const Result<Bytes> bytes = read_file(name);
-    return bytes ? std::string(as_text(bytes.value())) : "";
-}
-
-kv::Explanation explanation_in(const std::string& trace_file) {
-    if (!is_small_file(trace_file)) return {};
-    const Result<sim::Trace> trace = load_trace(trace_file);
-    if (!trace) return {};
-    const Result<Judgement> judged =
-        judge(trace.value(), trace_file, ExplainMode::with_explanation);
-    return judged ? judged.value().explanation : kv::Explanation();
+bool is_campaign_page(const std::string& file) {
+    constexpr std::uintmax_t largest_page = 1'000'000;
+    std::error_code error;
+    if (fs::file_size(file, error) > largest_page || error) return false;
+    const Result<Bytes> bytes = read_file(file);
+    return bytes && as_text(bytes.value()).starts_with(start_of_campaign_page);
 }
 
 // Returns the path of `file` relative to the page. Like a browser, it doesn't follow symbolic
@@ -54,28 +36,28 @@ std::string path_relative_to_page(const std::string& page, const std::string& fi
 
 const FailureDetails& PageFile::details_in(const std::string& folder) {
     const auto [found, is_new] = details_by_folder_.try_emplace(folder);
-    FailureDetails& story = found->second;
-    if (!is_new) return story;
+    FailureDetails& details = found->second;
+    if (!is_new) return details;
     const FailureFolder failure(folder);
-    story.scenario = without_first_comment(text_in(failure.file(failure_files::shrunk)));
-    story.harm = failure.harm_note();
-    story.explanation = explanation_in(
-        failure.file(story.scenario.empty() ? failure_files::trace : failure_files::shrunk_trace));
+    scenarios::SavedExplanation saved = scenarios::explanation_in(failure);
+    details.scenario = std::move(saved.shrunk_scenario);
+    details.opening = std::move(saved.opening);
+    details.harm = failure.harm_note();
     for (const FailureDetails::Link& link :
          {FailureDetails::Link{"Watch the replay", failure_files::page},
           FailureDetails::Link{failure_files::report, failure_files::report},
           FailureDetails::Link{"Watch the harm",
                                fs::path(failure_files::harm) / failure_files::page}})
         if (failure.has(link.path))
-            story.links.push_back(
+            details.links.push_back(
                 {link.title, path_relative_to_page(path_, failure.file(link.path))});
-    return story;
+    return details;
 }
 
 // Writes the page. Returns what went wrong, or an empty string.
 std::string PageFile::try_to_write(const CampaignPage& page) {
     if (std::error_code none; name_ == Name::by_default) {
-        if (fs::exists(path_, none) && !text_in(path_).starts_with(start_of_campaign_page))
+        if (fs::exists(path_, none) && !is_campaign_page(path_))
             return "did not write the search's page, because another file is in " + path_;
         fs::create_directories(fs::path(path_).parent_path(), none);
     }

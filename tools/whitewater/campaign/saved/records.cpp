@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 
 namespace whitewater::tools {
@@ -105,6 +106,7 @@ void write_finding(const scenarios::Finding& finding, Json& json) {
     json["sentence"] = finding.sentence;
     json["gravity"] = name_of(finding.gravity);
     if (!finding.hint.empty()) json["hint"] = finding.hint;
+    if (finding.subcase != scenarios::Subcase::plain) json["subcase"] = name_of(finding.subcase);
 }
 
 scenarios::Verdict verdict_in(const Json& json) {
@@ -121,6 +123,7 @@ scenarios::Finding finding_in(const Json& json) {
     finding.id = json.value("id", finding.signature);  // version 1 has no IDs
     finding.gravity = gravity_in(json, finding.id);
     finding.hint = json.value("hint", "");
+    finding.subcase = stored_subcase(finding, json.value("subcase", ""));
     return finding;
 }
 

@@ -15,7 +15,7 @@ namespace whitewater::tools {
 inline auto fields_of(scenarios::Finding& of) {
     return std::tie(of.verdict, of.name, of.sentence, of.signature, of.at, of.event, of.where,
                     of.id, of.servers, of.entries, of.events, of.operations, of.summary, of.gravity,
-                    of.old_id, of.facts, of.hint);
+                    of.old_id, of.facts, of.hint, of.subcase);
 }
 
 inline auto fields_of(scenarios::ExcusedFinding& of) {

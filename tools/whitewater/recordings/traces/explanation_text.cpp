@@ -6,8 +6,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/explanation/builder/trace_index.hpp"
+#include "kv/observe/membership.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -16,30 +17,41 @@ namespace whitewater::tools {
 
 namespace {
 
-constexpr std::size_t most_columns = 100;
-constexpr std::size_t fewest_columns = 40;
-
-// Returns the explanation's short summary, and a line for each event that proves it.
-std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace,
-                        std::size_t columns) {
-    std::string complaint =
-        explanation.complaint.empty()
-            ? ""
-            : wrapped("  " + printable(explanation.complaint), columns, 4) + '\n';
-    if (explanation.gist.empty()) return complaint;
-    const scenarios::EventFormatter formatter(trace, scenarios::EventFormatter::Wording::sentences);
-    std::string text = fmt::format("{}\n{}\n", heading_of(explanation),
-                                   wrapped("  " + printable(explanation.gist), columns, 2));
-    for (const sim::Seq seq : explanation.evidence) {
-        const sim::Record& event = trace.records[seq - 1];
-        const std::string time = fmt::format("  {} {:>10}  ", seq == explanation.cause ? '>' : ' ',
-                                             scenarios::time_with_six_decimals(event.time));
-        text += wrapped(time + printable(formatter.describe(event)), columns, time.size()) + '\n';
+// Returns a table of the servers' states right after the event.
+std::string state_table(const sim::Trace& trace, sim::Seq event) {
+    constexpr const char* row = "  {:<8}{:<15}{:>4}{:>6}{:>12}{:>9}{:>9}{:>8}\n";
+    std::string table = fmt::format("the servers after event {}\n", event);
+    table += fmt::format(row, "server", "role", "term", "vote", "last entry", "of term", "durable",
+                         "commit");
+    kv::TraceIndex index(trace);
+    for (const NodeId server : index.servers()) {
+        const kv::ServerView& view = index.server(server, event);
+        if (!view.is_up) {
+            table += fmt::format("  {:<8}down\n", name_of(server));
+            continue;
+        }
+        const std::string vote = view.vote == nobody ? "-" : name_of(view.vote);
+        table += fmt::format(row, name_of(server), name_of(view.role), view.term.value, vote,
+                             view.last.value, view.term_at(view.last).value, view.durable.value,
+                             view.committed.value);
     }
-    return text + complaint;
+    return table;
 }
 
 }  // namespace
+
+std::size_t explanation_width() {
+    constexpr std::size_t fewest_columns = 40;
+    const std::size_t terminal = terminal_width();
+    if (terminal == 0) return scenarios::explanation_columns;
+    return std::clamp(terminal, fewest_columns, scenarios::explanation_columns);
+}
+
+std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace) {
+    const auto opening = scenarios::short_explanation({}, trace, explanation);
+    const std::string lines = to_text(opening, 2, explanation_width());
+    return lines.empty() ? "" : opening.heading + "\n" + lines;
+}
 
 std::string_view title_of_explanation(bool failed) {
     return failed ? "how it happened" : "what happened to the unconfirmed writes";
@@ -48,10 +60,8 @@ std::string_view title_of_explanation(bool failed) {
 std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
                     std::string_view title) {
     if (explanation.sentences.empty()) return {};
-    const std::size_t terminal = terminal_width();
-    const std::size_t columns =
-        terminal == 0 ? most_columns : std::clamp(terminal, fewest_columns, most_columns);
-    std::string text = fmt::format("{}{}\n", cause_lines(explanation, trace, columns), title);
+    const std::size_t columns = explanation_width();
+    std::string text = fmt::format("{}{}\n", cause_lines(explanation, trace), title);
     std::size_t number = 0;
     bool has_marked = trace.findings.empty() && !explanation.is_decision;  // no cause to mark
     for (const kv::Sentence& sentence : explanation.sentences) {
@@ -65,6 +75,8 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
         for (const std::string& line : sentence.log)
             text += wrapped("      log: " + printable(line), columns, 11) + '\n';
     }
+    if (!trace.findings.empty() && !kv::traits_in(trace).hides_log)
+        text += state_table(trace, explanation.cause);
     return text;
 }
 

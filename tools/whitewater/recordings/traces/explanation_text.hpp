@@ -12,9 +12,15 @@ namespace whitewater::tools {
 // Returns the title for the explanation of a run that failed, or of one that did not.
 std::string_view title_of_explanation(bool failed);
 
-// Returns the title and numbered steps, each with its time and event, in lines of at most 100
-// columns. Control characters are escaped, because keys and values can contain anything. Returns an
-// empty string if the explanation has no steps.
+// Returns the width at which explanations are wrapped on standard output.
+std::size_t explanation_width();
+
+// Returns the cause and its events under their heading, without the loss.
+std::string cause_lines(const kv::Explanation& explanation, const sim::Trace& trace);
+
+// Returns the title and numbered steps, each with its time and event, and the servers' states at
+// the cause. Control characters are escaped, because keys and values can contain anything. Returns
+// an empty string if the explanation has no steps.
 std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
                     std::string_view title);
 

@@ -99,6 +99,17 @@ export class Faults {
     return this.heals.filter(({ on }) => on > fault.on && on <= seq).flatMap(({ nodes }) => nodes);
   }
 
+  // Returns the event up to which a partition separates two nodes: 0 if it never does, and Infinity
+  // if nothing ends that.
+  endOfSeparation({ groups, on, off }: Fault, pair: number[]): Seq {
+    const isTogether = groups.some((group) => pair.every((node) => group.includes(node)));
+    const areNamed = pair.every((node) => groups.flat().includes(node));
+    if (isTogether || !areNamed) return 0;
+    const firstHeal = this.heals.find((heal) =>
+      heal.on > on && pair.some((node) => heal.nodes.includes(node)));
+    return Math.min(off || Infinity, firstHeal?.on ?? Infinity);
+  }
+
   // Returns the groups of the partition that is active after `seq`, or [] if there is none. A
   // healed node is in no group.
   groups(seq: Seq): number[][] {

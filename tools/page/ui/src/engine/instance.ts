@@ -1,5 +1,5 @@
 // Calls the WebAssembly module. tools/page/engine/exchange.hpp describes its side.
-type Call = 'run' | 'judge' | 'read' | 'part' | 'rest' | 'describe' | 'export';
+type Call = 'run' | 'judge' | 'read' | 'part' | 'rest' | 'describe' | 'why' | 'export';
 
 export interface Instance {
   // Returns the parts of the answer, which are valid until the next call. Throws an error with the

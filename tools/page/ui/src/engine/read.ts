@@ -37,6 +37,8 @@ export async function readTrace(file: Uint8Array): Promise<Trace> {
     const row = new Float64Array(columns.length);
     const trace: Trace = {
       ...contents,
+      file,
+      module,
       words(seq) {
         for (let i = 0; i < row.length; ++i) row[i] = columns[i][seq];
         return ask('describe', new Uint8Array(row.buffer), seq).map((line) => utf8.decode(line));
@@ -60,7 +62,9 @@ function columnsOf(table: Events | Facts): Float64Array[] {
   return Object.values(table).filter((member) => ArrayBuffer.isView(member)) as Float64Array[];
 }
 
-function contentsOf(instance: Instance, file: Uint8Array): Omit<Trace, 'words' | 'exported'> {
+type Contents = Omit<Trace, 'file' | 'module' | 'words' | 'exported'>;
+
+function contentsOf(instance: Instance, file: Uint8Array): Contents {
   const header: Header = JSON.parse(utf8.decode(instance.ask('read', file)[0]), withTexts);
   const events = new Events(header.events);
   const facts = new Facts(header.facts);

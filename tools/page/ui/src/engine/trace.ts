@@ -73,6 +73,9 @@ export interface Trace {
   facts: Facts;
   texts: Map<Seq, Uint8Array>;
   wide: BigUint64Array;
+  // The binary trace and the module that has read it, so that a worker can read it, too.
+  file: Uint8Array;
+  module: WebAssembly.Module;
   // Returns the sentence for an event, followed by the lines that another Raft logged there.
   words(seq: Seq): string[];
   // Returns what `whitewater trace --all --to FORMAT` writes, or throws its error.

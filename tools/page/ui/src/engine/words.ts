@@ -34,7 +34,14 @@ export function untilText(time: number): string {
   return time > 0 && time < Infinity ? `until ${formatTime(time)}` : 'without an end';
 }
 
-// Says why a message is lost, which is the end of that event's sentence.
-export function lossText(run: Run, drop: Seq): string {
-  return eventText(run, drop).replace(/.*: /, '');
+const lossWords: Record<string, string> = {
+  loss: 'random loss', cut: 'the link is cut', down: 'the receiver is down',
+  rule: 'a fault dropped it',
+};
+
+// Says why a message is lost.
+export function lossText({ names, trace: { events } }: Run, drop: Seq): string {
+  const causes = names.kinds[events.kind[drop]]?.b;
+  const cause = names.word(causes, events.b[drop]) ?? 'unknown';
+  return lossWords[cause] ?? cause;
 }

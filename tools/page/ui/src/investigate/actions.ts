@@ -82,6 +82,8 @@ function views(model: Model): Action[] {
       name: `Server ${nameOf(node)}`, key: node <= 9 ? String(node) : undefined,
       run: () => model.inspect({ node, tab: 'node' }),
     })),
+    { name: 'Show or hide the cluster', key: 'u',
+      run: () => model.set({ showsCluster: !model.view.showsCluster }) },
     { name: 'Switch between logs and events', key: 'g',
       run: () => model.set({ panel: model.view.panel === 'logs' ? 'table' : 'logs' }) },
     { name: 'Next time axis', key: 'x',
@@ -89,7 +91,7 @@ function views(model: Model): Action[] {
     ...modes.map((axis) =>
       ({ name: `Time axis: ${modeNames[axis]}`, run: () => model.set({ axis }) })),
     ...layers.map((layer) => ({ name: `Show or hide ${layer}`, run: () => model.toggle(layer) })),
-    { name: 'Search', key: '/', run: () => (byId('search') as HTMLInputElement).select() },
+    { name: 'Search', key: '/', run: () => startSearch(model) },
   ];
 }
 
@@ -111,6 +113,12 @@ function goToMatch(model: Model, direction: 1 | -1): Outcome {
   if (to === seq) return 'No other matches.';
   model.goTo(to);
   if (next === undefined) return `Continued from the ${direction > 0 ? 'first' : 'last'} match.`;
+}
+
+function startSearch(model: Model): void {
+  if (model.view.panel === 'none') model.set({ panel: 'table' });
+  model.flush();
+  (byId('search') as HTMLInputElement).select();
 }
 
 function writeNote(model: Model): void {

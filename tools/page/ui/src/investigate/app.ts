@@ -9,7 +9,7 @@ import { type Mode, modes, modeNames } from './axis.js';
 import { ClusterView } from './cluster.js';
 import { Inspector } from './inspector.js';
 import { LogsView } from './logs_view.js';
-import { type Layer, layers, type Model } from './model.js';
+import { type Layer, layers, type Model, type Panel } from './model.js';
 import type { Host, Page } from './page.js';
 import { Palette } from './palette.js';
 import { Player } from './player.js';
@@ -55,6 +55,7 @@ export class App implements Page {
   // Stops, and leaves fresh elements for the view of another run.
   close(): void {
     this.player.pause();
+    this.inspector.why.close();
     this.element.hidden = true;
     this.element.replaceWith(this.pristine);
   }
@@ -102,27 +103,35 @@ export class App implements Page {
     const has = (...keys: string[]) => !changed || keys.some((key) => changed.has(key));
     const { model, player } = this;
     if (has('theme')) this.host.chooseTheme(model.view.theme);
-    if (has('axis', 'panel', 'hidden', 'query')) this.renderControls();
-    if (has('panel')) {
-      this.cluster.stage.layOut(model.moment, { style: 'panel' });
+    if (has('axis', 'panel', 'showsCluster', 'hidden', 'query')) this.renderControls();
+    if (has('panel', 'showsCluster')) {
+      this.cluster.stage.layOut(model.moment, { style: 'panel', servers: model.servers });
       this.logs.layOut();
     }
     if (has('axis', 'from', 'to', 'node', 'hidden', 'theme')) this.spacetime.drawStill(this.theme);
     if (has('seq', 'panel', 'query', 'found')) this.renderMoment();
     this.spacetime.drawMoving(this.theme, player.at);
-    this.cluster.draw(this.theme, player.moment);
+    if (model.view.showsCluster) this.cluster.draw(this.theme, player.moment);
     player.show(this.theme);
     if (has('tab', 'inspected', 'panel', 'node', 'notes')) this.renderLists();
     else if (has('seq')) this.followWithLists();
-    // Small screens stack the panels, so the inspector may be out of sight.
-    if (changed?.has('inspected')) byId('detail').scrollIntoView({ block: 'nearest' });
+    if (changed) this.scrollToRequested(changed);
     if (changed) this.host.moved();
+  }
+
+  // Small screens stack the panels, so the one that the user has asked for may be out of sight.
+  private scrollToRequested(changed: Set<string>): void {
+    const sections = { panel: 'lower', showsCluster: 'cluster', inspected: 'detail' };
+    for (const [change, id] of Object.entries(sections))
+      if (changed.has(change)) byId(id).scrollIntoView({ block: 'nearest' });
   }
 
   private renderMoment(): void {
     const { run, seq, time } = this.model.moment;
     setText(byId('moment'), `${formatTime(time)} · event ${seq}`);
-    setText(byId('now'), seq > 0 ? shortened(eventText(run, seq)) : 'The run has not started yet.');
+    const words = seq > 0 ? shortened(eventText(run, seq)) : 'The run has not started yet.';
+    setText(byId('now'), words);
+    setText(byId('now-in-bar'), words);
     this.table.render();
   }
 
@@ -156,10 +165,19 @@ export class App implements Page {
       button.ariaPressed = String(view.panel === button.dataset.panel);
     this.axisBox.value = view.axis;
     if (document.activeElement !== this.searchBox) this.searchBox.value = view.query;
+    this.renderPanels();
+  }
+
+  private renderPanels(): void {
+    const { run, view } = this.model;
     const isTable = view.panel === 'table';
     const height = isTable ? 320 : Math.min(320, 88 + 32 * run.servers.length);
     this.element.style.setProperty('--logs', `${height}px`);
-    byId('logs-panel').hidden = isTable;
+    this.element.style.setProperty('--servers', String(run.servers.length));
+    this.element.classList.toggle('without-cluster', !view.showsCluster);
+    this.element.classList.toggle('without-panel', view.panel === 'none');
+    byId('show-cluster').ariaPressed = String(view.showsCluster);
+    byId('logs-panel').hidden = view.panel !== 'logs';
     byId('table-panel').hidden = !isTable;
   }
 
@@ -177,8 +195,10 @@ export class App implements Page {
     for (const button of this.buttons('key'))
       button.addEventListener('click', () => this.press(button.dataset.key!));
     for (const button of this.buttons('panel'))
-      button.addEventListener('click', () =>
-        model.set({ panel: button.dataset.panel as 'logs' | 'table' }));
+      button.addEventListener('click', () => {
+        const panel = button.dataset.panel as Panel;
+        model.set({ panel: panel === model.view.panel ? 'none' : panel });
+      });
     searchBox.addEventListener('input', () => {
       const query = searchBox.value;
       model.set(query ? { query, panel: 'table' } : { query });

@@ -39,6 +39,26 @@ export class Axis {
     return Math.max(0, countUpTo(this.reached, position) - 1);
   }
 
+  get isTimed(): boolean {
+    return this.mode === 'real' || this.mode === 'squeezed';
+  }
+
+  // Returns what the ruler reads at a position: microseconds, an event's number, or a depth.
+  readingAt(position: number): number {
+    return this.isTimed ? this.timeAt(position) : position;
+  }
+
+  // Returns the position at which the ruler has this reading.
+  positionOfReading(reading: number): number {
+    if (this.mode !== 'squeezed') return reading;
+    const { time } = this.run.trace.events;
+    const before = this.run.seqAt(reading);
+    const start = this.position(before);
+    if (before >= this.run.last) return start;
+    const share = (reading - time[before]) / (time[before + 1] - time[before]);
+    return start + share * (this.position(before + 1) - start);
+  }
+
   // Returns the time in microseconds at a position. Interpolates between events.
   timeAt(position: number): number {
     const { time } = this.run.trace.events;

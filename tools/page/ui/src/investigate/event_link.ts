@@ -2,7 +2,7 @@
 import { type Child, h } from '../drawing/dom.js';
 import { serverLines } from '../engine/server_lines.js';
 import { shortened } from '../engine/text.js';
-import { formatTime } from '../engine/time_format.js';
+import { formatSeconds, formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
 import { linesBox } from '../panels/facts.js';
@@ -13,10 +13,11 @@ export function eventLink(
   model: Model, seq: Seq, words = eventText(model.run, seq), tone: '' | 'good' | 'bad' = '',
 ): HTMLElement {
   const short = shortened(words);
+  const time = model.run.trace.events.time[seq];
   return h('li', { class: tone }, h('button', {
     class: 'event-link', 'aria-current': seq === model.view.seq && 'true',
     title: short !== words && words, click: () => model.goTo(seq),
-  }, h('span', { class: 'when' }, formatTime(model.run.trace.events.time[seq])),
+  }, h('span', { class: 'when', title: formatTime(time) }, formatSeconds(time)),
   h('span', { class: 'what' }, short, linesBox(serverLines(model.run, seq)))));
 }
 

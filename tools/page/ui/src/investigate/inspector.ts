@@ -6,15 +6,16 @@ import { nodePanel } from './node_panel.js';
 import { notesPanel } from './notes_panel.js';
 import { TimelinePanel } from './timeline_panel.js';
 import { TourPanel } from './tour_panel.js';
-import { whyPanel } from './why_panel.js';
+import { WhyPanel } from './why_panel.js';
 
 export class Inspector {
   readonly timeline = new TimelinePanel(this.model);
   readonly tour = new TourPanel(this.model);
+  readonly why = new WhyPanel(this.model);
   private readonly body = byId('inspector-body');
   private readonly panels: Record<Tab, (model: Model) => Node[]> = {
     timeline: () => this.timeline.nodes, explain: () => this.tour.nodes,
-    event: eventPanel, why: whyPanel, node: nodePanel, notes: notesPanel,
+    event: eventPanel, why: () => this.why.nodes(), node: nodePanel, notes: notesPanel,
   };
   private readonly buttons = tabs.filter((tab) => tab !== 'explain' || this.tour.steps.length > 0)
     .map((tab, i) => h('button', {

@@ -43,8 +43,8 @@ function rowsOf({ run, view, axis }: Model): number {
 // Shrinks clients and faults before the servers' lanes become unreadable. If the lanes still don't
 // fit, they scroll, and `scrolled` is the offset.
 export function layOut(model: Model, width: number, height: number, scrolled = 0): Layout {
-  const { run, view } = model;
-  const { servers, clients } = run;
+  const { run, servers, view } = model;
+  const { clients } = run;
   const bottom = height - rulerHeight;
   const [manyClients, manyServers] = [clients.length || 1, servers.length || 1];
   let rows = rowsOf(model);

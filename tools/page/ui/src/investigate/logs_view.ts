@@ -22,7 +22,7 @@ export class LogsView {
     panel.body.addEventListener('click', ({ target }) => {
       const cell = (target as Element).closest('td');
       if (!cell) return;
-      const node = model.run.servers[cell.closest('tr')!.sectionRowIndex];
+      const node = model.servers[cell.closest('tr')!.sectionRowIndex];
       const entry = model.run.entry(node, panel.first + cell.cellIndex - 1, model.view.seq);
       if (entry) model.inspect({ seq: entry.seq, tab: 'event', node });
     });
@@ -35,19 +35,20 @@ export class LogsView {
   // Shows the entries from the index `first` on. By default, they are the last ones, or those
   // around the entry that the explanation speaks of.
   show(first?: number): void {
-    const { moment, run, view } = this.model;
+    const { moment, run, servers, view } = this.model;
     const outlined = this.explained();
     if (view.tab === 'explain') first ??= Math.min(...outlined.map(({ index }) => index - 2));
     const longest = run.hidesLog ? 0
-      : Math.max(4, ...run.servers.map((node) => run.server(node, view.seq).last));
+      : Math.max(4, ...servers.map((node) => run.server(node, view.seq).last));
     const columns = Math.max(1, Math.min(longest, Math.floor(this.width / narrowest)));
     this.columns = columns;
-    this.panel.show(moment, { columns, first, outlined, isRoomy: this.width / columns >= roomy });
+    const isRoomy = this.width / columns >= roomy;
+    this.panel.show(moment, { columns, first, servers, outlined, isRoomy });
     byId('earlier').toggleAttribute('disabled', this.panel.first === 1);
     byId('later').toggleAttribute('disabled', this.panel.first + columns > longest);
     // Five rows usually fit. With more, scroll to the server at which the event happened.
-    const row = this.panel.body.rows[run.servers.indexOf(run.trace.events.node[view.seq])];
-    if (!row || run.servers.length <= 5) return;
+    const row = this.panel.body.rows[servers.indexOf(run.trace.events.node[view.seq])];
+    if (!row || servers.length <= 5) return;
     const { clientHeight, scrollTop } = this.box;
     this.box.scrollTop =
       Math.min(row.offsetTop - 20, Math.max(scrollTop, row.offsetTop + 60 - clientHeight));

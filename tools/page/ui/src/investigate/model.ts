@@ -6,9 +6,12 @@ import type { Seq } from '../engine/trace.js';
 import type { Moment } from '../stage/moment.js';
 import { Axis, type Mode } from './axis.js';
 import { Search } from './search.js';
+import { serversBySide } from './server_order.js';
 
 export const tabs = ['timeline', 'explain', 'event', 'why', 'node', 'notes'] as const;
 export const layers = ['votes', 'entries', 'heartbeats', 'clients', 'replies', 'disk'] as const;
+export const panels = ['none', 'logs', 'table'] as const;
+export type Panel = (typeof panels)[number];
 export type Tab = (typeof tabs)[number];
 export type Layer = (typeof layers)[number];
 
@@ -19,7 +22,8 @@ export interface View {
   to: number;
   tab: Tab;
   node: number; // the server in the Node tab; 0: none selected
-  panel: 'logs' | 'table';
+  panel: Panel; // below the diagram
+  showsCluster: boolean;
   hidden: Layer[];
   query: string;
   theme: 'auto' | 'light' | 'dark';
@@ -35,6 +39,7 @@ export class Model {
   readonly search: Search;
   verdictEvent: Seq = 0; // the event of the finding that determines the verdict
   readonly openingEvent: Seq; // where a failure opens: at its cause, if that is known
+  readonly servers: number[]; // in the order of their rows
   hovered: Seq = 0; // the event under the pointer; not part of the URL
   private readonly listeners: ((changed: Set<Change>) => void)[] = [];
   private changed = new Set<Change>();
@@ -45,11 +50,12 @@ export class Model {
     const verdictEvent = report.findings[0]?.event ?? 0;
     this.verdictEvent = verdictEvent <= run.last ? verdictEvent : 0;
     this.openingEvent = (report.exit !== 0 && report.cause) || this.verdictEvent;
+    this.servers = serversBySide(run, this.verdictEvent || run.last);
     this.axis = new Axis(run, 'squeezed');
     this.search = new Search(run, () => this.note('found'));
     this.view = {
       seq: run.last, axis: 'squeezed', from: 0, to: this.axis.total, tab: 'timeline', node: 0,
-      panel: 'logs', hidden: [], query: '', theme: 'auto', notes: [],
+      panel: 'none', showsCluster: false, hidden: [], query: '', theme: 'auto', notes: [],
     };
   }
 

@@ -5,12 +5,12 @@ import { cross, crown, messageShape } from '../drawing/shapes.js';
 import { termColor, type Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
-import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { type Hit, type Picture, point } from './drawing.js';
 import { type Layout, type Lane } from './lanes.js';
 import type { Layer, Model } from './model.js';
-import { drawFaults } from './spacetime_faults.js';
+import { ticksBetween } from './ruler.js';
+import { drawFaults, drawPartitions } from './spacetime_faults.js';
 import { drawClients, drawSteps } from './spacetime_inputs.js';
 
 // With more events than this in the window, draw fewer messages, and then only event density.
@@ -33,6 +33,7 @@ export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layo
   const fixed = picture.hits.length;
   pen.clip(left - 6, top, width, bottom - top, () => {
     for (const lane of layout.lanes.values()) drawLane(picture, lane);
+    drawPartitions(picture);
     if (picture.last - picture.first <= mostMessages * 4) drawMessages(picture);
     else drawDensity(picture);
     drawClients(picture);
@@ -68,21 +69,11 @@ function drawGutter({ pen, theme, layout, model }: Picture): void {
 }
 
 function drawRuler({ pen, theme, layout, model }: Picture): void {
-  const { axis, view } = model;
   const { left, width, bottom, ruler } = layout;
-  let shown = -Infinity;
-  const count = Math.max(2, Math.floor((width - left) / 120));
-  for (let i = 0; i <= count; ++i) {
-    const position = view.from + ((view.to - view.from) * i) / count;
-    const x = layout.x(position);
-    pen.line(x, 22, x, bottom, { stroke: theme.line, width: 1, alpha: 0.6 });
-    const words = axis.mode === 'order' ? `#${Math.round(position)}`
-      : axis.mode === 'depth' ? `${Math.round(position)}` : formatTime(axis.timeAt(position));
-    if (x - shown < 60) continue;
-    shown = x;
-    pen.text(x, ruler, words, {
-      color: theme.quiet, size: 10.5, align: i === 0 ? 'left' : i === count ? 'right' : 'center',
-    });
+  const style = { color: theme.quiet, size: 10.5, align: 'center' as const };
+  for (const { x, label } of ticksBetween(model.axis, layout, left, layout.x(model.view.to))) {
+    pen.line(x, 22, x, bottom + 3, { stroke: theme.line, width: 1, alpha: 0.6 });
+    if (x + pen.measure(label, style) / 2 < width) pen.text(x, ruler, label, style);
   }
 }
 

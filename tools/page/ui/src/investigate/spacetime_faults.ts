@@ -32,6 +32,23 @@ export function drawFaults(picture: Picture): void {
   for (const name of names) name();
 }
 
+// Draws a dotted line between neighboring lanes for as long as a partition separates them.
+export function drawPartitions({ model, pen, theme, layout, first, last }: Picture): void {
+  const { axis, run, servers } = model;
+  const partitions = run.faults.between(first, last).filter(({ kind }) => kind === 'partition');
+  if (partitions.length > most) return;
+  for (const partition of partitions)
+    for (let row = 1; row < servers.length; ++row) {
+      const end = run.faults.endOfSeparation(partition, servers.slice(row - 1, row + 1));
+      if (end < first) continue;
+      const lane = layout.lanes.get(servers[row])!;
+      const y = lane.y - lane.height / 2;
+      const x1 = Math.max(layout.left, layout.x(axis.position(partition.on)));
+      const x2 = Math.min(layout.width, layout.x(axis.position(Math.min(end, run.last))));
+      pen.line(x1, y, x2, y, { stroke: theme.fault, width: 1.5, dash: [3, 4] });
+    }
+}
+
 // Assigns each bar to the first free row, or else to the row that is free next.
 function barsOf({ model, layout }: Picture, faults: Fault[]): Bar[] {
   const { run, axis } = model;

@@ -6,7 +6,7 @@ import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import { aboutOf } from '../engine/scenario.js';
-import { formatTime } from '../engine/time_format.js';
+import { formatSeconds } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
 import type { Icon } from '../panels/icons.js';
@@ -26,7 +26,7 @@ const icons: Record<string, Icon> = {
 export class TimelinePanel implements Steps {
   readonly seqs = this.model.run.kinds.of(...Object.keys(icons))
     .filter((seq) => matters(this.model.run, seq));
-  private readonly list = new StepList(27, formatTime);
+  private readonly list = new StepList(27, formatSeconds);
   readonly nodes = [
     h('p', { class: 'about', tabindex: 0 }, aboutOf(this.model.run.trace.header),
       h('small', {}, 'Press Space to play, J for the next important event, ? for help.')),

@@ -1,30 +1,52 @@
-// The Explain tab: a guided tour through the steps of the explanation.
-import { formatCount, h } from '../drawing/dom.js';
+// The Explain tab: the short explanation, and on request a guided tour through all its steps.
+import { byId, formatCount, h } from '../drawing/dom.js';
 import { openingOf, type EntryName, type TourStep } from '../engine/report.js';
-import { formatTime } from '../engine/time_format.js';
+import { formatSeconds } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { explanationRow } from '../panels/explanation.js';
 import { StepList, type Steps } from '../panels/step_list.js';
 import type { StepRow } from '../stage/facts.js';
 import { eventLink } from './event_link.js';
 import type { Model } from './model.js';
+import { OpeningPanel } from './opening_panel.js';
+
+type Form = 'short' | 'steps';
 
 export class TourPanel implements Steps {
   readonly steps = this.model.report.explanation;
   readonly isNumbered = true;
   private step = -1; // the last step that the user went to
-  private readonly list = new StepList(300, formatTime);
+  private readonly list = new StepList(300, formatSeconds);
   private readonly where = h('span', { class: 'quiet' });
-  readonly nodes = [
+  private readonly short = this.model.report.opening?.gist
+    ? new OpeningPanel(this.model, this.model.report.opening, () => this.switchTo('steps'))
+    : undefined;
+  private readonly story = h('div', { class: 'story' },
     h('div', { class: 'row tour-head' },
       h('button', { class: 'plain', click: () => this.go(this.current() - 1) }, '← Back'),
       this.where,
       h('button', { class: 'plain', click: () => this.go(this.current() + 1) }, 'Next →')),
     this.list.element,
-  ];
+    this.short && h('button', { class: 'plain', click: () => this.switchTo('short') },
+      'The short explanation'));
+  readonly nodes = this.short ? [this.short.element, this.story] : [this.story];
+  private form: Form = this.short && !this.isLinkToStep() ? 'short' : 'steps';
   private shown = '';
 
   constructor(private readonly model: Model) {}
+
+  // Returns true if the page has opened at a step that the short explanation leaves out.
+  private isLinkToStep(): boolean {
+    const { report, view } = this.model;
+    const isInShort = this.isWaiting || report.opening?.evidence.includes(view.seq);
+    return view.tab === 'explain' && !isInShort && this.current() >= 0;
+  }
+
+  private switchTo(form: Form): void {
+    this.form = form;
+    this.show();
+    byId('inspector-body').focus(); // the button that had the focus is hidden now
+  }
 
   // Returns the entries that the current step is about, or else those of the main finding.
   entries(): EntryName[] {
@@ -61,6 +83,7 @@ export class TourPanel implements Steps {
   }
 
   go(index: number): void {
+    this.form = 'steps';
     this.step = Math.max(0, Math.min(this.steps.length - 1, index));
     const step = this.steps[this.step];
     if (step) this.model.inspect({ seq: this.stopOf(step), tab: 'explain' });
@@ -71,12 +94,21 @@ export class TourPanel implements Steps {
     const { report, view } = this.model;
     if (this.steps.length === 0)
       return report.exit ? 'This failure has no explanation.' : 'Nothing went wrong in this run.';
-    const next = view.tab === 'explain' && !this.isWaiting ? this.current() + 1 : 0;
+    const hasStarted = view.tab === 'explain' && this.form === 'steps' && !this.isWaiting;
+    const next = hasStarted ? this.current() + 1 : 0;
     this.go(next % this.steps.length);
     if (next === this.steps.length) return 'Back to the first step.';
   }
 
   show(): void {
+    const isShort = this.form === 'short';
+    this.story.hidden = isShort;
+    this.short?.element.toggleAttribute('hidden', !isShort);
+    if (isShort) this.short?.show();
+    else this.showSteps();
+  }
+
+  private showSteps(): void {
     const { list, model, steps } = this;
     const key = `${model.view.seq} ${this.step}`;
     if (key === this.shown) return;

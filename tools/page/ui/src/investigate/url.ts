@@ -1,6 +1,6 @@
 // Stores the view options in the URL's hash, so that a link shows what you saw.
 import { type Mode, modes } from './axis.js';
-import { type Layer, layers, type Model, type Tab, tabs, type View } from './model.js';
+import { type Layer, layers, type Model, panels, type Tab, tabs, type View } from './model.js';
 
 export function toHash(model: Model): string {
   const { view } = model;
@@ -12,6 +12,7 @@ export function toHash(model: Model): string {
   if (view.tab !== 'timeline') words.set('tab', view.tab);
   if (view.node !== 0) words.set('node', String(view.node));
   if (view.panel !== 'logs') words.set('panel', view.panel);
+  if (!view.showsCluster) words.set('cluster', 'off');
   if (view.hidden.length > 0) words.set('hide', view.hidden.join('.'));
   if (view.query) words.set('q', view.query);
   if (view.theme !== 'auto') words.set('theme', view.theme);
@@ -40,7 +41,11 @@ export function fromHash(hash: string): Partial<View> {
   const tab = one<Tab>('tab', tabs);
   if (tab) view.tab = tab;
   view.node = number(words.get('node')) ?? 0;
-  view.panel = one('panel', ['logs', 'table'] as const) ?? 'logs';
+  // A link to an event shows all panels that it doesn't close, because stored links name none.
+  const hasEvent = seq !== undefined;
+  view.panel = one('panel', panels) ?? (hasEvent || words.has('q') ? 'logs' : 'none');
+  const cluster = one('cluster', ['on', 'off']);
+  view.showsCluster = cluster ? cluster === 'on' : hasEvent;
   view.hidden = (words.get('hide') ?? '').split('.')
     .filter((word): word is Layer => layers.includes(word as Layer));
   view.query = words.get('q') ?? '';

@@ -1,5 +1,6 @@
-// The Why tab: the current event, its chain of causes, and its effects.
-import { h } from '../drawing/dom.js';
+// The Why tab: the current event, a few reasons for it, and its causes and effects on request.
+import { formatCount, h } from '../drawing/dom.js';
+import { ReasonFinder, type Reasons } from '../engine/reasons.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
@@ -10,9 +11,67 @@ import { readPanel } from './read_panel.js';
 const shownAtFirst = 8;
 const shownPerClick = 50;
 
-export function whyPanel(model: Model): Node[] {
-  const { run, seq, time } = model.moment;
-  if (seq === 0) return [h('p', { class: 'quiet' }, 'Select an event to see its causes.')];
+export class WhyPanel {
+  private readonly finder = new ReasonFinder(this.model.run.trace);
+  private showsChain = false; // stays as it is when the user goes to another event
+
+  constructor(private readonly model: Model) {}
+
+  nodes(): Node[] {
+    const { run, seq, time } = this.model.moment;
+    if (seq === 0) return [h('p', { class: 'quiet' }, 'Select an event to see its causes.')];
+    return [
+      h('div', { class: 'why-event' },
+        h('p', { class: 'quiet' }, `${formatTime(time)} · event ${seq}`),
+        h('p', { class: 'lead' }, eventText(run, seq))),
+      this.shortAnswer(seq),
+      ...readPanel(this.model, seq),
+      this.foldedChain(seq),
+    ];
+  }
+
+  close(): void {
+    this.finder.close();
+  }
+
+  private shortAnswer(seq: Seq): HTMLElement {
+    const box = h('div', { class: 'reasons', 'aria-busy': 'true' },
+      h('p', { class: 'quiet' }, 'Looking for the reasons…'));
+    const onAnswer = (answer: Reasons | Error) => {
+      box.replaceChildren(...reasonList(this.model, answer));
+      box.ariaBusy = null;
+    };
+    this.finder.ask({ seq, onAnswer });
+    return box;
+  }
+
+  private foldedChain(seq: Seq): HTMLElement {
+    const contents = h('div');
+    const fill = () =>
+      contents.replaceChildren(...this.showsChain ? causesAndEffects(this.model, seq) : []);
+    const click = () => {
+      this.showsChain = !this.showsChain;
+      fill();
+    };
+    fill();
+    return h('details', { class: 'whole-chain', open: this.showsChain },
+      h('summary', { click }, 'All causes and effects'), contents);
+  }
+}
+
+function reasonList(model: Model, answer: Reasons | Error): Node[] {
+  if (answer instanceof Error)
+    return [h('p', { class: 'bad' }, `The search for reasons failed: ${answer.message}`)];
+  const { lines, omittedFaults } = answer;
+  const items = lines.map(({ seq, sentence }) => eventLink(model, seq, sentence));
+  const list = chain('What led to it', items);
+  if (omittedFaults === 0) return list;
+  const faults = formatCount(omittedFaults, 'more fault');
+  return [...list, h('p', { class: 'quiet' }, `${faults} also stood in the way.`)];
+}
+
+function causesAndEffects(model: Model, seq: Seq): Node[] {
+  const { run } = model;
   const back = run.causes.back(seq);
   const causes = chain(back.length === 1 ? 'Cause' : `${back.length} causes, nearest first`,
     links(model, back, 'earlier causes'));
@@ -22,10 +81,6 @@ export function whyPanel(model: Model): Node[] {
     ...chain('Next in the same step', links(model, run.causes.sameStep(seq), 'more')),
   ];
   return [
-    h('div', { class: 'why-event' },
-      h('p', { class: 'quiet' }, `${formatTime(time)} · event ${seq}`),
-      h('p', { class: 'lead' }, eventText(run, seq))),
-    ...readPanel(model, seq),
     ...causes.length > 0 ? causes : [h('h3', {}, 'No recorded cause')],
     ...effects.length > 0 ? effects : [h('h3', {}, 'No recorded effects')],
   ];

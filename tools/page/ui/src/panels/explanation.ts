@@ -1,5 +1,5 @@
 // Turns the steps of a failure's explanation into rows of a list.
-import { openingOf, type Report, type TourStep } from '../engine/report.js';
+import { type Opening, openingOf, type Report, type TourStep } from '../engine/report.js';
 import type { Run } from '../engine/run.js';
 import type { StepRow } from '../stage/facts.js';
 
@@ -15,6 +15,9 @@ export function explanationRow(run: Run, report: Report, step: TourStep): StepRo
     log,
   };
   if (!opening) return row;
-  const heading = opening.heading.replace(/^./, (first) => first.toUpperCase());
-  return { ...row, icon: 'violation', words: heading, detail: opening.gist };
+  return { ...row, icon: 'violation', words: headingOf(opening), detail: opening.gist };
+}
+
+export function headingOf({ heading }: Opening): string {
+  return heading.charAt(0).toUpperCase() + heading.slice(1);
 }

@@ -14,6 +14,7 @@ import type { Moment } from '../stage/moment.js';
 export interface LogsOptions {
   columns: number; // the number of entries shown per server
   first?: number; // the first index shown; by default, the table ends with the longest log
+  servers?: number[]; // from top to bottom; by default, in the order of their numbers
   outlined?: EntryName[];
   isRoomy?: boolean; // true if an entry's box is wide enough to name a configuration's members
 }
@@ -56,14 +57,14 @@ export class LogsPanel {
       return;
     }
     if (this.note.parentNode) this.element.replaceChildren(this.table);
-    const { columns } = options;
+    const { columns, servers = run.servers } = options;
     const { shown } = this;
     if (shown?.run === run && shown.seq === seq && shown.options === options) return;
     this.shown = { ...moment, options };
-    if (this.body.rows.length !== run.servers.length || shown?.options.columns !== columns)
-      this.build(run.servers.length, columns);
+    if (this.body.rows.length !== servers.length || shown?.options.columns !== columns)
+      this.build(servers.length, columns);
 
-    const states = run.servers.map((node) => run.server(node, seq));
+    const states = servers.map((node) => run.server(node, seq));
     this.first = Math.max(1, Math.min(options.first ?? Infinity, firstShown(moment, columns)));
     states.forEach(({ isUp, node, role }, i) => {
       const row = this.body.rows[i];
@@ -73,7 +74,7 @@ export class LogsPanel {
       row.cells[0].ariaLabel = nameOf(node) + (status ? `, ${status}` : '');
     });
     for (let column = 1; column <= columns; ++column) this.showColumn(column, states);
-    this.showProgress(moment, columns);
+    this.showProgress(moment, servers, columns);
   }
 
   private build(servers: number, columns: number): void {
@@ -119,11 +120,11 @@ export class LogsPanel {
 
   // Marks the leader's match index and next index for each follower. The next index can be one
   // after the last column.
-  private showProgress({ run, seq }: Moment, columns: number): void {
+  private showProgress({ run, seq }: Moment, servers: number[], columns: number): void {
     const leader = latestLeader(run, seq);
     const followers = progressOf(run, leader, seq);
     setText(this.marks, followers.length > 0 ? `${nameOf(leader)}’s ● match and ▲ next index` : '');
-    run.servers.forEach((server, i) => {
+    servers.forEach((server, i) => {
       const { match, next } = followers.find(({ node }) => node === server) ?? {};
       for (let column = 1, index = this.first; column <= columns; ++column, ++index)
         setClasses(this.body.rows[i].cells[column], [

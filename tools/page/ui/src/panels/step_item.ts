@@ -25,7 +25,7 @@ export function stepItem(row: StepRow, look: ItemLook, go: () => void): HTMLElem
     h('span', { class: 'w-mark' }, number > 0 ? String(number) : stepIcon(row.icon)),
     h('span', { class: 'w-words', title: row.words }, shortened(row.words),
       ...row.hasNoEffect ? [' ', h('em', {}, 'no effect')] : []),
-    row.detail && h('span', { class: 'w-step-detail' }, ...paragraphs(shortened(row.detail))),
+    row.detail && h('span', { class: 'w-step-detail' }, shortened(row.detail)),
     row.source && h('code', { class: 'w-source', title: row.source }, row.source));
   const element = h('li', { class: row.line ? 'w-step w-caused' : 'w-step', 'data-icon': row.icon },
     button, linesBox(row.log ?? []),
@@ -51,9 +51,4 @@ export function stepItem(row: StepRow, look: ItemLook, go: () => void): HTMLElem
     tool.run();
   });
   return element;
-}
-
-// Splits a text into groups of three sentences, because the cause of a failure can take fifteen.
-function paragraphs(text: string): HTMLElement[] {
-  return (text.match(/(?:.+?(?:\. |$)){1,3}/gs) ?? []).map((part) => h('span', {}, part));
 }

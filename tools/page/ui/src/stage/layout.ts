@@ -34,7 +34,7 @@ export function reachOf(radius: number): number {
 // Without it, the clients are spread along the bottom.
 export function layOutStage(
   run: Run, size: StageSize, clients?: Map<number, Place>): StageLayout {
-  const { width, height, style } = size;
+  const { width, height, style, servers = run.servers } = size;
   const frame = frames[style];
   const count = Math.max(1, run.servers.length);
   const start = size.top ?? frame.top;
@@ -49,7 +49,7 @@ export function layOutStage(
     style, width, height, top, pitch, radius, links, log, store,
     box: Math.min(0.62 * pitch, 2.2 * radius + 8),
     columns: log.width > 0 ? Math.max(1, Math.round(log.width / column)) : 0,
-    servers: new Map(run.servers.map((node, i) =>
+    servers: new Map(servers.map((node, i) =>
       [node, { x, y: top + frame.head + (i + above) * pitch }])),
     clients: clients ?? new Map(run.clients.map((client, i) => [client, {
       x: 8 + ((width - 16) * (i + 0.5)) / run.clients.length, y: height - frame.bottom / 2,

@@ -16,8 +16,8 @@ export interface ServerFacts extends ServerState {
   faults: string[]; // the labels of its faults, such as "clock 5% fast"
 }
 
-export const serversAt = oncePerEvent<StageLayout, ServerFacts[]>(({ run, seq }) =>
-  run.servers.map((node) => factsOf(run, node, seq)));
+export const serversAt = oncePerEvent<StageLayout, ServerFacts[]>(({ run, seq }, layout) =>
+  [...layout.servers.keys()].map((node) => factsOf(run, node, seq)));
 
 function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   const state = run.server(node, seq);

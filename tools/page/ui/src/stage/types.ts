@@ -14,6 +14,7 @@ export interface StageSize {
   style: StageStyle;
   top?: number; // the room above the rows for the caption; the default depends on the style
   hidden?: string[]; // the parts that a lesson leaves out, such as "logs"
+  servers?: number[]; // from top to bottom; by default, in the order of their numbers
 }
 
 export interface Span {

@@ -35,15 +35,7 @@ std::string_view FaultHistory::verb_of(const EventSpan& fault) const {
 }
 
 bool FaultHistory::is_on_links(const EventSpan& fault, const Record& sent) const {
-    const sim::Details details = trace_.details_of(fault.first);
-    if (verb_of(fault) == "partition") {
-        // A client that is in no group reaches all of them.
-        NodeSet divided;
-        for (const NodeSet group : details.groups(sim::DetailKey::groups))
-            divided = divided | group;
-        if (!divided.contains(sent.node) || !divided.contains(sent.peer)) return false;
-    }
-    return kv::is_on_links(details, sent);
+    return kv::is_on_links(trace_.details_of(fault.first), sent);
 }
 
 bool FaultHistory::is_on_machine(const EventSpan& fault, NodeId server) const {

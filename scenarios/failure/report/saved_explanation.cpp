@@ -1,0 +1,42 @@
+// Reads a folder's shrunk scenario, and judges its trace.
+#include "scenarios/failure/report/saved_explanation.hpp"
+
+#include <filesystem>
+
+#include "scenarios/failure/words.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/trace_judgement.hpp"
+#include "sim/trace/binary.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// A larger trace would take too long to explain while a search runs.
+constexpr std::uintmax_t largest_explained_file = 1'000'000;
+
+// Returns the file's contents, or an empty string if it is missing or large.
+std::string small_file(const FailureFolder& folder, const char* name) {
+    std::error_code error;
+    const std::uintmax_t size = std::filesystem::file_size(folder.file(name), error);
+    return error || size > largest_explained_file ? "" : folder.text_of(name);
+}
+
+}  // namespace
+
+SavedExplanation explanation_in(const FailureFolder& folder) {
+    SavedExplanation saved;
+    saved.shrunk_scenario = without_first_comment(small_file(folder, failure_files::shrunk));
+    const bool is_shrunk = !saved.shrunk_scenario.empty();
+    const char* const name = is_shrunk ? failure_files::shrunk_trace : failure_files::trace;
+    const Result<sim::Trace> trace = sim::from_binary(as_bytes(small_file(folder, name)), name);
+    if (!trace) return saved;
+    Result<Judgement> judged = judge(trace.value(), name, ExplainMode::with_explanation);
+    if (!judged) return saved;
+    saved.story = std::move(judged.value().explanation);
+    const std::vector<Finding> findings = findings_of(trace.value());
+    if (!findings.empty()) saved.opening = short_explanation(findings, trace.value(), saved.story);
+    return saved;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,22 @@
+// Explains the run in a failure's folder from its trace, without running the Raft again.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "scenarios/failure/files.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
+
+namespace whitewater::scenarios {
+
+// All fields describe one run: the shrunk one if the folder has it, or else the original.
+struct SavedExplanation {
+    std::string shrunk_scenario;  // without its first comment; empty for the original
+    // Empty if the trace is missing, damaged, or too large to explain in a moment.
+    std::optional<ShortExplanation> opening;
+    kv::Explanation story;
+};
+
+SavedExplanation explanation_in(const FailureFolder& folder);
+
+}  // namespace whitewater::scenarios

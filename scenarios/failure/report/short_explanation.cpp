@@ -1,0 +1,101 @@
+// Chooses the parts of a short explanation, and lays them out as plain text.
+#include "scenarios/failure/report/short_explanation.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/words.hpp"
+#include "scenarios/runner/judge/loss.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::size_t most_log_lines = 3;
+constexpr std::size_t longest_quote = 200;  // in bytes
+
+std::vector<ShortExplanation::Event> events_of(const kv::Explanation& story,
+                                               const sim::Trace& trace) {
+    std::vector<ShortExplanation::Event> events;
+    if (story.evidence.empty()) return events;
+    const EventFormatter formatter(trace, EventFormatter::Wording::sentences);
+    for (const sim::Seq seq : story.evidence) {
+        const sim::Record& record = trace.records[seq - 1];
+        const std::string sentence = cut_to(formatter.describe(record), longest_quote);
+        events.push_back({record, sentence, seq == story.cause});
+    }
+    return events;
+}
+
+std::vector<std::string> log_at_cause(const kv::Explanation& story) {
+    std::vector<std::string> lines;
+    for (const kv::Sentence& sentence : story.sentences)
+        for (const std::string& line : sentence.log)
+            if (lines.size() < most_log_lines) lines.push_back(cut_to(line, longest_quote));
+    return lines;
+}
+
+}  // namespace
+
+std::vector<const Finding*> leading_findings(const std::vector<Finding>& findings,
+                                             const std::string& harm_id) {
+    if (findings.empty()) return {};
+    const Finding* gravest = &findings.front();
+    for (const Finding& finding : findings)
+        if (finding.id == gravest->id && finding.gravity < gravest->gravity) gravest = &finding;
+    for (const Finding& finding : findings) {
+        const bool is_that_harm = finding.id == harm_id && finding.gravity == raft::Gravity::harm;
+        if (is_that_harm && gravest->id != harm_id) gravest = &finding;
+    }
+    const auto answer = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) {
+        return finding.verdict == Verdict::not_linearizable;
+    });
+    if (answer == findings.end() || &*answer == gravest) return {gravest};
+    // A broken rule sets the verdict of a run with a stale read, but the read is the loss.
+    if (gravest->gravity != raft::Gravity::harm) return {&*answer};
+    return {gravest, &*answer};
+}
+
+ShortExplanation short_explanation(const std::vector<Finding>& findings, const sim::Trace& trace,
+                                   const kv::Explanation& story, const std::string& harm_id) {
+    ShortExplanation explanation;
+    for (const Finding* finding : leading_findings(findings, harm_id)) {
+        const std::string loss = summary_headline(*finding, story);
+        explanation.losses.push_back(loss.ends_with('.') ? loss : loss + ".");
+        if (!finding->hint.empty()) explanation.hints.push_back(finding->hint);
+    }
+    explanation.heading = story.gist.empty() ? "the evidence" : heading_of(story);
+    explanation.cause = story.gist;
+    explanation.events = events_of(story, trace);
+    // Without evidence, the story's cause is only its last event, and the log there is unrelated.
+    if (!explanation.events.empty()) explanation.log = log_at_cause(story);
+    explanation.complaint = cut_to(story.complaint, 2 * longest_quote);
+    return explanation;
+}
+
+std::string to_text(const ShortExplanation& explanation, std::size_t indent, std::size_t columns) {
+    std::string text;
+    const auto add_line = [&](const std::string& label, const std::string& words) {
+        if (words.empty()) return;
+        const std::string start = std::string(indent, ' ') + label;
+        const std::size_t hanging_indent = std::min(start.size(), columns / 2);
+        text += wrapped(start + printable(words), columns, hanging_indent) + '\n';
+    };
+    for (const std::string& loss : explanation.losses) add_line("", loss);
+    add_line("", explanation.cause);
+    for (const ShortExplanation::Event& event : explanation.events) {
+        const char mark = event.is_cause ? '>' : ' ';
+        const std::string time = time_with_six_decimals(event.record.time);
+        add_line(fmt::format("{} {:>10}  ", mark, time), event.sentence);
+    }
+    if (!explanation.log.empty() && explanation.complaint.empty())
+        add_line("log: ", explanation.log.back());
+    add_line("", explanation.complaint);
+    for (const std::string& hint : explanation.hints) add_line("hint: ", hint);
+    return text;
+}
+
+}  // namespace whitewater::scenarios

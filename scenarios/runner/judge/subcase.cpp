@@ -1,0 +1,46 @@
+// The names of the subcases, and the phrases that mark them in files without those names.
+#include "scenarios/runner/judge/subcase.hpp"
+
+#include <array>
+
+#include "raft/safety/logged_read.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "sim/base/lines.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr std::array<std::string_view, 5> subcase_names = {"plain", "logged_read", "stale_read",
+                                                           "lost_data", "broken_promise"};
+
+Subcase subcase_in_sentence(const Finding& finding) {
+    const auto says = [&](std::string_view phrase) { return has_any(finding.sentence, {phrase}); };
+    if (finding.verdict == Verdict::not_linearizable && says(" before the get was called"))
+        return says(after_recovery_suffix) ? Subcase::lost_data : Subcase::stale_read;
+    if (finding.id.starts_with("failure.") && says(broken_promise_prefix))
+        return Subcase::broken_promise;
+    const bool is_about_entry =
+        starts_with_any(finding.id, {"durability", "acknowledged_before_durable"});
+    return is_about_entry && says(raft::logged_read) ? Subcase::logged_read : Subcase::plain;
+}
+
+}  // namespace
+
+std::string_view name_of(Subcase subcase) {
+    return subcase_names.at(static_cast<std::size_t>(subcase));
+}
+
+Subcase stored_subcase(const Finding& finding, std::string_view name) {
+    for (std::size_t i = 0; i < subcase_names.size(); ++i)
+        if (subcase_names[i] == name) return static_cast<Subcase>(i);
+    return subcase_in_sentence(finding);
+}
+
+std::string_view headline_of(raft::Check check, Subcase subcase) {
+    if (subcase != Subcase::logged_read) return check_row(check).title;
+    if (check == raft::Check::durability) return "The entry of an answered read is lost";
+    return "A read is answered before its entry is safe";
+}
+
+}  // namespace whitewater::scenarios
