@@ -240,6 +240,8 @@ foreach(part Folder Debugger Recording Sanitizers)
 endforeach()
 whitewater_script(failure/files tools
   COMMAND ${tests}/tools/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(failure/short_output tools TIER ci
+  COMMAND ${tests}/tools/failure/short_output ${whitewater})
 whitewater_script(failure/own_state tools
   COMMAND ${tests}/tools/failure/own_state ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(failure/reports tools TIER ci

@@ -111,7 +111,8 @@ class ReportText {
             const std::string& words = finding.summary.empty() ? finding.sentence : finding.summary;
             const bool is_whole_above =
                 words.size() <= opening_.losses[i].size() || finding.name == run_.explanation.check;
-            if (!is_whole_above)
+            // The rest of a stall lists the servers' states, which the table of the logs shows.
+            if (!is_whole_above && finding.verdict != Verdict::liveness)
                 text += "- " + markdown_escaped(capitalized(without_line_numbers(words))) + "\n";
         }
         return text.empty()

@@ -196,7 +196,7 @@ TEST(ClaimChecker, ConfirmsEachClaimAndRefutesItIfOneFieldChanges) {
         }
     }
     // tests/scenarios checks the kinds that only runs with planted bugs have.
-    constexpr std::size_t only_with_bugs = 11;
+    constexpr std::size_t only_with_bugs = 12;
     constexpr std::size_t only_of_old_programs = 1;
     EXPECT_EQ(kinds.size() + only_with_bugs + only_of_old_programs, std::variant_size_v<Claim>)
         << "a kind of claim was never made";

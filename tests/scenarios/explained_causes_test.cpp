@@ -4,6 +4,7 @@
 #include <set>
 
 #include "kv/explanation/builder/decisions/decisions.hpp"
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/checker/statements.hpp"
 #include "kv/explanation/guest_log.hpp"
@@ -156,7 +157,12 @@ TEST(ExplainedCircumstances, AreRefutedIfOneFieldChanges) {
     for (const ExplainedRun& run : {ignored_sync(), run_of("ack_of_earlier_life"),
                                     run_of("lease_from_answer"), run_of("learner_never_stands")}) {
         kv::ClaimChecker checker(run.trace);
-        for (const kv::Step& step : run.steps) {
+        // No step tells a server's state, but statements cite it.
+        kv::TraceIndex index(run.trace);
+        const sim::Seq election = index.elections().back();
+        std::vector<kv::Step> steps = run.steps;
+        steps.push_back({{kv::knowledge_of(index, election, election)}, {}});
+        for (const kv::Step& step : steps) {
             for (const kv::Claim& claim : step.claims) {
                 if (claim.index() < first) continue;
                 kinds.insert(claim.index());

@@ -54,7 +54,7 @@ TEST(Jobs, CountEqualFailuresAndNameTheFirst) {
     EXPECT_EQ(result.out.find(first, at + 1), std::string::npos) << result.out;
     const std::uint64_t seed = std::stoull(result.out.substr(at + first.size()));
     EXPECT_NE(
-        result.out.find(fmt::format(" runs\n       whitewater run {} --seed {}\n", file, seed)),
+        result.out.find(fmt::format("reproduce with\n  whitewater run {} --seed {}\n", file, seed)),
         std::string::npos)
         << result.out;
 }

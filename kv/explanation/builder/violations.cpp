@@ -98,6 +98,11 @@ void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::P
             known = trigger_of(trace_, found.event);
         claims.insert(claims.end(), known.begin(), known.end());
     }
+    // n1 learns of term 3, and removes its own entries before it gives up the role of leader.
+    if (check == raft::Check::leader_append_only) {
+        const BeliefClaim believed = belief(trace_.event(found.event).node, found.event);
+        if (believed.led != Term{}) claims.emplace_back(believed);
+    }
     const NodeId elected =
         trace_.is_election(found.event) ? trace_.event(found.event).node : nobody;
     // The explanation follows the write that the clients missed, so say if this leader lacked it.

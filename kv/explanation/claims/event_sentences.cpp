@@ -61,7 +61,7 @@ constexpr std::pair<Effect, const char*> applied_forms[] = {
 };
 
 constexpr std::pair<TraceKind, const char*> event_forms[] = {
-    {TraceKind::configured, "{node} began to use the configuration \"{text}\", {source}."},
+    {TraceKind::configured, "{node} began to use the configuration \"{text}\", {entry}."},
     {TraceKind::members, "The committed configuration was now \"{text}\", {entry}."},
     {TraceKind::transferring, "{node} began to transfer its leadership to {server}."},
     {TraceKind::role_changed, "{node} became a {role} in term {term}."},
@@ -93,6 +93,9 @@ const char* form_of(const EventClaim& claim) {
     if (kind == TraceKind::applied)
         return form_in(applied_forms, static_cast<Effect>(record.label),
                        "{node} applied {entry}, {request}.");
+    // Without an entry, these are the first members, or any whose index the guest doesn't report.
+    if (kind == TraceKind::configured && record.a == 0)
+        return "{node} used the configuration \"{text}\".";
     if (kind == TraceKind::members && record.a == 0)
         return "The first configuration was \"{text}\".";
     if (kind == TraceKind::transferring && record.peer == nobody)
@@ -120,7 +123,6 @@ std::string filled_in(const char* form, const EventClaim& claim) {
         fmt::arg("answer", node + " received " + server + "'s answer to " + request),
         fmt::arg("text", claim.text), fmt::arg("value", '"' + shortened(claim.text) + '"'),
         fmt::arg("term", record.term), fmt::arg("index", record.a),
-        fmt::arg("source", record.a == 0 ? "the first one" : entry),
         fmt::arg("role", spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
 }
 

@@ -123,7 +123,7 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
             return fmt::format("{} refused{}", who, reason_of_refusal(answer.reason));
         case WaitClaim::Answer::Fate::granted:
             if (kind == MessageKind::request) return who + " answered";
-            return who + (is_replication(kind) ? " accepted" : " said yes");
+            return who + (is_replication(kind) ? " accepted at least one" : " said yes");
         case WaitClaim::Answer::Fate::answered:
             return who + " answered";
         case WaitClaim::Answer::Fate::silent:

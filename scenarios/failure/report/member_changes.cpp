@@ -46,7 +46,7 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
             change->first_use = name_of(event.node) + " at " + time_with_six_decimals(event.time);
         } else if (has_kind(event, members)) {
             change->members = trace.text_of(event.seq);
-            change->committed = time_with_six_decimals(event.time);
+            change->committed = "by " + time_with_six_decimals(event.time);
         }
     }
     std::erase_if(changes, [](const MemberChange& each) { return !each.was_asked; });

@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include <regex>
 #include "tests/tools/guests/support.hpp"
 
 namespace whitewater::tools::crash_test {
@@ -82,7 +83,8 @@ TEST(CrashOfAProgram, IsNamedByItsFields) {
     EXPECT_HAS(with_program(told + "write('D')\nread()").out,
                "  id: failure.bug_gap_at_in_append\n");
     const CommandResult ended = with_program(told + "sys.exit('goodbye')");
-    EXPECT_HAS(ended.out, "exited with code 1: Bug: gap at 7\n");
+    const std::regex wrapped_reason(R"(code\s+1:\s+Bug:\s+gap\s+at\s+7\.\n)");
+    EXPECT_TRUE(std::regex_search(ended.out, wrapped_reason)) << ended.out;
     EXPECT_HAS(ended.out, "  id: exit.bug_gap_at_in_append\n");
 }
 

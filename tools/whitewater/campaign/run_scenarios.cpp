@@ -35,6 +35,12 @@ RunResult without_skipped(RunResult result) {
     return result;
 }
 
+// Returns true if the terminal already shows all that the entry would say.
+bool has_no_news(const ListedFailure& failure) {
+    return failure.was_printed && failure.folder.empty() && failure.notes.empty() &&
+           failure.resembles.empty();
+}
+
 class Runner final : RunSource {
   public:
     explicit Runner(const RunCommandOptions& options) : options_(options) {}
@@ -69,6 +75,9 @@ class Runner final : RunSource {
     // Returns the summary with a suggested command for its first failure, and a note on --twice.
     Digest completed(Digest digest) const {
         if (prints_runs()) digest.next = next_command_;
+        // With several scenarios, a failure may have scrolled away, so the summary lists it again.
+        if (options_.scenarios.size() == 1 && !options_.verbose)
+            std::erase_if(digest.failures, has_no_news);
         if (options_.twice && digest.verdict == Verdict::passed)
             digest.totals += "; each repeated exactly";
         if (prints_only_summary() && !options_.json && digest.failed > 0 &&
@@ -234,7 +243,8 @@ class Runner final : RunSource {
     }
 
     std::string next_after(const RunResult& failed) const {
-        if (!options_.explain) return advice_to_explain;
+        if (!options_.explain && options_.scenarios.size() == 1) return advice_to_explain;
+        if (!options_.explain) return next_step_to_explain(reproduction(failed));
         if (!can_shrink(failed.verdict) || options_.twice || depends_on_earlier_runs(failed))
             return {};
         const std::string words = reproduction(failed).substr(std::size("whitewater run"));

@@ -25,6 +25,7 @@ void ChangeSummary::add_scenario_file(const RunId& run, ListedFailure& entry) co
 }
 
 void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const {
+    entry.status = ListedFailure::Status::is_new;
     add_scenario_file(example.run, entry);
     const std::string& symptom = example.pattern.symptom;
     const auto compared = triage_.failures().find({example.run, symptom});

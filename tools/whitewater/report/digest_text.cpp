@@ -37,12 +37,6 @@ std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> fail
     return failures;
 }
 
-// Returns true if the terminal already shows all that the entry would say.
-bool has_no_news(const ListedFailure& failure) {
-    return failure.was_printed && failure.folder.empty() && failure.notes.empty() &&
-           failure.resembles.empty();
-}
-
 class DigestText {
   public:
     DigestText(Length length, std::size_t columns) : length_(length), columns_(columns) {}
@@ -53,7 +47,6 @@ class DigestText {
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         std::string old_failures = old_failures_line(failures);
         for (const ListedFailure& each : failures) {
-            if (is_brief() && has_no_news(each)) continue;
             if (each.needs_attention() || !is_brief())
                 add_paragraph(each);
             else if (each.status == ListedFailure::Status::old)

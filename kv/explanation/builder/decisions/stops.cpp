@@ -84,8 +84,6 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sai
         said.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
     const Seq asked = last_request(run, event.seq);
     if (asked == 0) return;
-    if (const Seq used = run.last(does(event.node, TraceKind::configured)); used > start)
-        said.add(" Its members were {0.text}.", {run.cite(used)});
     said.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
 }
 

@@ -46,6 +46,9 @@ Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const 
         seq = first(arrivals, seq);
         if (is_node(index_.event(seq).peer)) heard.insert(index_.event(seq).peer);
     }
+    // n1 may still use a joint configuration that the others have left, and then needs more votes.
+    const Seq configured = last(does(arrivals.node, TraceKind::configured), after);
+    if (configured != 0 && index_.members(configured) != members) return 0;
     const bool counts_majorities =
         sees({raft::Evidence::members}) && quorum_sizes_in(trace_).empty();
     return counts_majorities && index_.members(seq) == members ? seq : 0;

@@ -103,14 +103,14 @@ class WrongMessageFinder {
             entry.term)
             return {};
         return run_.on_arrival(arrival.seq)
-            .add(" It appended entry {0.index}, although its log {1.log}.",
+            .add(" It appended entry {0.index}, although its stored log {1.log}.",
                  {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
             .with_rule(
                 "A correct follower rejects an append unless it has the entry before it, with the "
                 "same term (§3.5).")
             .with_summary(
-                "{0.node} accepted {0.message} from {0.peer}, although it lacked that preceding "
-                "entry.");
+                "{0.node} accepted {0.message} from {0.peer}, although it had not stored that "
+                "preceding entry.");
     }
 
     // Blames a leader that gets an append from a later term, and adopts that term but keeps its
