@@ -167,6 +167,8 @@ decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
     const bool is_stall = finding->name == "recovery";
     decisions::WrongDecision last;
     if (told.gist.empty()) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
+    if (told.check == name_of(raft::Check::state_machine_safety))
+        last = commit_of_other_entry(run, run[told.cause]);
     if (!last && told.gist.empty()) return is_stall ? wrong_message(run, run.end()) : std::nullopt;
     const sim::Record& later = run[last ? last->seq : told.cause];
     if (later.node == nobody) return last;
@@ -259,6 +261,26 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     return in_words_of_the_raft(std::move(explanation), trace);
 }
 
+bool is_about_reads(std::string_view check_name) {
+    return check_name == name_of(raft::Check::read_covers_writes) ||
+           check_name == name_of(raft::Check::read_is_confirmed);
+}
+
+// Returns the violations that may have led to the run's failure. An unsafe read changes no server,
+// so it can explain a wrong answer, but no crash, stall, or lost entry.
+raft::Findings related_violations(const DetectedViolations& detected, const TraceIndex& index) {
+    const sim::TraceFinding* failure = index.finding();
+    if (failure == nullptr || detected.contradiction() != nullptr) return detected.findings;
+    if (failure->verdict == "expectation" || is_about_reads(failure->name))
+        return detected.findings;
+    raft::Findings related;
+    for (const raft::Violation& violation : detected.findings.all()) {
+        const std::optional<raft::Check> check = raft::check_named(violation.property);
+        if (check && !is_about_reads(violation.property)) related.add(*check, violation);
+    }
+    return related;
+}
+
 }  // namespace
 
 Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
@@ -271,8 +293,9 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
         return with_files(own_state_story(index, detected), trace);
     if (index.finding() != nullptr && index.finding()->name == "storage")
         return with_files(around_failed_store(index, trace), trace);
-    std::vector<Step> steps = ExplanationBuilder(index, detected).build();
-    const raft::Violation* grave = first_serious_violation(detected.findings);
+    const raft::Findings violations = related_violations(detected, index);
+    std::vector<Step> steps = ExplanationBuilder(index, {violations, detected.history}).build();
+    const raft::Violation* grave = first_serious_violation(violations);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
     const decisions::TraceQueries run(trace, index, detected.findings);
     if (explanation.is_decision)

@@ -170,7 +170,7 @@ void Checkers::read_covers_writes(const ServedRead& read) {
     report(Check::read_covers_writes, [&] {
         return details({"stale_index", {read.by}},
                        "{} allowed a read at index {}, but the write at index {} had been "
-                       "acknowledged to a client before the read arrived. The read may miss it.",
+                       "acknowledged to a client before the read arrived.",
                        read.by, read.index, read.acknowledged);
     });
 }

@@ -224,8 +224,12 @@ EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholde
     if (placeholder == "observation")
         return {printable(kv::observation_phrase(record.a, trace_.text_of(record.seq),
                                                  trace_.details_of(record.seq)))};
-    if (placeholder == "held")
-        return operation({.op = context_.operation_in(record.a, record.term)}, Naming::words_only);
+    if (placeholder == "held") {
+        OperationId held = context_.operation_in(record.a, record.term);
+        // Only a proposal names its own operation.
+        if (held != OperationId{} && has_ambiguous_entries(trace_)) held = record.op;
+        return operation({.op = held}, Naming::words_only);
+    }
     if (placeholder == "removed") return subject("{entry}[ with {held}]", record);
     if (placeholder == "offset")
         return {to_text(Duration{static_cast<std::int64_t>(record.a)}), record.a == 0};

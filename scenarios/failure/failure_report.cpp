@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 
 #include "kv/explanation/files/file_story.hpp"
 #include "kv/observe/membership.hpp"
@@ -30,13 +29,6 @@ constexpr std::size_t largest_block = 3'000;
 constexpr std::size_t max_report_words = 550;
 constexpr std::size_t min_story_words = 150;
 constexpr std::size_t max_words_of_story_alone = 350;  // for a report without logs and a diagram
-
-// Returns the text with a capital first letter, unless it begins with a name such as "n1".
-std::string capitalized(std::string text) {
-    if (text.size() > 1 && std::isdigit(static_cast<unsigned char>(text[1])) == 0)
-        text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
-    return text;
-}
 
 std::string section(std::string_view heading, const std::string& body) {
     return body.empty() ? "" : fmt::format("\n## {}\n\n{}", heading, body);
@@ -140,8 +132,7 @@ class ReportText {
     std::string harm() const {
         std::string text;
         for (const std::string& loss : opening_.losses)
-            text +=
-                fmt::format("\n{}\n", markdown_escaped(capitalized(without_line_numbers(loss))));
+            text += fmt::format("\n{}\n", markdown_escaped(without_line_numbers(loss)));
         for (const std::string& hint : opening_.hints)
             text += fmt::format("\nHint: {}\n", markdown_escaped(hint));
         if (!context_.harm_note.empty() && worst().gravity != raft::Gravity::harm)

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <string_view>
 
 #include "sim/base/printable.hpp"
@@ -42,6 +43,12 @@ std::string time_with_six_decimals(Time time) {
 std::string cut_to(std::string_view text, std::size_t most_bytes) {
     if (text.size() <= most_bytes) return std::string(text);
     return std::string(utf8_prefix(text, most_bytes)) + "...";
+}
+
+std::string capitalized(std::string text) {
+    if (text.size() > 1 && std::isdigit(static_cast<unsigned char>(text[1])) == 0)
+        text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+    return text;
 }
 
 std::string wrapped(std::string_view text, std::size_t width, std::size_t indent) {

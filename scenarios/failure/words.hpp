@@ -18,6 +18,9 @@ std::string time_with_six_decimals(Time time);
 // Returns the text or, if it is longer than `most_bytes`, its beginning and "...".
 std::string cut_to(std::string_view text, std::size_t most_bytes);
 
+// Returns the text with a capital first letter, unless it begins with a name such as "n1".
+std::string capitalized(std::string text);
+
 // Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
 // `indent` spaces. A long word gets fewer spaces, and one that is longer than a line stays whole,
 // because it may be a path. The result has no final newline.

@@ -199,7 +199,8 @@ std::string failure_lines_with(const Scenario& scenario, const RunResult& result
     } else {
         text += words.account + other_lines(result, 0, wording);
     }
-    text += stack_lines(first, result.stacks) + relevant_stderr_lines(first, result.standard_error);
+    text += stack_lines(first, result.stacks);
+    text += words.stack.empty() ? relevant_stderr_lines(first, result.standard_error) : words.stack;
     text += excused_lines(result, wording) + exemption_lines(result.exemptions);
     // Advice fails a run only on request, or with our own Raft. So the reader needs that word.
     if (wording == Wording::complete ? !gravity_of(first).empty() : gravity_of(first) == "advice")

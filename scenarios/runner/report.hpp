@@ -43,6 +43,7 @@ struct FailureWords {
     // Escaped lines that explain the failure. They replace the findings' sentences, unless they are
     // empty.
     std::string account;
+    std::string stack{};  // escaped lines that replace the quote from standard error, if any
 };
 std::string failure_lines_with(const Scenario& scenario, const RunResult& result,
                                const FailureWords& words, Wording wording);

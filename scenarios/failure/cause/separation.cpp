@@ -48,6 +48,12 @@ ObservedRun repeated(const RerunFunction& repeat, const std::set<std::string>& k
     return run;
 }
 
+// Returns true if a known failure ends the run no later than the finding. Ignoring that failure
+// would then hide the finding, instead of revealing it.
+bool ends_before(const RunResult& result, const Finding& finding) {
+    return was_ended_by_known(result) && result.findings.front().at <= finding.at;
+}
+
 // Adds to each failure the IDs of the findings that were ignored because they follow from it.
 void add_consequences(const RunResult& result, std::vector<FailedRun>& failures) {
     for (FailedRun& failure : failures)
@@ -103,7 +109,9 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
         ignore_known(next.result, {symptom});
         if (repeat && is_worth_repeating(next.result, reach))
             next = repeated(repeat, known, events);
-        for (const std::size_t position : outranked) failures[position].behind.insert(symptom);
+        for (const std::size_t position : outranked)
+            if (!ends_before(next.result, failures[position].finding))
+                failures[position].behind.insert(symptom);
         FailedRun& failure = failures.emplace_back();
         failure.pattern = {symptom, {}, now.ingredients, now.result.figures.records};
         add_consequences(next.result, failures);

@@ -70,4 +70,10 @@ OperationId EventContext::operation_in(std::uint64_t index, std::uint64_t term) 
     return found == entries_.end() ? OperationId{} : found->second;
 }
 
+bool has_ambiguous_entries(const sim::Trace& trace) {
+    return std::any_of(trace.findings.begin(), trace.findings.end(), [](const auto& finding) {
+        return finding.id == "log_matching.different_contents";
+    });
+}
+
 }  // namespace whitewater::scenarios

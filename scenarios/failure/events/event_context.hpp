@@ -54,4 +54,8 @@ class EventContext {
     sim::Seq liveness_phase_ = ~sim::Seq{0};
 };
 
+// Returns true if two logs had different contents under one index and term. The trace then doesn't
+// say which command a server's entry holds.
+bool has_ambiguous_entries(const sim::Trace& trace);
+
 }  // namespace whitewater::scenarios

@@ -9,6 +9,7 @@
 #include "kv/observe/offline.hpp"
 #include "kv/observe/server_view.hpp"
 #include "kv/trace_schema.hpp"
+#include "scenarios/failure/events/event_context.hpp"
 #include "scenarios/failure/markdown.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
@@ -122,7 +123,7 @@ class LogTable {
         std::string cell = entry.term == raft::Term{} ? "?" : term_words(entry.term);
         // Show the command only if it is unambiguous. A buggy Raft may give two commands the same
         // index and term.
-        if (index == focus && commands_.count(entry) == 1)
+        if (index == focus && commands_.count(entry) == 1 && !has_ambiguous_entries(trace_))
             if (const std::string_view command = commands_.find(entry)->second; !command.empty())
                 cell += ": " + markdown_escaped(cut_to(command, longest_command));
         if (index <= view.committed) cell = fmt::format("**{}**", cell);

@@ -63,10 +63,11 @@ std::string member_table(const RecordedRun& run, sim::Seq last) {
     for (const MemberChange& each :
          std::span(changes).last(std::min(changes.size(), most_changes))) {
         const sim::Record& entry = *each.appended;
-        table += fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
-                             each.members.empty() ? "unknown" : markdown_escaped(each.members),
-                             name_of(entry.node), time_with_six_decimals(entry.time),
-                             each.first_use, each.committed);
+        table +=
+            fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
+                        each.members.empty() ? "not reported yet" : markdown_escaped(each.members),
+                        name_of(entry.node), time_with_six_decimals(entry.time), each.first_use,
+                        each.committed);
     }
     return table;
 }

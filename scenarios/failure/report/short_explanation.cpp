@@ -63,7 +63,7 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
                                    const kv::Explanation& story, const std::string& harm_id) {
     ShortExplanation explanation;
     for (const Finding* finding : leading_findings(findings, harm_id)) {
-        const std::string loss = summary_headline(*finding, story);
+        const std::string loss = capitalized(summary_headline(*finding, story));
         explanation.losses.push_back(loss.ends_with('.') ? loss : loss + ".");
         if (!finding->hint.empty()) explanation.hints.push_back(finding->hint);
     }

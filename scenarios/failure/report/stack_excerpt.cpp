@@ -36,14 +36,17 @@ std::vector<std::string> go_frames(const std::vector<std::string_view>& lines, s
     return frames;
 }
 
+// Returns the lines of standard error that are about the finding, without their heading.
+std::string stderr_quote(const Finding& finding, std::string_view standard_error) {
+    const std::string lines = relevant_stderr_lines(finding, standard_error);
+    return lines.empty() ? "" : lines.substr(lines.find('\n') + 1);
+}
+
 std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
-    constexpr std::size_t most_frames = 5;
-    const std::string telling = relevant_stderr_lines(finding, standard_error);
-    if (lines_of(telling).size() < 2) return {};  // only the heading, with no line to quote
-    if (const std::optional<CrashReport> crash = crash_at_end_of(standard_error))
-        if (const auto frames = go_frames(lines_of(standard_error), crash->line); !frames.empty())
-            return "The top of the stack:\n" + first_lines(frames, most_frames);
-    return "From stderr.txt:" + telling.substr(telling.find('\n'));
+    const std::string frames = top_of_go_stack(finding, standard_error);
+    if (!frames.empty()) return "The top of the stack:\n" + frames;
+    const std::string quote = stderr_quote(finding, standard_error);
+    return quote.empty() ? "" : "From stderr.txt:\n" + quote;
 }
 
 // Returns the stacks of the threads that look stuck. A healthy server of hashicorp/raft has
@@ -75,6 +78,13 @@ std::string stuck_threads(std::string_view stacks) {
 }
 
 }  // namespace
+
+std::string top_of_go_stack(const Finding& finding, std::string_view standard_error) {
+    constexpr std::size_t most_frames = 5;
+    const std::optional<CrashReport> crash = crash_at_end_of(standard_error);
+    if (!crash || stderr_quote(finding, standard_error).empty()) return {};
+    return first_lines(go_frames(lines_of(standard_error), crash->line), most_frames);
+}
 
 std::string stack_excerpt(const RecordedRun& run) {
     const Finding& finding = run.result.findings.front();

@@ -8,8 +8,8 @@ from unittest import mock
 import pipe
 
 with mock.patch("pipe.serve"):
-    from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, FOLLOWER, LEADER, REJECTED,
-                      REQUEST_VOTE, REQUEST_VOTE_REPLY, Server)
+    from raft import (ACCEPTED, APPEND_ENTRIES, APPEND_ENTRIES_REPLY, FOLLOWER, LEADER, NOOP,
+                      REJECTED, REQUEST_VOTE, REQUEST_VOTE_REPLY, Server)
 
 PRE_CANDIDATE = 2
 
@@ -129,6 +129,25 @@ class StaysLeader(Server):
             self.term, self.voted_for = m.term, 0
             return pipe.save(self.term, self.voted_for)
         super().receive(peer, m)
+
+
+class CommitsUnchecked(Server):
+    def answer_leader(self, peer, m):
+        self.commit(min(m.commit, len(self.log)))
+        super().answer_leader(peer, m)
+
+
+class ObeysOldLeader(Server):
+    def answer_leader(self, peer, m):
+        if m.term < self.term and self.term_at(m.prev_index) == m.prev_term:
+            self.accept(m)
+        super().answer_leader(peer, m)
+
+
+class GarblesCommands(Server):
+    def accept(self, m):
+        m.entries = [(term, NOOP, 0, "") for term, *_ in m.entries]
+        super().accept(m)
 
 
 class PanicsAtAGap(Server):

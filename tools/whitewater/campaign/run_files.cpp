@@ -7,10 +7,12 @@
 #include <utility>
 
 #include "scenarios/failure/common_name.hpp"
+#include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/report/short_explanation.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
 #include "sim/base/lines.hpp"
+#include "sim/base/printable.hpp"
 #include "sim/trace/json.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
@@ -85,6 +87,15 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
         opening.losses = {first.summary.empty() ? first.sentence : first.summary};
     }
     return to_text(opening, 2, explanation_width());
+}
+
+// Returns the top frames of a panic in Go, whose own report begins with frames of the runtime.
+std::string short_stack(const RunResult& result) {
+    const std::string frames = top_of_go_stack(result.findings.front(), result.standard_error);
+    if (frames.empty()) return {};
+    std::string text = "  the top of the stack:\n";
+    for (const std::string_view frame : lines_of(frames)) text += "  " + printable(frame) + "\n";
+    return text;
 }
 
 }  // namespace
@@ -182,8 +193,10 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
         if (options_.explain || has_same_failure(trace, result)) story = explanation_of(trace);
     }
     scenarios::FailureWords words{added_name(first), ""};
-    if (!options_.verbose && !gravity_of(first).empty())
+    if (!options_.verbose && !gravity_of(first).empty()) {
         words.account = account_of(result, trace, story, options_);
+        words.stack = short_stack(result);
+    }
     print_wrapped(failure_lines_with(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
         print_lines(to_text(story, trace, title_of_explanation(true)));

@@ -18,6 +18,14 @@ using WrongDecision = std::optional<Statement>;
 // count, sent or received.
 WrongDecision wrong_message(const TraceQueries& run, Seq before, NodeId involving = nobody);
 
+// Blames the leader if a follower has failed on `arrival`, a heartbeat with a commit index beyond
+// its log. If the follower had acknowledged that index, this blames nobody.
+WrongDecision commit_beyond_log(const TraceQueries& run, const Record& arrival);
+
+// Returns the decision that made a follower commit or apply, in `event`, an entry that differs from
+// its leader's.
+WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event);
+
 // Returns something that a server should have done but never did, such as answering a vote request.
 // Finds one only if the run failed because the cluster didn't recover.
 WrongDecision missing_action(const TraceQueries& run);

@@ -42,7 +42,8 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     if (confirmed == 0) return;
     Statement said = run.on_arrival(arrival);
     said.with_summary(
-        "The leader {0.node} never served {0.request}, although it heard from a majority.");
+        "The leader {0.node} did not serve a request from {0.peer}, although it heard from a "
+        "majority.");
     const Seq refusal = run.first(of_it(sends(leader, reply).with_answer(no)), arrival);
     if (refusal != 0) said.add(" It refused at {0.time}.", {run.cite(refusal)});
     const Seq transfer = run.last(does(leader, TraceKind::transferring));
@@ -50,8 +51,8 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
         said.add(" It never gave up the transfer to {0.peer} that it had begun at {0.time}.",
                  {run.cite(transfer), run.never(does(leader, TraceKind::transferring), transfer)})
             .with_summary(
-                "The leader {0.node} never gave up a transfer of its leadership, and never served "
-                "{0.request}.");
+                "The leader {0.node} never gave up a transfer of its leadership, and did not serve "
+                "a request from {0.peer}.");
     const CitedFact unserved = run.never(of_it(sends(leader, reply).with_answer(yes)), arrival);
     const EventPattern proposes = of_it(does(leader, TraceKind::proposed));
     if (const Seq proposed = run.first(proposes, arrival); proposed != 0) {
@@ -151,7 +152,9 @@ void examine_requests(Stall& stall, const Record& election) {
     find_unserved_client(stall, election, Access::write);
     find_unserved_client(stall, election, Access::read);
     if (stall.found) return;
-    if (run.index().finding()->id == "recovery.open_request" && run.sees({raft::Evidence::members}))
+    const std::string& id = run.index().finding()->id;
+    const bool stays_joint = id == "recovery.no_convergence" && stall.members_of(leader).is_joint();
+    if ((id == "recovery.open_request" || stays_joint) && run.sees({raft::Evidence::members}))
         return find_unfinished_change(stall, election);
     for (const NodeId server : stall.running) {
         const EventPattern forwarded = gets(leader, read_index).with(server);

@@ -34,32 +34,6 @@ Seq last_event(const TraceQueries& run, const sim::TraceFinding& finding) {
     return 0;
 }
 
-// Blames a leader whose heartbeat has a commit index beyond the follower's log. n1 sends commit
-// index 5 to n2, whose log ends at 3, and n2 panics. If the heartbeat names no previous entry, n2
-// can't check it, so n1 must not exceed what n2 has acknowledged. If n2 has acknowledged entry 5,
-// n1 isn't blamed.
-WrongDecision commit_beyond_log(const TraceQueries& run, const Record& arrival) {
-    const std::uint64_t commit = run.detail(arrival.seq, TraceDetail::commit);
-    if (arrival.a != 0 || commit <= run.index().server(arrival.node, arrival.seq).last.value)
-        return {};
-    const auto acks = gets(arrival.peer, append_entries_reply).with(arrival.node).with_answer(yes);
-    const EventCount had =
-        run.count(acks.in_term(arrival.term).index_at_least(commit), 0, arrival.msg);
-    if (had.count != 0 || !run.sees({raft::Evidence::acks_sent})) return {};
-    return Statement{arrival.msg}
-        .add(
-            "{0.node}, {1.role}, sent {0.peer} {0.message}, although {0.peer} had not acknowledged "
-            "entry {2.index} in that term. {0.peer}'s log {3.log}, and it stopped on that message.",
-            {run.cite(arrival.msg), run.state(arrival.peer, arrival.msg), had,
-             run.state(arrival.node, arrival.seq)})
-        .with_rule(
-            "If a heartbeat names no previous entry, a correct leader limits its commit index to "
-            "what that follower has acknowledged.")
-        .with_summary(
-            "The leader {0.node} sent {0.peer} {0.message}, although {0.peer} had not acknowledged "
-            "that entry.");
-}
-
 // Returns the administrator's last request for a transfer or for other members; 0 if there is none.
 Seq last_request(const TraceQueries& run, Seq until) {
     return run.index().previous(nobody, until, [](const Record& each) {

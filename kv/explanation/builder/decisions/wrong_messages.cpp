@@ -22,6 +22,7 @@ class WrongMessageFinder {
         if (has_kind(event, TraceKind::snapshot_taken)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::snapshot_loaded)) compacted_[event.node] = event.a;
         if (has_kind(event, TraceKind::appended)) return wrong_acceptance(event);
+        if (has_kind(event, TraceKind::truncated)) return obeyed_earlier_leader(event);
         if (run_.index().is_election(event.seq)) return ignored_later_leader(event);
         const auto kind = static_cast<MessageKind>(event.label);
         if (event.kind == Kind::deliver && kind == append_entries && !must_accept(event))
@@ -111,6 +112,31 @@ class WrongMessageFinder {
             .with_summary(
                 "{0.node} accepted {0.message} from {0.peer}, although it had not stored that "
                 "preceding entry.");
+    }
+
+    // Blames a server that replaces its entries by those of an append from an earlier term.
+    WrongDecision obeyed_earlier_leader(const Record& truncation) const {
+        const Record& arrival = run_[truncation.cause];
+        const EventPattern appends = gets(truncation.node, append_entries)
+                                         .index_at_least(truncation.a)
+                                         .where(&EventPattern::previous_below, truncation.a);
+        if (!appends.matches(run_.trace(), arrival)) return {};
+        if (arrival.term >= view_at(arrival).term.value) return {};
+        // This call may also save what the current leader has sent earlier, so the new entry must
+        // be the old leader's.
+        const Record& entry =
+            run_[run_.first(does(truncation.node, TraceKind::appended), truncation.seq)];
+        const Term sent_term = view_at(run_[arrival.msg]).term_at(Index{truncation.a});
+        if (entry.cause != arrival.seq || entry.term != sent_term.value) return {};
+        return run_.on_arrival(arrival.seq)
+            .add(
+                " That message had term {0.term}, but {0.node} replaced its entries from "
+                "{1.index} on.",
+                {run_.cite(arrival.seq), run_.cite(truncation.seq)})
+            .with_rule("A correct server rejects a request from an earlier term (§3.3).")
+            .with_summary(
+                "{0.node}, {1.role}, accepted an append from {0.peer} that had the earlier term "
+                "{0.term}.");
     }
 
     // Blames a leader that gets an append from a later term, and adopts that term but keeps its
