@@ -281,13 +281,7 @@ raft::Findings related_violations(const DetectedViolations& detected, const Trac
     return related;
 }
 
-}  // namespace
-
-Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
-    return in_words_of_the_raft(confirmed_steps(steps, trace, 0), trace);
-}
-
-Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
+Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
     if (needs_own_state_story(trace, detected))
         return with_files(own_state_story(index, detected), trace);
@@ -313,6 +307,19 @@ Explanation explain(const sim::Trace& trace, const DetectedViolations& detected)
         insert_decision(*decision, explanation);
     }
     return with_files(std::move(explanation), trace);
+}
+
+}  // namespace
+
+Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
+    return in_words_of_the_raft(confirmed_steps(steps, trace, 0), trace);
+}
+
+Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
+    Explanation explanation = story_of(trace, detected);
+    if (detected.contradiction() != nullptr)
+        explanation.wrong_answer = detected.contradiction()->headline;
+    return explanation;
 }
 
 }  // namespace whitewater::kv

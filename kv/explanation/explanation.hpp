@@ -44,11 +44,12 @@ struct Explanation {
     std::string complaint{};  // a warning that another Raft keeps logging while it is stalled
     std::string rule{};   // the sentence of `decision` that says what a correct Raft does, if any
     std::string check{};  // the check whose violation `gist` states; empty: none
+    std::string wrong_answer{};  // the headline of the history's violation, if it has one
 };
 
 // Returns the heading of the gist and the evidence, in lowercase.
 inline const char* heading_of(const Explanation& explanation) {
-    return explanation.is_decision ? "the wrong decision" : "where the run first goes wrong";
+    return explanation.is_decision ? "the wrong decision" : "where the failure shows";
 }
 
 // Returns the words that mark the sentence about the cause.

@@ -62,11 +62,13 @@ std::string summary_of_read(const Step& step, const sim::Trace& trace) {
             name_of(c->node),
             c->heard.is_empty() ? "from no other server" : "only from " + list_of(c->heard),
             c->learners.is_empty() ? "" : ", and a learner has no vote");
-    if (const auto* c = wrong_claim_in<NoCommitInTermClaim>(step))
+    if (const auto* c = wrong_claim_in<NoCommitInTermClaim>(step)) {
+        const bool is_change = has_kind(trace.records[c->seq - 1], TraceKind::configured);
         return fmt::format(
-            "{} answered a read before it had committed an entry of its own term {}, so it could "
+            "{} {} before it had committed an entry of its own term {}, so it could "
             "not know what earlier leaders had committed.",
-            name_of(c->node), c->term.value);
+            name_of(c->node), is_change ? "changed the members" : "answered a read", c->term.value);
+    }
     if (const auto* c = wrong_claim_in<DeposedClaim>(step)) return summary_of_deposed(*c, trace);
     return {};
 }

@@ -126,6 +126,9 @@ struct Violation {
 
     // True if the culprit is a get whose value was outdated before the get was called.
     bool is_stale_read = false;
+
+    // The sentence without its last clause, if that only rules out other explanations.
+    std::string headline{};
 };
 
 struct Verdict {

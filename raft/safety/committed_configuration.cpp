@@ -61,8 +61,8 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     if (waiting == nullptr) return;
     report_with(Check::committed_configuration, facts_of_pending_change(s, *waiting), [&] {
         return details({"early_election", {s.self}, {waiting->id}},
-                       "{} began an election for term {} with the configuration '{}', although it "
-                       "had committed '{}' in entry {} and not yet applied it.",
+                       "{} asked for votes in term {} with the configuration '{}', although it "
+                       "had already committed '{}' in entry {}.",
                        s.self, s.term, describe(s.configuration), describe(waiting->configuration),
                        waiting->id)
             .with_danger("It may win with voters that have been replaced.");
@@ -79,7 +79,7 @@ void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryI
     report_with(Check::committed_configuration, facts_of_pending_change(s, *waiting), [&] {
         return details({"early_change", {s.self}, {entry, waiting->id}},
                        "{}, leader of term {}, proposed a change of members as entry {}, although "
-                       "it had committed '{}' in entry {} and not yet applied it.",
+                       "it had committed '{}' in entry {} and did not use that yet.",
                        s.self, s.term, entry, describe(waiting->configuration), waiting->id)
             .with_danger("It may commit that change with voters that have been replaced.");
     });

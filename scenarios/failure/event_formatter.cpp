@@ -100,6 +100,7 @@ const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
 }
 
 Importance EventFormatter::importance(const Record& record) const {
+    if (context_.is_help_of_elect(record)) return Importance::minor;
     const bool is_between_servers = record.msg != 0 && record.op == OperationId{};
     if (traits_.hides_log && (is_between_servers || record.kind == sim::Kind::file_call))
         return Importance::minor;

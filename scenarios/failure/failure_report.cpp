@@ -121,7 +121,8 @@ class ReportText {
 
     std::string members() const {
         if (is_storage_failure()) return {};
-        return section("The last changes of members", member_table(run_, event_of_failure()));
+        return section("The last changes of members until then",
+                       member_table(run_, event_of_failure()));
     }
 
     sim::Seq event_of_failure() const {

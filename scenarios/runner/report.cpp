@@ -85,6 +85,20 @@ std::string excused_lines(const RunResult& result, Wording wording) {
     return text;
 }
 
+// Lists IDs in as few lines as fit the width of an explanation.
+std::string id_lines(const std::vector<std::string>& ids) {
+    constexpr std::size_t columns = 100;
+    std::vector<std::string> lines;
+    for (const std::string& id : ids) {
+        const std::string addition = ", " + id;
+        if (lines.empty() || lines.back().size() + addition.size() > columns)
+            lines.push_back("  also: " + id);
+        else
+            lines.back() += addition;
+    }
+    return lines.empty() ? "" : fmt::format("{}\n", fmt::join(lines, "\n"));
+}
+
 // Describes the gravest findings after the first, and only names the rest.
 std::string other_lines(const RunResult& result, std::size_t most_described, Wording wording) {
     const std::vector<Finding> findings = distinct_findings(result.findings);
@@ -99,7 +113,7 @@ std::string other_lines(const RunResult& result, std::size_t most_described, Wor
         else
             rest.push_back(printable(each.id));
     }
-    return rest.empty() ? text : text + fmt::format("  also: {}\n", fmt::join(rest, ", "));
+    return text + id_lines(rest);
 }
 
 }  // namespace

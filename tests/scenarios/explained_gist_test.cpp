@@ -26,6 +26,11 @@ TEST(Gist, IsOneShortSentenceForEachPlantedBug) {
     }
 }
 
+TEST(Gist, CallsAnEarlyChangeOfMembersNoRead) {
+    EXPECT_PRED_FORMAT2(IsSubstring, "changed the members before it had committed",
+                        run_of("conf_without_noop").explanation.gist);
+}
+
 TEST(Gist, NamesTheLearnersThatConfirmedARead) {
     const std::string& gist = run_of("learner_in_read_quorum").explanation.gist;
     EXPECT_PRED_FORMAT2(IsSubstring, "answered a read although no majority had confirmed", gist);

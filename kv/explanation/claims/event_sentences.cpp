@@ -62,7 +62,7 @@ constexpr std::pair<Effect, const char*> applied_forms[] = {
 
 constexpr std::pair<TraceKind, const char*> event_forms[] = {
     {TraceKind::configured, "{node} began to use the configuration \"{text}\", {entry}."},
-    {TraceKind::members, "The committed configuration was now \"{text}\", {entry}."},
+    {TraceKind::members, "By now, the committed configuration was \"{text}\", {entry}."},
     {TraceKind::transferring, "{node} began to transfer its leadership to {server}."},
     {TraceKind::role_changed, "{node} became a {role} in term {term}."},
     {TraceKind::voted, "{node} voted for {peer} in term {term}."},

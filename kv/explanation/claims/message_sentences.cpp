@@ -56,7 +56,7 @@ std::string entries_in(const Record& sent, sim::Details details) {
     const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
     const std::string entries = sent.a <= previous       ? "no entries"
                                 : sent.a == previous + 1 ? name(last)
-                                                         : "the entries up to " + name(last);
+                                                         : "entries up to " + name(last);
     if (sent.a == 0 && previous == 0)
         return fmt::format("carried no entries, and commit index {}", number(TraceDetail::commit));
     const EntryId before{Term{number(TraceDetail::prev_term)}, Index{previous}};
@@ -104,9 +104,9 @@ std::string subject_of(const MessageClaim& claim) {
     const std::string message =
         fmt::format("({}, term {})", is_fetch ? "fetch" : kind_of(sent), sent.term);
     if (claim.use == MessageClaim::Use::sent)
-        return fmt::format("{}'s last message to {} {}", name_of(sent.node), name_of(sent.peer),
-                           message);
-    return fmt::format("The last message that {} had from {} {}", name_of(sent.peer),
+        return fmt::format("{}'s last message of its kind to {} {}", name_of(sent.node),
+                           name_of(sent.peer), message);
+    return fmt::format("The last message of its kind that {} had from {} {}", name_of(sent.peer),
                        name_of(sent.node), message);
 }
 
@@ -120,7 +120,7 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
         case WaitClaim::Answer::Fate::ignored:
             return fmt::format("{} ignored them{}", who, reason_to_ignore(answer.reason));
         case WaitClaim::Answer::Fate::refused:
-            return fmt::format("{} refused{}", who, reason_of_refusal(answer.reason));
+            return fmt::format("{} refused in the end{}", who, reason_of_refusal(answer.reason));
         case WaitClaim::Answer::Fate::granted:
             if (kind == MessageKind::request) return who + " answered";
             return who + (is_replication(kind) ? " accepted at least one" : " said yes");
@@ -186,8 +186,8 @@ std::string sentence(const TrafficClaim& claim) {
         return fmt::format("The slowest message on these links took {} ({}).",
                            span_text(claim.took), example);
     const char* fate = claim.fate == TrafficClaim::Fate::lost ? "lost" : "duplicated";
-    if (claim.count == 1) return fmt::format("One message was {} ({}).", fate, example);
-    return fmt::format("{} messages were {} (the first: {}).", claim.count, fate, example);
+    if (claim.count == 1) return fmt::format("A message was {} ({}).", fate, example);
+    return fmt::format("At least {} messages were {} (the first: {}).", claim.count, fate, example);
 }
 
 std::string sentence(const WaitClaim& claim) {

@@ -34,6 +34,7 @@ Violation explain(const History& history, const BadKey& bad, const SearchBudget&
     violation.key = bad.operations.key;
     ViolationSentence sentence = sentence_about(history, bad.operations, reduced);
     violation.sentence = std::move(sentence.text);
+    violation.headline = std::move(sentence.headline);
     violation.is_stale_read = sentence.is_stale_read;
     violation.origins = std::move(sentence.origins);
     violation.is_core_minimal = reduced.is_minimal;

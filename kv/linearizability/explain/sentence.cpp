@@ -41,12 +41,13 @@ class SentenceBuilder {
 
     ViolationSentence sentence() {
         std::string text = best_sentence();
+        if (headline_.empty()) headline_ = text;
         if (!reduced_.is_minimal)
             text += fmt::format(
                 " (these {} answers contradict each other; a smaller set may do so, too, but the "
                 "budget for the explanation ran out before it was found)",
                 reduced_.core.size() + reduced_.superseded.size());
-        return {std::move(text), contradicted_by_, origins_, is_stale_read_};
+        return {std::move(text), contradicted_by_, origins_, is_stale_read_, headline_};
     }
 
   private:
@@ -141,8 +142,15 @@ class SentenceBuilder {
         if (has_cas_to_itself_)
             ending = "and nothing after that could have set it to " + describe(value_);
         if (is_lost(*last)) ending += "; no answer ever showed " + deed(last->request);
-        return fmt::format("{}, but {}, {}, {}", answer_, text_of(*last),
-                           before_call_text(history_, *last, culprit_), ending);
+        return contradiction_with(*last, ending);
+    }
+
+    // Returns the sentence about an operation that had returned before the culprit was called, and
+    // keeps the part before `ending` as the headline.
+    std::string contradiction_with(const Operation& earlier, const std::string& ending) {
+        headline_ = fmt::format("{}, but {}, {}", answer_, text_of(earlier),
+                                before_call_text(history_, earlier, culprit_));
+        return headline_ + ", " + ending;
     }
 
     // Returns what an answer would show of a write.
@@ -182,8 +190,7 @@ class SentenceBuilder {
         if (last == nullptr) return {};
         const std::string ending =
             value_ ? "could have set it to " + describe(value_) : "could have removed it";
-        return fmt::format("{}, but {}, {}, and nothing after that {}", answer_, text_of(*last),
-                           before_call_text(history_, *last, culprit_), ending);
+        return contradiction_with(*last, "and nothing after that " + ending);
     }
 
     // Finds an operation that left or found what the cas expected, if nothing can have changed the
@@ -279,6 +286,7 @@ class SentenceBuilder {
     bool has_cas_to_itself_ = false;  // true if there is a cas from value_ to value_
     std::optional<std::uint32_t> contradicted_by_;
     NamedWrites origins_;
+    std::string headline_;
 };
 
 }  // namespace

@@ -19,6 +19,7 @@ struct ViolationSentence {
 
     std::vector<OperationId> origins{};  // see Violation::origins
     bool is_stale_read = false;
+    std::string headline{};  // see Violation::headline
 };
 
 // Describes the culprit, what contradicts it, and when. Claims only what was checked, and says so

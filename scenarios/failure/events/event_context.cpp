@@ -14,6 +14,9 @@ void EventContext::follow(const sim::Trace& trace) {
             follow_writes(record);
             follow_log(record);
         }
+        if (kv::step_kind(record) == kv::StepKind::elect) last_elect_ = record.seq;
+        if (record.kind == sim::Kind::fault_on && last_elect_ != 0 && record.cause == last_elect_)
+            elect_faults_.insert(record.a);
         if (texts_followed_ == trace.texts.size() || trace.texts[texts_followed_].seq > record.seq)
             continue;
         const std::string_view text = trace.texts[texts_followed_++].text;
@@ -68,6 +71,11 @@ const EventContext::Subject* EventContext::subject_of(sim::Seq seq) const {
 OperationId EventContext::operation_in(std::uint64_t index, std::uint64_t term) const {
     const auto found = entries_.find({index, term});
     return found == entries_.end() ? OperationId{} : found->second;
+}
+
+bool EventContext::is_help_of_elect(const sim::Record& record) const {
+    const bool is_fault = record.kind == sim::Kind::fault_on || record.kind == sim::Kind::fault_off;
+    return is_fault && elect_faults_.contains(record.a);
 }
 
 bool has_ambiguous_entries(const sim::Trace& trace) {

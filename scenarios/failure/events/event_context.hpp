@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -35,6 +36,8 @@ class EventContext {
     const Subject* subject_of(sim::Seq seq) const;
     // Returns the client operation in the entry, or OperationId{} if it has none.
     OperationId operation_in(std::uint64_t index, std::uint64_t term) const;
+    // Returns true if the event begins or ends a fault with which `elect` helps its candidate.
+    bool is_help_of_elect(const sim::Record& record) const;
     // Returns the first event of the liveness phase, or a number above all events.
     sim::Seq liveness_phase() const { return liveness_phase_; }
 
@@ -51,6 +54,8 @@ class EventContext {
     std::map<OperationId, Request> requests_;
     std::deque<std::pair<sim::Seq, Subject>> subjects_;                       // by increasing event
     std::map<std::pair<std::uint64_t, std::uint64_t>, OperationId> entries_;  // by index and term
+    sim::Seq last_elect_ = 0;               // the event of the last `elect` step
+    std::set<std::uint64_t> elect_faults_;  // the numbers of the faults of such steps
     sim::Seq liveness_phase_ = ~sim::Seq{0};
 };
 

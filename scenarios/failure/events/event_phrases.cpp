@@ -61,7 +61,7 @@ constexpr std::array phrases = {
     EventPhrase{"truncate", Importance::milestone, "{node} truncates its log from {a}",
                 "{node} removes {removed} and any later entries"},
     EventPhrase{"commit", Importance::standard, "{node} commits up to {a} in term {term}",
-                "{node} advances its commit index to {a}"},
+                "{node} sets its commit index to {a}"},
     EventPhrase{"apply", Importance::minor, "{node} applies {entry}",
                 "{node} applies {entry}[ with {held}]"},
     EventPhrase{"snapshot_taken", Importance::standard, "{node} saves a snapshot up to {entry}"},

@@ -83,6 +83,19 @@ class SmallDiagram {
         }
     }
 
+    // Adds the end of each fault that is drawn, unless it follows all else. Without it, a message
+    // would seem to cross a cut link.
+    void add_ends_of_faults() {
+        std::map<std::uint64_t, std::string> drawn_faults;  // their words, by their numbers
+        for (const sim::Record& event : trace_.records) {
+            if (labels_.empty() || event.seq > labels_.rbegin()->first) return;
+            if (event.kind == sim::Kind::fault_on && labels_.contains(event.seq))
+                drawn_faults[event.a] = fault_words(event);
+            if (event.kind == sim::Kind::fault_off && drawn_faults.contains(event.a))
+                labels_.try_emplace(event.seq, label_of("end of " + drawn_faults[event.a]));
+        }
+    }
+
     std::string text() const {
         if (participants_.is_empty()) return {};
         std::string text = "sequenceDiagram\n";
@@ -206,6 +219,7 @@ std::string report_diagram(const RecordedRun& run) {
             diagram.add_if_message_or_fault(event);
             diagram.add_messages_before(event, 1);
         }
+    diagram.add_ends_of_faults();
     return diagram.text();
 }
 

@@ -17,6 +17,18 @@ namespace {
 constexpr std::size_t most_log_lines = 3;
 constexpr std::size_t longest_quote = 200;  // in bytes
 
+// Cuts huge keys and values, so that the rest of their sentence stays in view.
+std::string with_short_words(std::string_view text) {
+    constexpr std::size_t longest_word = 90;
+    std::string shortened;
+    for (std::size_t space = text.find(' '); space != std::string_view::npos;
+         space = text.find(' ')) {
+        shortened += cut_to(text.substr(0, space), longest_word) + ' ';
+        text.remove_prefix(space + 1);
+    }
+    return shortened + cut_to(text, longest_word);
+}
+
 std::vector<ShortExplanation::Event> events_of(const kv::Explanation& story,
                                                const sim::Trace& trace) {
     std::vector<ShortExplanation::Event> events;
@@ -24,7 +36,8 @@ std::vector<ShortExplanation::Event> events_of(const kv::Explanation& story,
     const EventFormatter formatter(trace, EventFormatter::Wording::sentences);
     for (const sim::Seq seq : story.evidence) {
         const sim::Record& record = trace.records[seq - 1];
-        const std::string sentence = cut_to(formatter.describe(record), longest_quote);
+        const std::string sentence =
+            cut_to(with_short_words(formatter.describe(record)), longest_quote);
         events.push_back({record, sentence, seq == story.cause});
     }
     return events;
@@ -62,13 +75,14 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
 ShortExplanation short_explanation(const std::vector<Finding>& findings, const sim::Trace& trace,
                                    const kv::Explanation& story, const std::string& harm_id) {
     ShortExplanation explanation;
+    explanation.cause = story.gist;
     for (const Finding* finding : leading_findings(findings, harm_id)) {
-        const std::string loss = capitalized(summary_headline(*finding, story));
+        const std::string loss = capitalized(with_short_words(summary_headline(*finding, story)));
         explanation.losses.push_back(loss.ends_with('.') ? loss : loss + ".");
+        explanation.cause += remarks_after_gist(*finding, story);
         if (!finding->hint.empty()) explanation.hints.push_back(finding->hint);
     }
     explanation.heading = story.gist.empty() ? "the evidence" : heading_of(story);
-    explanation.cause = story.gist;
     explanation.events = events_of(story, trace);
     // Without evidence, the story's cause is only its last event, and the log there is unrelated.
     if (!explanation.events.empty()) explanation.log = log_at_cause(story);

@@ -40,6 +40,9 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
 ShortExplanation short_explanation(const std::vector<Finding>& findings, const sim::Trace& trace,
                                    const kv::Explanation& story, const std::string& harm_id = {});
 
+// Explaining a longer run takes so long that a user must ask for it.
+inline constexpr std::size_t most_events_explained_unasked = 500'000;
+
 // The width of an explanation in a file or a pipe, and its greatest width on a terminal.
 inline constexpr std::size_t explanation_columns = 100;
 

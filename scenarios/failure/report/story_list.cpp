@@ -88,8 +88,8 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         const sim::Seq event = sentence.events.front();
         std::string words = markdown_escaped(sentence.abridged.value_or(sentence.text));
         if (&sentence == cause && run.explanation.is_decision)
-            words.insert(
-                0, words.empty() ? "**The wrong decision**, above." : "**The wrong decision.** ");
+            words =
+                fmt::format("**The wrong decision**, above.{}{}", words.empty() ? "" : " ", words);
         else if (&sentence == cause && !words.empty())
             words = fmt::format("**Start here** (event {}): {}", center, words);
         if (words.empty()) continue;

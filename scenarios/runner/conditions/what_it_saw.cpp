@@ -64,7 +64,7 @@ std::string convergence(const kv::Cluster& cluster) {
     if (cluster.settings().traits.hides_log)
         return compared("applied {} entries", &View::applied) +
                fmt::format(" of {}", model.committed.value);
-    if (differs(&View::last)) return compared("{} log entries", &View::last);
+    if (differs(&View::last)) return compared("a log up to entry {}", &View::last);
     if (differs(&View::committed) || model.committed != model.last)
         return compared("committed {} entries", &View::committed) + of_all;
     if (differs(&View::applied) || model.applied != model.last)

@@ -11,6 +11,14 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+bool is_stated_by_gist(const Finding& finding, const kv::Explanation& explanation) {
+    return finding.name == explanation.check && finding.event == explanation.cause;
+}
+
+}  // namespace
+
 std::string cut_at_word(const std::string& text, std::size_t room) {
     if (text.size() <= room) return text;
     const std::size_t space = text.rfind(' ', room - 3);
@@ -24,6 +32,8 @@ std::size_t start_of_states(std::string_view stall) {
 
 std::string summary_opening(const Finding& finding) {
     constexpr std::size_t line = 71;  // columns, beside the labels of the terminal's summary
+    // A wrong answer quotes keys and values, whose punctuation is no place to cut.
+    if (!finding.summary.empty()) return cut_at_word(printable(finding.summary), 6 * line);
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
     if (finding.verdict == Verdict::liveness) text = text.substr(0, start_of_states(text));
     for (const std::size_t room : {2 * line, 3 * line}) {
@@ -37,11 +47,18 @@ std::string summary_opening(const Finding& finding) {
 
 std::string summary_headline(const Finding& finding, const kv::Explanation& explanation) {
     const std::optional<raft::Check> check = raft::check_named(finding.name);
-    const std::string deed = kv::first_sentence_of(finding.sentence);
-    if (!check || finding.name != explanation.check || finding.event != explanation.cause)
-        return summary_opening(finding);
-    return fmt::format("{}.{}", headline_of(*check, finding.subcase),
-                       finding.sentence.substr(std::min(deed.size(), finding.sentence.size())));
+    // The sentence about data that the final recovery has lost says more than the history does.
+    if (check == raft::Check::linearizability && finding.subcase != Subcase::lost_data &&
+        !explanation.wrong_answer.empty())
+        return explanation.wrong_answer;
+    if (!check || !is_stated_by_gist(finding, explanation)) return summary_opening(finding);
+    return fmt::format("{}.", headline_of(*check, finding.subcase));
+}
+
+std::string remarks_after_gist(const Finding& finding, const kv::Explanation& explanation) {
+    if (!is_stated_by_gist(finding, explanation)) return {};
+    const std::size_t stated = kv::first_sentence_of(finding.sentence).size();
+    return finding.sentence.substr(std::min(stated, finding.sentence.size()));
 }
 
 }  // namespace whitewater::scenarios

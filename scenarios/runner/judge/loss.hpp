@@ -20,8 +20,11 @@ std::size_t start_of_states(std::string_view stall);
 // else three.
 std::string summary_opening(const Finding& finding);
 
-// Returns summary_opening(finding), unless the explanation's gist states this very finding. To
-// avoid the repeat, it then returns the check's headline and the rest of the finding's text.
+// Returns what was lost. If the explanation's gist states this very finding, that is only the
+// check's headline, to avoid the repeat.
 std::string summary_headline(const Finding& finding, const kv::Explanation& explanation);
+
+// If the gist states this very finding, returns its further sentences, each after a space.
+std::string remarks_after_gist(const Finding& finding, const kv::Explanation& explanation);
 
 }  // namespace whitewater::scenarios

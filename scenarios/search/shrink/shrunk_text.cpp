@@ -36,8 +36,9 @@ std::string comment(std::string_view text) {
 
 std::string to_text(const Shrunk& shrunk) {
     const Finding& finding = shrunk.finding;
-    return comment(fmt::format("{}: {}: {}", name_of(finding.verdict), finding.name,
-                               printable(finding.sentence))) +
+    return comment(fmt::format(
+               "{}: {}: {}", name_of(finding.verdict), finding.name,
+               printable(finding.summary.empty() ? finding.sentence : finding.summary))) +
            "\n" + print(scenario_of(draft_of(shrunk.scenario)));
 }
 

@@ -141,6 +141,7 @@ class ObeysOldLeader(Server):
     def answer_leader(self, peer, m):
         if m.term < self.term and self.term_at(m.prev_index) == m.prev_term:
             self.accept(m)
+            self.receive = lambda *_: None  # or it and its leader would argue without end
         super().answer_leader(peer, m)
 
 

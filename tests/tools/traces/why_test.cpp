@@ -59,6 +59,11 @@ TEST(Why, AnElectionNamesWhatSilencedTheLeaderAndNoEarlierFault) {
     }
 }
 
+TEST(Why, AnElectionNamesWhatHeldUpAVoter) {
+    const Answer answer("isolate n1\ncrash n3\nwait 3s\nrestart n3\nwait 1s\n", election);
+    EXPECT_TRUE(answer.has("'crash n3' (line 6)"));
+}
+
 TEST(Why, ALeaderWithoutRepliesStepsDownBeforeTheElection) {
     const Answer answer("cut n2 n3 -> n1\nwait 2s\n", election);
     EXPECT_TRUE(answer.has("'cut n2 n3 -> n1' (line 5) drops "));

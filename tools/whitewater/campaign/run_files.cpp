@@ -52,10 +52,9 @@ std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles
 // Returns true if a failed run is repeated for its explanation, although nobody has asked for one.
 // A call that hangs would make the user wait for its limit of time again.
 bool is_worth_recording(const RunResult& result) {
-    constexpr std::uint64_t most_events = 500'000;
     const scenarios::Finding& first = result.findings.front();
     return !gravity_of(first).empty() && first.name != "hang" &&
-           result.figures.records <= most_events;
+           result.figures.records <= scenarios::most_events_explained_unasked;
 }
 
 // Returns true if the recorded run has failed as the original did. A Raft that isn't deterministic

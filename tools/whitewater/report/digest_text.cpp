@@ -72,6 +72,12 @@ class DigestText {
         text_ += (stays ? line : wrapped(line, columns_, label_width)) + "\n";
     }
 
+    // Appends words that are wrapped as an explanation is, also in a pipe.
+    void add_prose(const std::string& words) {
+        const std::string line = std::string(label_width, ' ') + printable(words);
+        text_ += wrapped(line, explanation_columns(), label_width) + "\n";
+    }
+
     static std::string in_runs(const ListedFailure& failure) {
         return failure.runs == 0 ? "" : "in " + counted(failure.runs, "run");
     }
@@ -151,7 +157,7 @@ class DigestText {
         add_explanation(failure);
         if (!failure.first_difference.empty()) add("The first difference from the base:");
         add_block(failure.first_difference);
-        for (const std::string& fact : facts_about(failure, length_)) add(fact);
+        for (const std::string& fact : facts_about(failure, length_)) add_prose(fact);
         add_command_and_folder(failure);
         for (const std::string& note : failure.notes) add(note);
         text_ += "\n";

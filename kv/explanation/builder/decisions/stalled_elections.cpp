@@ -74,10 +74,11 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                 said.add(" It had asked at {0.time}, and was no candidate when the answer came.",
                          {run.cite(begin)});
         }
-        said.add(is_real ? " It had the votes of a majority ({0.servers}), but never showed the "
-                           "role of leader in the next {1.span}."
-                         : " It had the pre-votes of a majority ({0.servers}), but never began the "
-                           "real election in the next {1.span}.",
+        said.add(is_real
+                     ? " It had the votes of a majority ({0.servers}), but never showed the "
+                       "role of leader in the next {1.span}."
+                     : " It and its supporters were a majority ({0.servers}), but it never began "
+                       "the real election in the next {1.span}.",
                  {run.majority(votes, begin, won), run.never(success, won)})
             .with_rule(is_real ? "A correct candidate waits for the votes, leads once it has a "
                                  "majority, and appends an entry (§3.4)."
@@ -85,8 +86,8 @@ void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
                                  "votes for itself in a new term (§9.6).")
             .with_summary(
                 is_real ? "{0.node} never became leader, although a majority had voted for it."
-                        : "{0.node} never began the election, although it had a majority of "
-                          "pre-votes.");
+                        : "{0.node} never began the election, although it and those who had "
+                          "granted it a pre-vote were a majority.");
         return stall.blame(said);
     }
 }

@@ -10,6 +10,7 @@
 
 #include "kv/trace_schema.hpp"
 #include "raft/consensus.hpp"
+#include "scenarios/failure/recorded_run.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/fault.hpp"
 #include "tools/whitewater/campaign/failure/replay.hpp"
@@ -48,8 +49,9 @@ std::string delivery_text(const Record& event) {
 // that it belongs to, and a key that identifies it across runs.
 template <class Visit>
 void for_each_decision(const sim::Trace& trace, Visit visit) {
+    const std::set<sim::Seq> elect_faults = scenarios::faults_of_elect(trace);
     for (const Record& event : trace.records) {
-        if (event.kind == Kind::fault_on)
+        if (event.kind == Kind::fault_on && !elect_faults.contains(event.seq))
             visit(event, &MatchedDecisions::faults, sim::fault_as_step(trace, event.seq));
         else if (has_kind(event, kv::TraceKind::invoke))
             visit(event, &MatchedDecisions::operations,

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "scenarios/failure/report/short_explanation.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/report.hpp"
@@ -72,6 +73,13 @@ std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& 
     return reported;
 }
 
+// Returns the cause and its events for a user who hasn't asked for the whole story.
+std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
+    if (trace.records.size() > scenarios::most_events_explained_unasked) return {};
+    const Result<Judgement> judged = judge(trace, file, ExplainMode::with_explanation);
+    return judged ? cause_lines(judged.value().explanation, trace) : "";
+}
+
 void print_text(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
     const std::optional<Finding> reported = failure_of_run(trace, judged);
     const bool failed = !judged.findings.empty() || reported.has_value();
@@ -95,6 +103,7 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
                 "  {}: {}{}{}\n", name_of(each.verdict), printable(each.name),
                 scenarios::is_told(each, judged.explanation) ? "" : ": " + printable(each.sentence),
                 gravity_and_event(each));
+        if (explanation.empty()) print_lines(cause_of_failure(trace, file));
         print_wrapped(exemptions + explanation);
         if (explanation.empty())
             print_out("next, read how it happened\n  whitewater check {} --explain\n",

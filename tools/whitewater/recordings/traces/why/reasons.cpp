@@ -54,6 +54,7 @@ class ReasonFinder {
             explain_timeout(event);
         else
             follow_causes(event);
+        if (wins_election(event)) explain_late_votes(event);
         add_step(event);
         return within_limit();
     }
@@ -137,6 +138,18 @@ class ReasonFinder {
         obstacles_.add_server(leader, {span.first, end == nullptr ? span.last : end->seq});
         if (end != nullptr) explain_end_of_leadership(*election, *end);
         obstacles_.add_server(candidate, span);
+    }
+
+    // Adds what kept the winner's voters from answering it sooner.
+    void explain_late_votes(const Record& victory) {
+        const EventSpan candidacy{search_.start_of_candidacy(victory).seq, victory.seq};
+        for (const NodeId peer : search_.peers_of(victory.node, candidacy)) {
+            const Record* vote = search_.last_in(candidacy, [&](const Record& event) {
+                return has_kind(event, TraceKind::voted) && event.node == peer &&
+                       event.peer == victory.node && event.term == victory.term;
+            });
+            if (vote != nullptr) add_link(victory.node, peer, candidacy);
+        }
     }
 
     static std::string words_for_silence(const Record& start, const Record& election,
