@@ -17,6 +17,12 @@ std::string commit_clause(raft::Index committed) {
     return fmt::format(", and its commit index was {}", committed.value);
 }
 
+std::string vote_clause(const KnowledgeClaim& claim) {
+    if (claim.role == raft::Role::leader) return {};
+    if (claim.vote == nobody) return ", with no vote";
+    return ", with a vote for " + (claim.vote == claim.node ? "itself" : name_of(claim.vote));
+}
+
 }  // namespace
 
 std::string sentence(const KnowledgeClaim& claim) {
@@ -24,11 +30,7 @@ std::string sentence(const KnowledgeClaim& claim) {
     const std::string role = claim.role == raft::Role::leader
                                  ? "the leader of"
                                  : fmt::format("a {} in", spaced(raft::name_of(claim.role)));
-    const std::string vote = claim.role == raft::Role::leader ? ""
-                             : claim.vote == nobody           ? ", with no vote"
-                             : claim.vote == claim.node
-                                 ? ", with a vote for itself"
-                                 : ", with a vote for " + name_of(claim.vote);
+    const std::string vote = vote_clause(claim);
     std::string text = fmt::format("{} {} term {}{}. Its log {}",
                                    claim.at == claim.seq ? "At that point, " + node + " was"
                                                          : "Until then, " + node + " had been",

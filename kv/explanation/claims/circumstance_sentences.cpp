@@ -29,10 +29,10 @@ std::string acknowledgments(const RepliesClaim& claim) {
                             : fmt::format("up to entry {} from {}", index.value, list_of(nodes)));
     if (!claim.silent.is_empty()) parts.push_back("none from " + list_of(claim.silent));
     if (claim.replies.empty())
-        return fmt::format("{} had received no acknowledgment in term {}.", name_of(claim.leader),
-                           claim.term.value);
-    return fmt::format("In term {}, {} had received acknowledgments {}.", claim.term.value,
-                       name_of(claim.leader), fmt::join(parts, "; "));
+        return fmt::format("{} had received no acknowledgment of an append in term {}.",
+                           name_of(claim.leader), claim.term.value);
+    return fmt::format("For its appends in term {}, {} had received acknowledgments {}.",
+                       claim.term.value, name_of(claim.leader), fmt::join(parts, "; "));
 }
 
 std::string confirmations(const RepliesClaim& claim) {
@@ -47,8 +47,8 @@ std::string confirmations(const RepliesClaim& claim) {
         text += ". ";
     }
     if (!claim.silent.is_empty())
-        text += fmt::format("{} had received no acknowledgment from {} in term {}. ", leader,
-                            list_of(claim.silent), claim.term.value);
+        text += fmt::format("{} had received no acknowledgment of an append from {} in term {}. ",
+                            leader, list_of(claim.silent), claim.term.value);
     if (!text.empty()) text.pop_back();
     return text;
 }

@@ -45,7 +45,9 @@ class SmallDiagram {
         : trace_(trace), formatter_(trace), elect_faults_(faults_of_elect(trace)) {
         for (const sim::Record& event : trace.records) {
             if (ends_message(event)) message_ends_.emplace(event.msg, event.seq);
-            if (has_kind(event, kv::TraceKind::result) && event.cause != 0)
+            // A client may give up after a refusal, but no server has sent it that timeout.
+            if (has_kind(event, kv::TraceKind::result) && event.cause != 0 &&
+                kv::ResultWord{event.label} != kv::ResultWord::timeout)
                 answers_.emplace(event.cause, event.seq);
             if (is_election(event)) last_votes_.insert(event.cause);
         }

@@ -144,8 +144,8 @@ class FollowerExchange {
                          : " At {0.time}, it had sent {0.peer} {0.message}, which arrived.",
                      {run_.cite(sent), run_.cite(fate)});
         said.add(
-            " It had no acknowledgment of entry {0.index}, but did not send it to {0.peer}, then "
-            "or in the next {0.span}, in which {0.peer} answered {1.times}.",
+            " In this term, it had no acknowledgment of entry {0.index}, but did not send it to "
+            "{0.peer}, then or in the next {0.span}, in which {0.peer} answered {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
              run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
         if (stall_.repeats(appends().index_at_least(1)))

@@ -60,6 +60,9 @@ class WrongMessageFinder {
     // that fills it. Its rejection of the first may leave only now. So a rejection is wrong only if
     // n2 has already sent one for each append that deserved it.
     WrongDecision wrong_rejection(const Record& reply) {
+        // A needless rejection may stall or crash a leader, but it excuses no unsafe action.
+        const sim::TraceFinding* failure = run_.index().finding();
+        if (failure != nullptr && raft::check_named(failure->name)) return {};
         std::uint64_t& deserved = may_reject_[{reply.node, reply.peer}];
         if (deserved > 0) {
             --deserved;
