@@ -66,20 +66,26 @@ Result<init::NewProject> plan_for_options(const Parsed& parsed) {
     return init::plan_project(text_of(parsed, "language"));
 }
 
-// A failed build has said what to do. `init` still succeeds, because its files are needed for that.
-void try_build() {
+// Runs the new project's build, which prints its own errors. Returns true if it succeeds.
+bool try_build() {
     const Result<scenarios::Project> written = scenarios::read_project(scenarios::project_file);
     print_out("building your solution; the first time takes up to a minute\n");
     std::fflush(stdout);
-    if (written) run_build(written.value().build.text, ".");
+    return written && run_build(written.value().build.text, ".").has_succeeded;
+}
+
+void print_failed_build(const init::NewProject& project) {
+    print_wrapped(fmt::format(
+        "\n{}\n\nThe build failed, so nothing can be tested yet. Fix what it reports above. Keep "
+        "the files that were written, because each test repeats the build.\n",
+        project.about));
 }
 
 void print_next_steps(const init::NewProject& project) {
-    print_out("\n{}\n\n", project.about);
+    print_wrapped(fmt::format("\n{}\n\n", project.about));
     int number = 0;
     for (const std::string& step : project.next_steps)
         print_wrapped(fmt::format("{}. {}\n", ++number, step));  // a step may have several lines
-    print_out("\nThe guide is {}\n", (installed_folder("docs") / project.guide).string());
 }
 
 }  // namespace
@@ -117,9 +123,12 @@ int init_command(const Words& words) {
     for (const auto& [name, folder] : project.value().links)
         fs::create_directory_symlink(folder, name, left_to_build);
     for (const auto& file : project.value().files) print_out("wrote {}\n", file.first);
-    if (project.value().builds_at_once) try_build();
-    print_next_steps(project.value());
-    return 0;
+    if (project.value().builds_at_once && !try_build())
+        print_failed_build(project.value());
+    else
+        print_next_steps(project.value());
+    print_out("\nThe guide is {}\n", (installed_folder("docs") / project.value().guide).string());
+    return 0;  // even after a failed build, whose fix may be an edit of whitewater.toml
 }
 
 }  // namespace whitewater::tools
