@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "scenarios/failure/saved_json.hpp"
+#include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 
@@ -53,28 +54,6 @@ Result<std::vector<Language>> read_languages() {
     } catch (const nlohmann::json::exception& error) {
         return about(file, error.what());
     }
-}
-
-// Returns true for a folder such as vendor/, whose files must not decide the language. A Raft of
-// five files in C may come with a hundred C++ files of GoogleTest.
-bool is_vendored_folder(const std::string& folder) {
-    for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
-                              "target", "third_party", "third-party", "vendor"})
-        if (folder == known) return true;
-    return folder.starts_with('.');
-}
-
-std::vector<fs::path> paths_in_project() {
-    constexpr int deepest = 6;
-    std::vector<fs::path> paths;
-    std::error_code error;
-    fs::recursive_directory_iterator at(".", fs::directory_options::skip_permission_denied, error);
-    for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
-        paths.push_back(at->path());
-        if (at.depth() == deepest || is_vendored_folder(paths.back().filename()))
-            at.disable_recursion_pending();
-    }
-    return paths;
 }
 
 // Returns the project's language, or null. A marker such as go.mod counts most, and then the number

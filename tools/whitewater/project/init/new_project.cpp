@@ -1,4 +1,4 @@
-// Recognizes the checkout of a library, and fills in the templates of guests/skeletons.
+// Chooses the files for a project, and plans those for a checkout, a lab, or a skeleton.
 #include "tools/whitewater/project/init/new_project.hpp"
 
 #include <fmt/format.h>
@@ -7,7 +7,6 @@
 #include <filesystem>
 #include <sstream>
 
-#include "sim/base/printable.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
@@ -19,18 +18,6 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Returns a file of guests/, with the changes made in their order.
-Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
-    const Result<Bytes> bytes = read_file(installed_folder("guests") / source);
-    if (!bytes) return bytes.errors();
-    std::string text(as_text(ByteView(bytes.value())));
-    for (const auto& [old, with] : changes)
-        for (auto at = text.find(old); at != std::string::npos;
-             at = text.find(old, at + with.size()))
-            text.replace(at, old.size(), with);
-    return text;
-}
-
 // Returns the last commit that the checkout shares with the main branch of its origin, as a value
 // for --base. Returns an empty string if there is no origin.
 std::string base_in_origin() {
@@ -41,17 +28,6 @@ std::string base_in_origin() {
 // The template's line for the version to compare with. A new skeleton keeps it as a comment:
 // compared with a version that has the same Raft, all failures would count as old, and pass.
 constexpr const char* commented_base_line = "# base = \"origin/main...\"";
-
-// Adds whitewater.toml. The template `kind` has its lines about the Raft.
-Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values) {
-    const Result<std::string> raft = changed_copy("skeletons/" + kind + ".toml.in", values);
-    if (!raft) return raft.errors();
-    values.emplace_back("{raft}", raft.value());
-    const Result<std::string> text = changed_copy("skeletons/whitewater.toml.in", values);
-    if (!text) return text.errors();
-    project.files.emplace_back("whitewater.toml", text.value());
-    return project;
-}
 
 // Returns the module that go.mod declares, or an empty string.
 std::string go_module() {
@@ -176,8 +152,7 @@ Result<NewProject> project_with_skeleton(const Language& language) {
 }
 
 Result<NewProject> project_for_lab(const std::string& folder) {
-    // The folder stands in double quotes for the shell, within single quotes for TOML.
-    if (folder.find_first_of("'\"$`\\") != std::string::npos || printable(folder) != folder)
+    if (!fits_in_settings(folder))
         return about(folder,
                      "this name can't be written into whitewater.toml; run init in that folder");
     const NewProject project{

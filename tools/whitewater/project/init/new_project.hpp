@@ -6,21 +6,11 @@
 
 #include "sim/base/result.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
-#include "tools/whitewater/project/init/languages.hpp"
+#include "tools/whitewater/project/init/templates.hpp"
 
 namespace whitewater::tools::init {
 
 inline constexpr const char* own_adapter_folder = "whitewater/adapter";
-
-struct NewProject {
-    TextPairs files;    // relative paths and contents; the last is whitewater.toml
-    std::string about;  // a sentence that says which Raft `whitewater test` will run
-    Words next_steps;
-    std::string guide;            // a page of the manual
-    TextPairs links{};            // the path of each, and the folder that it leads to
-    bool builds_at_once = false;  // because the build may have a question for the user
-    Words programs{};             // those of `files` that must be executable
-};
 
 // Returns the shipped library of which the working directory is a checkout or a fork, or nullopt.
 Result<std::optional<Manifest>> recognize_library();

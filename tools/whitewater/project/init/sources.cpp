@@ -1,0 +1,52 @@
+// Lists and reads the project's own files.
+#include "tools/whitewater/project/init/sources.hpp"
+
+#include <algorithm>
+
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools::init {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// Returns true for a folder such as vendor/, whose files must not decide the language. A Raft of
+// five files in C may come with a hundred C++ files of GoogleTest.
+bool is_vendored_folder(const std::string& folder) {
+    for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
+                              "target", "third_party", "third-party", "vendor"})
+        if (folder == known) return true;
+    return folder.starts_with('.');
+}
+
+}  // namespace
+
+std::vector<fs::path> paths_in_project() {
+    constexpr int deepest = 6;
+    std::vector<fs::path> paths;
+    std::error_code error;
+    fs::recursive_directory_iterator entry(".", fs::directory_options::skip_permission_denied,
+                                           error);
+    for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
+        paths.push_back(entry->path());
+        if (entry.depth() == deepest || is_vendored_folder(paths.back().filename()))
+            entry.disable_recursion_pending();
+    }
+    return paths;
+}
+
+std::string source_text(const fs::path& file) {
+    std::error_code none;
+    if (!fs::is_regular_file(file, none)) return "";
+    const Result<Bytes> bytes = read_file(file, 1 << 20);
+    return bytes ? std::string(as_text(ByteView(bytes.value()))) : "";
+}
+
+bool contains_any(std::string_view text, std::initializer_list<std::string_view> parts) {
+    return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) {
+        return text.find(part) != std::string_view::npos;
+    });
+}
+
+}  // namespace whitewater::tools::init
