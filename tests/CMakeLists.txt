@@ -162,7 +162,7 @@ whitewater_script(same_search kits TIER ci COMMAND ${with_rust} ${with_jvm}
 
 # What `init` writes passes `test`, also in the workflows for GitHub.
 whitewater_script(init/files tools TIER ci
-  COMMAND ${tests}/tools/init/check ${whitewater} Files Skeletons)
+  COMMAND ${tests}/tools/init/check ${whitewater} Files Kinds Skeletons)
 whitewater_script(init/go kits TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)
 whitewater_script(github tools TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
 

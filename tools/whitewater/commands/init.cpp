@@ -56,14 +56,25 @@ void make_executable(const fs::path& file) {
     if (error) print_unwritten("cannot make " + file.string() + " executable: " + error.message());
 }
 
+Result<init::SkeletonKind> skeleton_kind(const Parsed& parsed) {
+    if (!parsed.has("kind")) return init::SkeletonKind::usual;
+    const std::string name = text_of(parsed, "kind");
+    if (name == "steps") return init::SkeletonKind::steps;
+    if (name == "server") return init::SkeletonKind::server;
+    return about("--kind", name + " is neither steps nor server");
+}
+
 Result<init::NewProject> plan_for_options(const Parsed& parsed) {
     if (parsed.has("own-adapter")) {
         if (parsed.has("language"))
             return about("--own-adapter", "cannot be combined with --language");
+        if (parsed.has("kind")) return about("--own-adapter", "cannot be combined with --kind");
         return init::plan_own_adapter();
     }
     if (const auto obstacle = path_conflict(scenarios::project_file)) return *obstacle;
-    return init::plan_project(text_of(parsed, "language"));
+    const Result<init::SkeletonKind> kind = skeleton_kind(parsed);
+    if (!kind) return kind.errors();
+    return init::plan_project(text_of(parsed, "language"), kind.value());
 }
 
 // Runs the new project's build, which prints its own errors. Returns true if it succeeds.
@@ -95,6 +106,9 @@ int init_command(const Words& words) {
     options.add_options()(
         "language", po::value<std::string>()->value_name("NAME"),
         "write the skeleton in this language, such as go, rust, jvm, c, c++, or python");
+    options.add_options()("kind", po::value<std::string>()->value_name("KIND"),
+                          "in Go, write the skeleton for a Raft without goroutines (steps), or for "
+                          "a whole server (server)");
     options.add_options()(
         "own-adapter", "copy the library's adapter to whitewater/adapter, so that you can port it");
     Parsed parsed;

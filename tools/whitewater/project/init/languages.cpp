@@ -28,7 +28,7 @@ TextPairs pairs_in(const nlohmann::ordered_json& row, const char* key) {
     return pairs;
 }
 
-Result<std::vector<Language>> read_languages() {
+Result<std::vector<Language>> read_languages(SkeletonKind kind) {
     const std::string file = installed_folder("guests") / "skeletons/languages.json";
     const Result<Bytes> text = read_file(file);
     if (!text) return text.errors();
@@ -36,7 +36,9 @@ Result<std::vector<Language>> read_languages() {
         const auto table = scenarios::parse_json(as_text(ByteView(text.value())));
         std::vector<Language> languages;
         for (const auto& item : table.items()) {
-            const nlohmann::ordered_json& row = item.value();
+            nlohmann::ordered_json row = item.value();
+            if (kind == SkeletonKind::steps && row.contains("steps"))
+                row.update(item.value().at("steps"));
             languages.push_back({.name = item.key(),
                                  .markers = row.value("markers", Words{}),
                                  .endings = row.value("endings", Words{}),
@@ -96,8 +98,8 @@ std::string folder_of_lab() {
     return std::get<fs::path>(best).lexically_normal();
 }
 
-Result<Language> choose_language(const std::string& name) {
-    const Result<std::vector<Language>> languages = read_languages();
+Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
+    const Result<std::vector<Language>> languages = read_languages(kind);
     if (!languages) return languages.errors();
     Words choices;
     for (const Language& language : languages.value()) {

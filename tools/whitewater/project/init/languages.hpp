@@ -1,6 +1,7 @@
 // The languages that `init` knows, which are the rows of guests/skeletons/languages.json.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,6 +12,10 @@
 namespace whitewater::tools::init {
 
 using TextPairs = std::vector<std::pair<std::string, std::string>>;
+
+// The code under test: a Raft in the usual style of its language, one that works step by step,
+// or a whole server.
+enum class SkeletonKind : std::uint8_t { usual, steps, server };
 
 // How `init` recognizes a language, and writes the skeleton of an adapter in it. A skeleton is an
 // edited copy of an example. Its lines for whitewater.toml are in NAME.toml.in.
@@ -30,7 +35,8 @@ struct Language {
 };
 
 // Returns the language with this name or, if that is empty, the one of the working directory.
-Result<Language> choose_language(const std::string& name);
+// For SkeletonKind::steps, the values under a row's key "steps" replace the others.
+Result<Language> choose_language(const std::string& name, SkeletonKind kind);
 
 // Returns the folder with a solution of MIT's Raft lab, here or below, or else an empty string.
 std::string folder_of_lab();

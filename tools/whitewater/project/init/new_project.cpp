@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <sstream>
 
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/project/init/application.hpp"
+#include "tools/whitewater/project/init/dependencies.hpp"
+#include "tools/whitewater/project/init/go_packages.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/shell.hpp"
@@ -28,20 +30,6 @@ std::string base_in_origin() {
 // The template's line for the version to compare with. A new skeleton keeps it as a comment:
 // compared with a version that has the same Raft, all failures would count as old, and pass.
 constexpr const char* commented_base_line = "# base = \"origin/main...\"";
-
-// Returns the module that go.mod declares, or an empty string.
-std::string go_module() {
-    const Result<Bytes> bytes = read_file("go.mod", 1 << 20);
-    if (!bytes) return "";
-    std::istringstream lines{std::string(as_text(ByteView(bytes.value())))};
-    for (std::string line; std::getline(lines, line);) {
-        std::erase(line, '"');
-        std::istringstream words(line.substr(0, line.find("//")));
-        std::string keyword, path;
-        if (words >> keyword >> path && keyword == "module") return path;
-    }
-    return "";
-}
 
 bool is_checkout_of(const Manifest& library) {
     std::error_code none;
@@ -135,10 +123,7 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     for (const auto& [name, source] : language.files_to_copy) {
         const Result<std::string> text = changed_copy(source, changes);
         if (!text) return text.errors();
-        if (text.value().find("{module}") != std::string::npos)
-            return about("go.mod",
-                         "this folder declares no module; go to the top of your module, or run "
-                         "'go mod init' first");
+        if (text.value().find("{module}") != std::string::npos) return missing_go_module();
         project.files.emplace_back(folder / name, language.opening + text.value());
     }
     std::string ignored;
@@ -167,6 +152,42 @@ Result<NewProject> project_for_lab(const std::string& folder) {
     return with_settings(project, "lab", {{"{folder}", folder}, {"{seeds}", "300"}});
 }
 
+Result<NewProject> project_of_kind(const std::string& language, SkeletonKind kind) {
+    const Result<Language> chosen = choose_language(language, kind);
+    if (!chosen) return chosen.errors();
+    if (kind != SkeletonKind::server) return project_with_skeleton(chosen.value());
+    if (chosen.value().name == "go") return project_for_go_server(read_go_packages());
+    return about("--kind", fmt::format("only servers in Go run whole; to test your state machine, "
+                                       "read {}/storage.md#your-own-state-machine",
+                                       installed_folder("docs").string()));
+}
+
+// Adds the way out of a wrong guess.
+Result<NewProject> as_guess(const Result<NewProject>& plan, const std::string& other_case,
+                            const std::string& language) {
+    if (!plan) return plan;
+    NewProject project = plan.value();
+    project.about +=
+        fmt::format("\nIf {}, delete these files, and run 'whitewater init --language {}'.",
+                    other_case, language);
+    return project;
+}
+
+Result<NewProject> project_for_sources(const Language& language) {
+    constexpr const char* own_raft = "you want to test a Raft of your own";
+    if (language.name == "go") {
+        const GoPackages packages = read_go_packages();
+        if (raft_imported_by(packages))
+            return as_guess(project_for_go_server(packages), own_raft, "go");
+        if (has_stepping_raft(packages))
+            return as_guess(project_of_kind("go", SkeletonKind::steps), "your Raft has goroutines",
+                            "go");
+    } else if (const auto library = raft_used_in(language.name)) {
+        return as_guess(project_for_state_machine(*library), own_raft, language.name);
+    }
+    return project_with_skeleton(language);
+}
+
 }  // namespace
 
 Result<std::optional<Manifest>> recognize_library() {
@@ -180,17 +201,15 @@ Result<std::optional<Manifest>> recognize_library() {
     return std::optional<Manifest>();
 }
 
-Result<NewProject> plan_project(const std::string& language) {
-    if (language.empty()) {
-        const Result<std::optional<Manifest>> library = recognize_library();
-        if (!library) return library.errors();
-        if (library.value()) return project_for_checkout(*library.value());
-    }
-    if (const std::string lab = folder_of_lab(); language.empty() && !lab.empty())
-        return project_for_lab(lab);
-    const Result<Language> chosen = choose_language(language);
+Result<NewProject> plan_project(const std::string& language, SkeletonKind kind) {
+    if (!language.empty() || kind != SkeletonKind::usual) return project_of_kind(language, kind);
+    const Result<std::optional<Manifest>> library = recognize_library();
+    if (!library) return library.errors();
+    if (library.value()) return project_for_checkout(*library.value());
+    if (const std::string lab = folder_of_lab(); !lab.empty()) return project_for_lab(lab);
+    const Result<Language> chosen = choose_language(language, kind);
     if (!chosen) return chosen.errors();
-    return project_with_skeleton(chosen.value());
+    return project_for_sources(chosen.value());
 }
 
 }  // namespace whitewater::tools::init

@@ -17,7 +17,7 @@ Result<std::optional<Manifest>> recognize_library();
 
 // Returns the files that `init` should write, but writes nothing. A checkout of a library whose
 // adapter we ship uses that adapter, and a solution of MIT's lab needs none. Any other project gets
-// a skeleton, as does each call with a `language`.
-Result<NewProject> plan_project(const std::string& language);
+// the files that fit its sources. A `language` or a special `kind` turns these guesses off.
+Result<NewProject> plan_project(const std::string& language, SkeletonKind kind);
 
 }  // namespace whitewater::tools::init

@@ -113,7 +113,7 @@ Result<NewProject> plan_own_adapter() {
         return about("--own-adapter",
                      "this folder has no whitewater.toml, and is no checkout of a library that "
                      "'whitewater list --rafts' names; go to the top of your project");
-    Result<NewProject> project = plan_project("");
+    Result<NewProject> project = plan_project("", SkeletonKind::usual);
     if (!project) return project;
     const TextPairs& files = project.value().files;
     const bool has_copy = files.size() > 1;  // a renamed Go module always gets one

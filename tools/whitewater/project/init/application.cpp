@@ -1,0 +1,115 @@
+// Plans the test of a whole server in Go, or of a state machine in another language.
+#include "tools/whitewater/project/init/application.hpp"
+
+#include <fmt/format.h>
+#include <filesystem>
+
+#include "tools/whitewater/project/init/sources.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools::init {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* advice_on_requests =
+    "The test needs a get and a put, because it checks what clients read. If your server has no "
+    "keys and values, map them to something that it has, such as rows or documents.";
+
+// Returns the sentence that tells a server in Go how to obey a scenario's settings for snapshots.
+const char* how_to_force_snapshots(const RaftDependency& library) {
+    if (library.adapter == "@hashicorp")
+        return "In raft.Config, set SnapshotThreshold to machine.SnapshotEvery unless that is 0, "
+               "TrailingLogs to machine.Keep, and SnapshotInterval to a second.";
+    if (library.adapter == "@etcd")
+        return "Call CreateSnapshot after machine.SnapshotEvery entries unless that is 0, and let "
+               "Compact leave machine.Keep entries.";
+    return "Take one after machine.SnapshotEvery entries unless that is 0, and leave machine.Keep "
+           "entries in the log.";
+}
+
+NewProject advice_for_go_server(const RaftDependency& library, const std::string& adapter) {
+    NewProject project{
+        .files = {},
+        .about =
+            "Whitewater can run your whole server, with its own storage and network code. It is "
+            "NOT tested until you connect it.",
+        .next_steps = {fmt::format(
+                           "In {}, start your server, and report its role. If that is the wrong "
+                           "program, move the file, and change `build` in whitewater.toml.",
+                           adapter),
+                       fmt::format("Pass requests on in Execute. {}", advice_on_requests),
+                       fmt::format("Force snapshots, because runs are too short to reach the usual "
+                                   "thresholds. {} Then declare ww.SupportsSnapshots.",
+                                   how_to_force_snapshots(library)),
+                       "Run 'whitewater test', and commit these files."},
+        .guide = "storage.md#a-whole-server"};
+    if (!library.name.empty())
+        project.about =
+            fmt::format("This looks like an application of {}. {}", library.name, project.about);
+    return project;
+}
+
+}  // namespace
+
+Result<NewProject> project_for_go_server(const GoPackages& packages) {
+    if (go_module().empty()) return missing_go_module();
+    const RaftDependency library = raft_imported_by(packages).value_or(RaftDependency{});
+    const std::string program = folder_of_server(packages, library.name);
+    const bool has_program = !program.empty() && fits_in_settings(program);
+    const fs::path folder = has_program ? program : "whitewater/_adapter";
+    const fs::path adapter = (folder / "whitewater.go").lexically_normal();
+    NewProject project = advice_for_go_server(library, adapter);
+
+    TextPairs templates;
+    const bool has_adapter = contains_any(source_text(adapter), {"whole.Main("});
+    if (has_adapter)
+        project.about = fmt::format(
+            "{} already connects your server. Check it against these steps.", adapter.string());
+    else
+        templates.emplace_back(adapter, "skeletons/server.go.in");
+    if (!has_program && !has_adapter) {
+        templates.emplace_back(folder / "main.go", "skeletons/server_main.go.in");
+        project.next_steps.front() = fmt::format(
+            "Found no program that runs your server, so start it in {}/main.go. Report its role in "
+            "whitewater.go beside that file. To test only a log store, read 'Real storage' in the "
+            "guide instead.",
+            folder.string());
+    }
+    const std::string quoted_library = library.name.empty() ? "" : '"' + library.name + '"';
+    for (const auto& [name, source] : templates) {
+        const Result<std::string> text =
+            changed_copy(source, {{"{library}", quoted_library}, {"{module}", go_module()}});
+        if (!text) return text.errors();
+        project.files.emplace_back(name, text.value());
+    }
+    std::error_code none;
+    if (!fs::exists("whitewater/.gitignore", none))
+        project.files.emplace_back("whitewater/.gitignore", "/server\n");
+    const fs::path package = folder == "." ? folder : "." / folder;
+    return with_settings(project, "server", {{"{package}", package}, {"{seeds}", "20"}});
+}
+
+Result<NewProject> project_for_state_machine(const RaftDependency& library) {
+    const NewProject project{
+        .files = {},
+        .about = fmt::format("This looks like an application of {}. Your server is NOT tested yet: "
+                             "these settings run only that library. Only servers in Go run whole, "
+                             "but Whitewater can test your state machine and its snapshots.",
+                             library.name),
+        .next_steps =
+            {"Run 'whitewater init --own-adapter', to copy the library's adapter.",
+             fmt::format("In the copy, let your code apply the commands and answer the clients. {}",
+                         advice_on_requests),
+             "Force snapshots, because runs are too short to reach the usual thresholds. Save your "
+             "state whenever Whitewater asks the adapter for a snapshot. In a scenario, write "
+             "'raft snapshot-every 10' and 'raft keep 0'.",
+             "Run 'whitewater test', and commit these files."},
+        .guide = "storage.md#your-own-state-machine"};
+    return with_settings(
+        project, "application",
+        {{"{adapter}", library.adapter}, {"{library}", library.name}, {"{seeds}", "100"}});
+}
+
+}  // namespace whitewater::tools::init

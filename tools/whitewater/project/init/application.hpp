@@ -1,0 +1,17 @@
+// The files and the advice for an application, whose authors test their server and not a Raft.
+#pragma once
+
+#include "sim/base/result.hpp"
+#include "tools/whitewater/project/init/dependencies.hpp"
+#include "tools/whitewater/project/init/go_packages.hpp"
+#include "tools/whitewater/project/init/templates.hpp"
+
+namespace whitewater::tools::init {
+
+// Returns the skeleton of an adapter for a whole server, which may have any Raft.
+Result<NewProject> project_for_go_server(const GoPackages& packages);
+
+// Returns a project that starts from the library's adapter, because only Go runs whole servers.
+Result<NewProject> project_for_state_machine(const RaftDependency& library);
+
+}  // namespace whitewater::tools::init
