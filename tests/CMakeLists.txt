@@ -251,6 +251,7 @@ whitewater_script(failure/reports_of_libraft guests TIER ci
 
 # tools/demo has a page to try before there is a program that could write it.
 whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_page ${whitewater})
+whitewater_script(demo tools COMMAND ${tests}/tools/replay/check_demo ${whitewater})
 
 # The program itself has the golden fingerprints, too, with whatever options it was built.
 whitewater_script(golden library TIER ci
