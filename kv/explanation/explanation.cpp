@@ -9,6 +9,7 @@
 #include "kv/explanation/builder/trace_index.hpp"
 #include "kv/explanation/checker/claim_checker.hpp"
 #include "kv/explanation/checker/statements.hpp"
+#include "kv/explanation/claims/related_violations.hpp"
 #include "kv/explanation/diverged_state.hpp"
 #include "kv/explanation/files/file_story.hpp"
 #include "kv/explanation/gist.hpp"
@@ -261,33 +262,13 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     return in_words_of_the_raft(std::move(explanation), trace);
 }
 
-bool is_about_reads(std::string_view check_name) {
-    return check_name == name_of(raft::Check::read_covers_writes) ||
-           check_name == name_of(raft::Check::read_is_confirmed);
-}
-
-// Returns the violations that may have led to the run's failure. An unsafe read changes no server,
-// so it can explain a wrong answer, but no crash, stall, or lost entry.
-raft::Findings related_violations(const DetectedViolations& detected, const TraceIndex& index) {
-    const sim::TraceFinding* failure = index.finding();
-    if (failure == nullptr || detected.contradiction() != nullptr) return detected.findings;
-    if (failure->verdict == "expectation" || is_about_reads(failure->name))
-        return detected.findings;
-    raft::Findings related;
-    for (const raft::Violation& violation : detected.findings.all()) {
-        const std::optional<raft::Check> check = raft::check_named(violation.property);
-        if (check && !is_about_reads(violation.property)) related.add(*check, violation);
-    }
-    return related;
-}
-
 Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
     if (needs_own_state_story(trace, detected))
         return with_files(own_state_story(index, detected), trace);
     if (index.finding() != nullptr && index.finding()->name == "storage")
         return with_files(around_failed_store(index, trace), trace);
-    const raft::Findings violations = related_violations(detected, index);
+    const raft::Findings violations = related_violations(detected.findings, trace);
     std::vector<Step> steps = ExplanationBuilder(index, {violations, detected.history}).build();
     const raft::Violation* grave = first_serious_violation(violations);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);

@@ -6,7 +6,9 @@
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/loss.hpp"
+#include "scenarios/runner/judge/trace_judgement.hpp"
 #include "tests/scenarios/explained_run.hpp"
+#include "tests/scenarios/play.hpp"
 
 namespace whitewater::scenarios::explained_gist_test {
 namespace {
@@ -29,6 +31,21 @@ TEST(Gist, IsOneShortSentenceForEachPlantedBug) {
 TEST(Gist, CallsAnEarlyChangeOfMembersNoRead) {
     EXPECT_PRED_FORMAT2(IsSubstring, "changed the members before it had committed",
                         run_of("conf_without_noop").explanation.gist);
+}
+
+TEST(Gist, BlamesNoUnsafeReadForALaterCrash) {
+    TracedRun run("nodes 3\nmutation read_local_leader\nelect n1\nc1 get x -> none\nelect n2\n");
+    const auto story = [&run] {
+        return judge(run.trace, "a.trace", ExplainMode::with_explanation).value().explanation;
+    };
+    EXPECT_EQ(story().check, "read_is_confirmed");
+
+    sim::TraceFinding crash{.verdict = "safety", .name = "exit", .id = "exit.panic"};
+    crash.at = run.trace.records.back().time;
+    crash.event = run.trace.records.size();
+    run.trace.findings.insert(run.trace.findings.begin(), crash);
+    EXPECT_EQ(story().check, "");
+    EXPECT_EQ(story().refuted, std::vector<std::string>());
 }
 
 TEST(Gist, NamesTheLearnersThatConfirmedARead) {

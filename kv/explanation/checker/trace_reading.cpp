@@ -3,6 +3,7 @@
 #include <set>
 
 #include "kv/explanation/checker/claim_checker.hpp"
+#include "kv/explanation/claims/related_violations.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 
@@ -235,7 +236,10 @@ Seq ClaimChecker::last_copy_lost_at(const std::vector<raft::EntryId>& entries) c
 }
 
 const OfflineJudgement& ClaimChecker::judgement() {
-    if (!judgement_) judgement_ = judge_offline(trace_);
+    if (!judgement_) {
+        judgement_ = judge_offline(trace_);
+        judgement_->findings = related_violations(judgement_->findings, trace_);
+    }
     return *judgement_;
 }
 
