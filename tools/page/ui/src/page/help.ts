@@ -13,7 +13,9 @@ const watchKeys = [
   ['T', 'Go to the steps, to change or remove one'],
   ['Ctrl+Z', 'Undo the last change'],
   ['Space', 'Play or pause'],
-  ['← →', 'Previous or next event'],
+  ['← →', 'Previous or next event, or note of a lesson'],
+  ['PgUp PgDn', 'Present a lesson, with its hint and solution'],
+  ['Home End', 'First or last note of a lesson'],
   ['Z', 'Show the same moment in Investigate'],
 ];
 

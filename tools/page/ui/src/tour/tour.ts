@@ -79,11 +79,35 @@ export class Tour implements Guide {
 
   key({ key, target }: KeyboardEvent): boolean {
     const isSpace = key === ' ' && !(target as HTMLElement).matches('button');
-    if (this.host.watch.gestures.isOpen) return false;
-    if (key === 'ArrowLeft') this.back();
+    // A remote has no Escape, so its two keys also work while a menu is open.
+    if (key === 'PageDown') this.pageDown();
+    else if (key === 'PageUp') this.pageUp();
+    else if (this.host.watch.gestures.isOpen) return false;
+    else if (key === 'Home') void this.goTo(0);
+    else if (key === 'End') void this.goTo(this.lesson.notes.length - 1);
+    else if (key === 'ArrowLeft') this.back();
     else if (key === 'ArrowRight' || (isSpace && this.mode === 'story')) this.next();
     else return false;
     return true;
+  }
+
+  // Unlike Next, this doesn't skip a task. It shows the hint, and then plays the solution.
+  private pageDown(): void {
+    const { watch } = this.host;
+    const { stop } = watch.playback;
+    watch.gestures.close();
+    if (!this.session) return;
+    if (this.phase !== 'task') this.next();
+    else if (this.mode === 'solved' && stop) watch.goTo(stop.time);
+    else void this.offerHelp();
+  }
+
+  // Unlike Back, this goes from the first note to the previous lesson.
+  private pageUp(): void {
+    const previous = lessons[this.place - 1];
+    this.host.watch.gestures.close();
+    if (this.index === 0 && previous) location.hash = `lesson=${previous.id}`;
+    else this.back();
   }
 
   private back(): void {

@@ -1,0 +1,69 @@
+// Tests of the page in a lecture: on a projector, and with only a keyboard or a remote.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { browser, open, startPage } from './support.mjs';
+import { heading, reach } from './tour_reader.mjs';
+
+const chromium = await browser();
+after(() => chromium.close());
+const file = startPage('lecture');
+
+async function project(context, hash) {
+  const { page, problems, close } =
+    await open(chromium, file, { hash, isExact: true, width: 1280, height: 720 });
+  context.after(async () => {
+    await close();
+    assert.deepEqual(problems, { requests: [], errors: [] });
+  });
+  return page;
+}
+
+const reachNote = (page, number) => page.waitForSelector(
+  `.t-card:not([data-phase=moving]) .t-dots :nth-child(${number})[aria-current]`);
+
+test('a remote shows each note, the hint, the solution, and the next lesson', async (context) => {
+  const page = await project(context, 'lesson=elections');
+  const notes = await page.locator('.t-dots button').count();
+  for (let number = 2; number <= notes; ++number) {
+    await page.keyboard.press('PageDown');
+    await reachNote(page, number);
+  }
+  await page.keyboard.press('PageDown');
+  assert.notEqual(await page.textContent('.t-words .t-help'), '');
+  await page.keyboard.press('PageDown');
+  await reach(page, 'solved');
+  assert.equal(await heading(page), 'That is one way to do it.');
+  await page.keyboard.press('PageDown');
+  await page.waitForSelector('[data-phase=note] :text("Lesson 3 of")');
+  await page.keyboard.press('PageUp');
+  await page.waitForSelector('[data-phase=note] :text("Lesson 2 of")');
+});
+
+test('no screen of the tour needs scrolling, which a remote can’t do', async (context) => {
+  const page = await project(context, 'tour');
+  const cutTexts = [];
+  while (await page.isHidden('#start')) {
+    const { text, isCut } = await page.$eval('.t-words', (words) =>
+      ({ text: words.textContent, isCut: words.scrollHeight > words.clientHeight }));
+    if (isCut) cutTexts.push(text);
+    await page.keyboard.press('PageDown');
+    await page.waitForFunction((old) => {
+      const words = document.querySelector('.t-card:not([data-phase=moving]) .t-words');
+      return !document.getElementById('start').hidden || (words && words.textContent !== old);
+    }, text);
+  }
+  assert.deepEqual(cutTexts, []);
+});
+
+test('End goes to the task, Page Up leaves its menu, and Home starts again', async (context) => {
+  const page = await project(context, 'lesson=elections');
+  await page.keyboard.press('End');
+  await reach(page, 'task');
+  for (const key of ['2', 'Enter']) await page.keyboard.press(key);
+  await page.waitForSelector('.w-menu');
+  await page.keyboard.press('PageUp');
+  await reach(page, 'note');
+  assert.ok(await page.isHidden('.w-menu'));
+  await page.keyboard.press('Home');
+  await reachNote(page, 1);
+});
