@@ -9,7 +9,7 @@ import { engine } from './engine.mjs';
 import { out, reportOf, root, whitewater } from './support.mjs';
 
 const {
-  bugs, bugNamed, listed, healthy, busy, runs, readTrace, Run, parseReport, conflictOf,
+  bugs, bugNamed, listed, healthy, sandbox, busy, runs, readTrace, Run, parseReport, conflictOf,
 } = await engine(['start/bugs', 'start/runs', 'watch/words/conflict']);
 
 const folder = join(out, 'content');
@@ -33,12 +33,12 @@ const isViolation = ({ verdict }, scenario) => /^must +violate +liveness/m.test(
 
 test('there are twelve runs, and each has its own address', () => {
   assert.equal(runs.length, 12);
-  const all = new Set([healthy, busy, ...runs, ...bugs.map(({ run }) => run)]);
+  const all = new Set([healthy, sandbox, busy, ...runs, ...bugs.map(({ run }) => run)]);
   assert.equal(new Set([...all].map(({ id }) => id)).size, all.size);
 });
 
 test('runs without a bug pass', () => {
-  for (const run of [healthy, busy, ...runs].filter(({ bug }) => bug === undefined)) {
+  for (const run of [healthy, sandbox, busy, ...runs].filter(({ bug }) => bug === undefined)) {
     const { findings, verdict } = simulate(run, run.scenario);
     assert.equal(verdict, 'passed', `${run.id}: ${findings[0]?.sentence}`);
   }

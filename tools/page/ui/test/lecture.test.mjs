@@ -67,3 +67,16 @@ test('End goes to the task, Page Up leaves its menu, and Home starts again', asy
   await page.keyboard.press('Home');
   await reachNote(page, 1);
 });
+
+const hasPreVotes = (page) => page.evaluate(() => {
+  const { run } = window.whitewater.router.frame.session;
+  return run.kinds.of('send').some((send) => run.label(send) === 'pre_vote');
+});
+
+test('the sandbox has the paper’s Raft, and an old link keeps its pre-votes', async (context) => {
+  const page = await project(context, 'runs');
+  await page.getByRole('link', { name: 'Open the sandbox' }).press('Enter');
+  await page.waitForSelector('#watch');
+  assert.equal(await hasPreVotes(page), false);
+  assert.equal(await hasPreVotes(await project(context, 'run=healthy')), true);
+});

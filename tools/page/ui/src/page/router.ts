@@ -5,7 +5,7 @@ import type { Simulates } from '../live/session_run.js';
 import { BugMenu } from '../start/bug_menu.js';
 import { bugNamed, bugs } from '../start/bugs.js';
 import { Museum } from '../start/museum.js';
-import { healthy, libraryRun, runs, type StartRun } from '../start/runs.js';
+import { healthy, libraryRun, runs, sandbox, type StartRun } from '../start/runs.js';
 import { StartPage } from '../start/start_page.js';
 import { lessons } from '../tour/lessons.js';
 import { type Address, readAddress } from './address.js';
@@ -83,7 +83,8 @@ export class Router {
   private openingOf({ run: id, name, scenario, seed }: Address): Opening | undefined {
     if (scenario)
       return { name: name || 'A shared run', file: 'shared.scenario', scenario, seed: seed || '1' };
-    const run = [healthy, ...runs, ...bugs.map((bug) => bug.run)].find((one) => one.id === id);
+    const knownRuns = [sandbox, healthy, ...runs, ...bugs.map((bug) => bug.run)];
+    const run = knownRuns.find((known) => known.id === id);
     return run && {
       name: run.title, id, file: run.file, scenario: run.scenario, seed: run.seed,
       moment: run.picture.time,

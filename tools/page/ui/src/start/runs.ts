@@ -36,10 +36,17 @@ function runWith(bug: string, title: string, text: string): StartRun {
   return runOf(`bug_demos/${bug}`, { title, text, time, bug });
 }
 
+// Only stored links lead to this run. They name it by its ID, so its settings must not change.
 export const healthy = runOf('demos/healthy', {
   title: 'A healthy cluster', text: 'Five servers elect a leader, and two clients write to it.',
   time: 700_000,
 });
+
+// The run to play with. Like the lessons, it uses Raft as the paper describes it.
+export const sandbox: StartRun = {
+  ...healthy, id: 'sandbox', title: 'Sandbox', file: 'sandbox.scenario',
+  scenario: healthy.scenario.replace(/^raft .*/m, '$&\nraft       pre-vote off check-quorum off'),
+};
 
 // The page can't run a library, so this run is a recording. The library's test keeps it up to date.
 export const libraryRun = {

@@ -3,7 +3,7 @@ import { h } from '../drawing/dom.js';
 import { lessons } from '../tour/lessons.js';
 import { museumWords } from './bugs.js';
 import { type PictureHost, Pictures, whenIdle } from './cards_pictures.js';
-import { busy, healthy, libraryRun, runs, type StartRun } from './runs.js';
+import { busy, libraryRun, runs, sandbox, type StartRun } from './runs.js';
 import { LiveDrawing } from './start_page_drawing.js';
 
 export interface StartHost extends PictureHost {
@@ -25,8 +25,8 @@ export class StartPage {
 
   constructor(private readonly box: HTMLElement, private readonly host: StartHost) {
     this.drawing = new LiveDrawing(host, busy);
-    // The button “Start with a healthy cluster” does the same for the keyboard.
-    this.drawing.picture.addEventListener('click', () => host.open(healthy));
+    // The button “Open the sandbox” does the same for the keyboard.
+    this.drawing.picture.addEventListener('click', () => host.open(sandbox));
     this.pictures = new Pictures(host, (reason) => this.say(reason));
   }
 
@@ -75,7 +75,8 @@ export class StartPage {
         h('h1', {}, 'Whitewater tests your Raft.'),
         h('p', {}, 'Through an adapter, it runs your code on simulated machines, disks, and ' +
           'networks, breaks them, and checks every step. A failure repeats from its seed, and ' +
-          'is explained. New to Raft? ', h('a', { href: '#tour' }, 'Take the tour'), '.'),
+          'is explained. New to Raft? ', h('a', { href: '#tour' }, 'Take the tour'),
+        ', or ', h('a', { href: `#run=${sandbox.id}` }, 'break a cluster yourself'), '.'),
         h('pre', {}, ...commands.flatMap(([comment, lines]) =>
           [h('span', { class: 's-quiet' }, `# ${comment}\n`), `${lines}\n`]))),
       this.drawing.element);
@@ -84,7 +85,7 @@ export class StartPage {
   private runs(): HTMLElement {
     return h('div', {},
       band('Five servers keep one log. Try to make them disagree.',
-        [`#run=${healthy.id}`, 'Start with a healthy cluster'],
+        [`#run=${sandbox.id}`, 'Open the sandbox'],
         h('p', {}, 'Whitewater’s own Raft runs here in your browser. Crash servers, partition ' +
           'the network, or add a bug. Each of these becomes a line of a scenario that you can ' +
           'save and share. You can also start with one of the runs below.')),
