@@ -14,7 +14,7 @@ set(quick_parts states stage details start)
 foreach(part
     template engine states module content words stage session damaged page panels layout investigate
     watch watch_panels places pictures membership links details recording campaign
-    start captions messages cause tour exports opening why lecture)
+    start captions messages cause tour exports opening why lecture timeout)
   if(NOT (part IN_LIST quick_parts OR ci IN_LIST running_tiers))
     whitewater_left_to(ci page/${part} page)
     continue()

@@ -40,7 +40,7 @@ function lastReset(run: Run, node: number, seq: Seq): Seq {
 }
 
 // Returns the scenario's longest election timeout in microseconds.
-const longestTimeout = oncePer((run: Run): number => {
+export const longestTimeout = oncePer((run: Run): number => {
   const match = /election\s+\S+?\.\.([\d.]+)(us|ms|s)\b/.exec(run.trace.header.scenario);
   return match ? Number(match[1]) * { us: 1, ms: 1e3, s: 1e6 }[match[2] as 'us']! : 300_000;
 });

@@ -1,4 +1,5 @@
 // Lists what the user can do to a server, a link, or a client, with the step that it adds.
+import { electionTimer, longestTimeout } from '../engine/election_timer.js';
 import { isolatedBy } from '../engine/faults.js';
 import { nameOf } from '../engine/names.js';
 import { latestLeader } from '../engine/progress.js';
@@ -47,7 +48,21 @@ export function serverGestures(run: Run, node: number, seq: Seq): Gesture[] {
   else if (isUp) list.push(gesture('drift', 'T', {
     title: 'Clock drift', text: 'Its clock runs 5% fast.', step: `clock ${name} drift 5%`,
   }));
-  return [...list, ...requestGestures(run, node, seq)];
+  return [...list, ...timeoutGestures(run, node, seq), ...requestGestures(run, node, seq)];
+}
+
+// Returns “Time out now” if the server's election timer is running. The clock jumps by a whole
+// timeout, so that the step still works after an edit has moved the deadline. The step `elect`
+// wouldn't do, because it also makes the server win.
+function timeoutGestures(run: Run, node: number, seq: Seq): Gesture[] {
+  const { isUp, isPaused } = run.server(node, seq);
+  const timer = electionTimer(run, node, seq);
+  if (!timer || !isUp || isPaused) return [];
+  const milliseconds = Math.ceil(Math.max(longestTimeout(run), timer.until - timer.since) / 1000);
+  return [gesture('timeout', 'E', {
+    title: 'Time out now', text: 'Its clock jumps past its timeout.',
+    step: `clock ${nameOf(node)} +${milliseconds}ms`,
+  })];
 }
 
 // Returns what an administrator can ask for.
