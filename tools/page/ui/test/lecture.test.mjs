@@ -1,7 +1,7 @@
 // Tests of the page in a lecture: on a projector, and with only a keyboard or a remote.
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { browser, open, startPage } from './support.mjs';
+import { browser, open, overprints, startPage } from './support.mjs';
 import { heading, reach } from './tour_reader.mjs';
 
 const chromium = await browser();
@@ -79,4 +79,38 @@ test('the sandbox has the paper’s Raft, and an old link keeps its pre-votes', 
   await page.waitForSelector('#watch');
   assert.equal(await hasPreVotes(page), false);
   assert.equal(await hasPreVotes(await project(context, 'run=healthy')), true);
+});
+
+// Draws the stage at a time, and returns the boxes of the texts that are 20 pixels high.
+const largeTexts = (page, time) => page.evaluate((moment) => {
+  const canvas = document.querySelector('#watch .w-canvas').getContext('2d');
+  const texts = [];
+  canvas.fillText = (text, x, y) => {
+    const reach = canvas.measureText(text).width / 2;
+    if (canvas.font.includes(' 20px'))
+      texts.push({ text, x1: x - reach, x2: x + reach, y1: y - 10, y2: y + 10 });
+  };
+  window.whitewater.router.frame.watch.goTo(moment);
+  delete canvas.fillText;
+  return texts;
+}, time);
+
+test('N names the messages in large type, and no name covers another', async (context) => {
+  const page = await project(context, 'run=healthy&view=watch&t=1085000');
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  assert.deepEqual(await largeTexts(page, 1_085_000), []);
+  await page.keyboard.press('n');
+  const names = new Set();
+  for (let time = 200_000; time < 700_000; time += 7000) {
+    const texts = await largeTexts(page, time);
+    assert.deepEqual(overprints(texts), []);
+    assert.deepEqual(texts.filter(({ x1 }) => x1 < 0), []);
+    for (const { text } of texts) names.add(text);
+  }
+  assert.deepEqual([...names].sort(), [
+    'AppendEntries', 'PreVote', 'RequestVote', 'accepted', 'granted', 'heartbeat', 'refused',
+    'reply', 'request',
+  ]);
+  await page.getByRole('button', { name: 'Names', pressed: true }).click();
+  assert.deepEqual(await largeTexts(page, 1_085_000), []);
 });

@@ -7,7 +7,8 @@ import type { Pen, Style } from './pen.js';
 export function messageShape(
   pen: Pen, { isRefusal, isReply, sort }: Shape, x: number, y: number, size: number, color: string,
   paper: string): void {
-  const style: Style = isReply ? { fill: paper, stroke: color, width: 1.3 } : { fill: color };
+  const width = Math.max(1.3, size / 10);
+  const style: Style = isReply ? { fill: paper, stroke: color, width } : { fill: color };
   if (isRefusal) {
     const radius = Math.max(size * 0.6, 4.5);
     const reach = radius * Math.SQRT1_2;

@@ -43,6 +43,7 @@ const mostEvents = 300_000; // of a recorded run that opens in Watch
 export class Frame implements WatchHost {
   view: ViewName = 'watch';
   isEmbedded = false;
+  hasNames = false;
   investigate: App | undefined;
   private hash = ''; // of the link that is being opened
   private opening!: Opening;
@@ -64,6 +65,7 @@ export class Frame implements WatchHost {
     const on = (id: string, act: () => void) => byId(id).addEventListener('click', act);
     on('runs', () => host.openStart());
     on('add-bug', () => this.addBug());
+    on('names', () => this.toggleNames());
     on('share', () => void this.share());
     on('save', () => void this.save());
     on('theme', () => this.toggleTheme());
@@ -296,6 +298,12 @@ export class Frame implements WatchHost {
     this.watch?.draw();
   }
 
+  private toggleNames(): void {
+    this.hasNames = !this.hasNames;
+    byId('names').ariaPressed = String(this.hasNames);
+    this.watch?.layOut();
+  }
+
   private async saved(): Promise<{ name: string; text: string }> {
     if (this.session && !this.tour) return this.session.save();
     const text = this.tour?.lesson.story ?? this.opening.scenario;
@@ -341,6 +349,7 @@ export class Frame implements WatchHost {
     if (event.key === 'z' && !isCommand)
       void this.show(this.view === 'watch' ? 'investigate' : 'watch');
     else if (event.key === '?') this.help();
+    else if (event.key === 'n' && !isCommand && this.view === 'watch') this.toggleNames();
     else if (!this[this.view]?.key(event)) return;
     event.preventDefault();
   }

@@ -12,6 +12,7 @@ const watchKeys = [
   ['A', 'Click a client to write, read, or delete'],
   ['T', 'Go to the steps, to change or remove one'],
   ['Ctrl+Z', 'Undo the last change'],
+  ['N', 'Show or hide the names of messages'],
   ['Space', 'Play or pause'],
   ['← →', 'Previous or next event, or note of a lesson'],
   ['PgUp PgDn', 'Present a lesson, with its hint and solution'],

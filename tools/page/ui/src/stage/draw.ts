@@ -13,6 +13,7 @@ import { FadedPen } from './faded_pen.js';
 import { flightsAt } from './flights.js';
 import { drawLabels, type Label, smallestNamed } from './labels.js';
 import { drawLinkWords } from './link_words.js';
+import { drawMessageNames } from './message_names.js';
 import { messageTime } from './pace.js';
 import { sideOf } from './partition.js';
 import { pathBetween, placeOn, traceOf } from './paths.js';
@@ -72,6 +73,7 @@ function drawMessages(
   const motion = {
     time: moment.time, messageTime: messageTime(moment.run), layout, isStill: options.isStill,
   };
+  if (layout.hasNames) drawMessageNames(messages, theme, { run: moment.run, flights }, motion);
   drawFlights(messages, theme, flights, motion);
   for (const flight of flights.filter(({ send }) => send === focus?.message)) {
     const { x, y } = placeOn(flight.path, shareOf(flight, moment.time, options.isStill));

@@ -14,6 +14,7 @@ const sizes: Record<StageStyle, Size> = {
   wide: { symbol: 17, tail: 44 }, phone: { symbol: 10, tail: 30 }, embed: { symbol: 10, tail: 30 },
   panel: { symbol: 9, tail: 20 }, thumbnail: { symbol: 6.5, tail: 0 },
 };
+const namedScale = 1.4; // how much larger a symbol is while messages show their names
 const replyDash = [4, 4];
 const copyScale = 0.62; // the size of a traveling entry, relative to one in a log
 
@@ -27,18 +28,24 @@ export interface Motion {
 // Draws the lines first, so that none crosses a symbol.
 export function drawFlights(pen: Pen, theme: Theme, flights: Flight[], motion: Motion): void {
   const { isStill, layout, messageTime, time } = motion;
-  const size = sizes[layout.style];
+  const size = sizes[layout.style].symbol * (layout.hasNames ? namedScale : 1);
   const shown = flights.filter(({ ends, isLost }) => !isLost || time < ends + messageTime);
-  const moving = shown.filter(({ ends, isLost }) => isStill || !isLost || time < ends);
+  const moving = flights.filter((flight) => isMoving(flight, motion));
   for (const flight of moving) drawTail(pen, theme, flight, motion);
   for (const flight of moving) {
     const share = shareOf(flight, time, isStill);
     const at = placeOn(flight.path, share);
     if (flight.copies.length > 0) drawCopies(pen, theme, flight, at, layout);
-    else drawSymbol(pen, theme, flight, at, directionAt(flight.path, share), size.symbol);
+    else drawSymbol(pen, theme, flight, at, directionAt(flight.path, share), size);
   }
   for (const { ends, isLost, path, stop } of shown)
     if (isLost && (isStill || time >= ends)) drawLoss(pen, theme, placeOn(path, stop), size);
+}
+
+// Returns false once a lost message has no symbol anymore.
+export function isMoving(
+  { ends, isLost }: Flight, { isStill, messageTime, time }: Motion): boolean {
+  return !isLost || time < ends + (isStill ? messageTime : 0);
 }
 
 // Returns the share of its path at which a message is drawn. Without motion, that is the middle.
@@ -49,8 +56,8 @@ export function shareOf(
   return Math.min(1, Math.max(0, (time - sent) / (ends - sent))) * stop;
 }
 
-function drawLoss(pen: Pen, theme: Theme, { x, y }: Place, { symbol }: Size): void {
-  cross(pen, x, y, symbol * 0.45, theme.violation, symbol > 8 ? 2.4 : 1.8);
+function drawLoss(pen: Pen, theme: Theme, { x, y }: Place, size: number): void {
+  cross(pen, x, y, size * 0.45, theme.violation, size > 8 ? 2.4 : 1.8);
 }
 
 // Draws the tail behind a message, which is dashed for replies. With reduced motion, the tail is

@@ -24,6 +24,7 @@ const frames: Record<StageStyle, Frame> = {
 const above = 0.58; // the share of a row above its server's center, where a crown needs room
 const widestColumn = 132;
 const widestStore = 400;
+const namedLinks = 0.24; // the share of a row for the links while messages show their names
 
 // Returns how far a server reaches from its center, including its election timeout.
 export function reachOf(radius: number): number {
@@ -34,7 +35,7 @@ export function reachOf(radius: number): number {
 // Without it, the clients are spread along the bottom.
 export function layOutStage(
   run: Run, size: StageSize, clients?: Map<number, Place>): StageLayout {
-  const { width, height, style, servers = run.servers } = size;
+  const { width, height, style, servers = run.servers, hasNames = false } = size;
   const frame = frames[style];
   const count = Math.max(1, run.servers.length);
   const start = size.top ?? frame.top;
@@ -46,7 +47,7 @@ export function layOutStage(
   const column = Math.max(frame.column, Math.min(widestColumn, pitch, log.width / 4));
   const x = links.left + links.width + reachOf(radius);
   return {
-    style, width, height, top, pitch, radius, links, log, store,
+    style, width, height, top, pitch, radius, links, log, store, hasNames,
     box: Math.min(0.62 * pitch, 2.2 * radius + 8),
     columns: log.width > 0 ? Math.max(1, Math.round(log.width / column)) : 0,
     servers: new Map(servers.map((node, i) =>
@@ -60,14 +61,18 @@ export function layOutStage(
 // Divides a row's width among the links, the log, and the store. If the log is hidden, the other
 // two get its room.
 function spansOf(
-  { hasOwnState, hidesLog }: Run, { hidden = [], style, width }: StageSize, radius: number,
+  { hasOwnState, hidesLog }: Run, { hasNames, hidden = [], style, width }: StageSize,
+  radius: number,
 ): Pick<StageLayout, 'links' | 'log' | 'store'> {
   const { side } = frames[style];
   const hasLog = style !== 'panel' && !hidesLog && !hidden.includes('logs');
   const hasStore = style !== 'panel' && style !== 'thumbnail' && !hidesLog && !hasOwnState &&
     !hidden.includes('stores');
   const inner = width - 2 * side;
-  const links = inner * (hasLog ? 0.14 : hasStore ? 0.3 : style === 'panel' ? 0.34 : 0.48);
+  let share = style === 'panel' ? 0.34 : 0.48;
+  if (hasLog) share = hasNames ? namedLinks : 0.14;
+  else if (hasStore) share = 0.3;
+  const links = inner * share;
   const left = side + links + 2 * reachOf(radius) + 0.34 * radius;
   const rest = width - side - left;
   const store = !hasStore ? 0 : Math.min(widestStore, hasLog ? 0.23 * rest : rest);

@@ -15,6 +15,7 @@ export interface StageSize {
   top?: number; // the room above the rows for the caption; the default depends on the style
   hidden?: string[]; // the parts that a lesson leaves out, such as "logs"
   servers?: number[]; // from top to bottom; by default, in the order of their numbers
+  hasNames?: boolean; // messages show their names, and the links get more room for them
 }
 
 export interface Span {
@@ -37,6 +38,7 @@ export interface StageLayout {
   store: Span;
   servers: Map<number, Place>; // by address, from the top
   clients: Map<number, Place>; // where messages of a client start and end
+  hasNames: boolean; // messages show their names
 }
 
 export interface StageOptions {

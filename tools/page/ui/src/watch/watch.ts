@@ -27,6 +27,7 @@ import { Narrator } from './words/narrator.js';
 export interface WatchHost {
   readonly theme: Theme;
   readonly isEmbedded: boolean;
+  readonly hasNames: boolean; // messages show their names
   explain(): void;
   addBug(): void;
   titleOfBug(name: string): string;
@@ -284,7 +285,9 @@ export class Watch {
     const clients = isSmall ? undefined // there are no cards
       : this.gestures.clients.anchors(this.section.getBoundingClientRect());
     const hidden = this.guide?.hidden;
-    this.scene.layOut(this.moment, { style, top: this.roomAbove(style), hidden }, clients);
+    const { hasNames } = this.host;
+    const top = this.roomAbove(style);
+    this.scene.layOut(this.moment, { style, top, hidden, hasNames }, clients);
     this.gestures.spots.place(this.stage.layout);
     this.draw();
   }
