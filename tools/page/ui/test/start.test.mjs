@@ -65,3 +65,27 @@ test('on a phone, the museum opens one bug at a time, and links each source', as
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await close();
 });
+
+test('the museum can be filtered, and a link still reaches a bug that was left out', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'museum' });
+  const shown = (selector) => page.locator(`${selector}:visible`).allTextContents();
+  const titles = await shown('.s-exhibit h3');
+  await page.getByLabel('Filter the bugs').fill(' FSYNC_errors  failed ');
+  assert.deepEqual(await shown('.s-room :is(h2, h3)'), ['Disks', 'Go on after a failed sync']);
+  assert.deepEqual(await shown('.s-contents :is(p, a)'), ['Disks', 'Go on after a failed sync']);
+  assert.deepEqual(await shown('.s-filter p'), [`1 of ${titles.length} bugs`]);
+  await page.getByLabel('Seen in another Raft').check();
+  assert.deepEqual(await shown('.s-filter p'), ['No bug matches. Try fewer words.']);
+  await page.evaluate(() => location.assign('#bug=no_dedup'));
+  await page.waitForSelector('[id="bug=no_dedup"]');
+  assert.deepEqual(await shown('.s-exhibit h3'), titles);
+  await close();
+});
+
+test('each exhibit says what to watch for', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'museum' });
+  const texts = await page.locator('dt:text-is("Watch for") + dd').allTextContents();
+  assert.equal(texts.length, await page.locator('.s-exhibit').count());
+  for (const text of texts) assert.match(text, /^\w[^#\n]{20,}\.$/);
+  await close();
+});

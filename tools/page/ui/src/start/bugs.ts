@@ -4,13 +4,20 @@ import { runOf, runs, type StartRun } from './runs.js';
 
 export interface Bug extends PlantedBug {
   run: StartRun;
+  watchFor: string; // what happens in that run
+}
+
+// Returns the comment at the top of a scenario as one line.
+function openingComment(scenario: string): string {
+  const comment = /^(#.*\n)+/.exec(scenario)?.[0] ?? '';
+  return comment.replace(/^#|\n/gm, '').trim();
 }
 
 export const bugs: Bug[] = planted.map((bug) => {
   const { name, text, time, title } = bug;
   const run = runs.find((one) => one.bug === name) ??
     runOf(`bug_demos/${name}`, { title, text, time, bug: name });
-  return { ...bug, run };
+  return { ...bug, run, watchFor: openingComment(run.scenario) };
 });
 
 // The bugs of the menu “Add a bug”.

@@ -4,6 +4,7 @@ import { h } from '../drawing/dom.js';
 import { type Bug, bugNamed, bugs, museumWords } from './bugs.js';
 import { type PictureHost, Pictures } from './cards_pictures.js';
 import { diffOf } from './diff.js';
+import { MuseumFilter } from './museum_filter.js';
 import { relationWords, withLinks } from './sources.js';
 
 export interface MuseumHost extends PictureHost {
@@ -13,6 +14,8 @@ export interface MuseumHost extends PictureHost {
 export class Museum {
   private readonly pictures: Pictures;
   private readonly problem = h('p', { class: 's-problem', role: 'status', hidden: true });
+  private readonly filter = new MuseumFilter((matches) => this.showOnly(matches));
+  private readonly subjects = new Map<HTMLElement, Bug[]>(); // the bugs that each part is about
   private page: HTMLElement | undefined;
 
   constructor(private readonly box: HTMLElement, private readonly host: MuseumHost) {
@@ -28,8 +31,21 @@ export class Museum {
     if (this.page.parentElement !== this.box) this.box.replaceChildren(this.page);
     this.box.hidden = false;
     document.title = 'Museum of Raft bugs · Whitewater';
-    if (name !== undefined && bugNamed(name)) goTo(name);
+    const bug = bugNamed(name ?? '');
+    if (bug && !this.filter.accepts(bug)) this.filter.clear();
+    if (bug) goTo(bug.name);
     else scrollTo(0, 0);
+  }
+
+  private showOnly(matches: Bug[]): void {
+    for (const [part, subjects] of this.subjects)
+      part.hidden = !subjects.some((bug) => matches.includes(bug));
+  }
+
+  // Returns `part`, which the filter will hide unless one of these bugs matches.
+  private filtered(subjects: Bug[], part: HTMLElement): HTMLElement {
+    this.subjects.set(part, subjects);
+    return part;
   }
 
   private build(): HTMLElement {
@@ -45,17 +61,18 @@ export class Museum {
         h('p', {}, `${museumWords} That Raft may have fixed it since. The ` +
           'other bugs only resemble a real one, come from a paper or our own tests, or are made ' +
           'up. Each says which.')),
+      this.filter.element,
       this.problem,
       h('div', { class: 's-rooms' },
         this.contents(),
-        h('div', {}, ...rooms.map((room) => this.room(room)))));
+        h('div', {}, ...rooms.map((room) => this.filtered(bugsOf(room), this.room(room))))));
   }
 
   private contents(): HTMLElement {
     return h('nav', { class: 's-contents', 'aria-label': 'Bugs' }, ...rooms.flatMap((room) => [
-      h('p', {}, room.title),
-      h('ul', {}, ...bugsOf(room).map(({ name, title }) =>
-        h('li', {}, h('a', { href: `#bug=${name}` }, title)))),
+      this.filtered(bugsOf(room), h('p', {}, room.title)),
+      h('ul', {}, ...bugsOf(room).map((bug) =>
+        this.filtered([bug], h('li', {}, h('a', { href: `#bug=${bug.name}` }, bug.title))))),
     ]));
   }
 
@@ -64,7 +81,7 @@ export class Museum {
     return h('section', { 'aria-labelledby': id, class: 's-room' },
       h('h2', { id }, room.title),
       h('p', { class: 's-principle' }, room.text),
-      ...bugsOf(room).map((bug) => this.exhibit(bug)));
+      ...bugsOf(room).map((bug) => this.filtered([bug], this.exhibit(bug))));
   }
 
   // A small screen has no room for the table of contents. The closed exhibits take its place.
@@ -76,6 +93,7 @@ export class Museum {
           h('dl', {},
             h('dt', {}, 'The rule'), h('dd', {}, bug.rule),
             h('dt', {}, 'The problem'), h('dd', {}, bug.text),
+            h('dt', {}, 'Watch for'), h('dd', {}, bug.watchFor),
             h('dt', {}, 'In our run'), h('dd', { class: 's-consequence' }, bug.consequence),
             h('dt', {}, relationWords[bug.relation]), h('dd', {}, ...withLinks(bug.sources)),
             h('dt', {}, 'Its name'), h('dd', {}, h('a', { href: `#bug=${bug.name}` }, bug.name))),
