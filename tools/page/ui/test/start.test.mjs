@@ -89,3 +89,15 @@ test('each exhibit says what to watch for', async () => {
   for (const text of texts) assert.match(text, /^\w[^#\n]{20,}\.$/);
   await close();
 });
+
+for (const [width, height] of [[1280, 720], [768, 1024], [360, 640]])
+  test(`at ${width} × ${height}, a cluster runs on the first screen`, async () => {
+    const { page, close } = await open(chromium, file, { hash: 'runs', width, height });
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const canvas = await page.waitForSelector('.s-scene.s-drawn canvas');
+    const box = await canvas.boundingBox();
+    assert.ok(box.width > 300 && box.y + box.height <= height, JSON.stringify(box));
+    const picture = await canvas.evaluate((element) => element.toDataURL());
+    await page.waitForFunction(([element, old]) => element.toDataURL() !== old, [canvas, picture]);
+    await close();
+  });
