@@ -114,3 +114,9 @@ test('N names the messages in large type, and no name covers another', async (co
   await page.getByRole('button', { name: 'Names', pressed: true }).click();
   assert.deepEqual(await largeTexts(page, 1_085_000), []);
 });
+
+test('the logs borrow no symbol from leaders, heartbeats, or snapshots', async (context) => {
+  const page = await project(context, 'run=healthy&view=watch&t=1085000');
+  assert.equal(await page.textContent('#watch .w-noop'), 'no-op');
+  assert.equal(await page.textContent('#watch .w-marks'), 'n1’s ┛ match and ↑ next index');
+});

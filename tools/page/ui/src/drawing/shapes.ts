@@ -1,5 +1,6 @@
 // Shapes that distinguish roles and messages without color.
 import type { Shape } from '../engine/messages.js';
+import type { Place } from './geometry.js';
 import type { Pen, Style } from './pen.js';
 
 // Draws a vote as a diamond, entries as a square, a heartbeat as a dot, a snapshot as a triangle,
@@ -32,15 +33,29 @@ export function cross(pen: Pen, x: number, y: number, r: number, color: string, 
   pen.line(x - r, y + r, x + r, y - r, { stroke: color, width });
 }
 
-// Draws a follower as a circle, a candidate as a diamond, and a leader as a square with a crown. A
-// stopped server is a dashed circle with a cross.
+// Corners as x, y, x, y, … around the origin.
+export const boltCorners = [0.3, -1.1, -0.7, 0.2, -0.1, 0.2, -0.3, 1.1, 0.7, -0.25, 0.1, -0.25];
+const hexagonCorners = [-1, 0, -0.5, -0.87, 0.5, -0.87, 1, 0, 0.5, 0.87, -0.5, 0.87, -1, 0];
+
+// Returns the corners of a polygon, enlarged and moved to a place.
+export function placed(corners: number[], { x, y }: Place, scale: number): number[] {
+  return corners.map((value, i) => scale * value + (i % 2 === 0 ? x : y));
+}
+
+// Draws the symbol of a fault.
+export function bolt(pen: Pen, place: Place, radius: number, color: string): void {
+  pen.poly(placed(boltCorners, place, radius), { fill: color });
+}
+
+// Draws a follower as a circle, a learner as a hexagon, a candidate as a diamond, and a leader as a
+// square with a crown. A stopped server is a dashed circle with a bolt.
 export function roleShape(
   pen: Pen, role: string, isUp: boolean, x: number, y: number, r: number, color: string,
   fill: string): void {
   const style: Style = { fill, stroke: color, width: 2 };
   if (!isUp) {
     pen.circle(x, y, r, { stroke: color, width: 1.6, dash: [3, 3], fill });
-    cross(pen, x + r * 0.78, y - r * 0.78, r * 0.3, color, 2);
+    bolt(pen, { x: x + r * 0.78, y: y - r * 0.78 }, r * 0.5, color);
     return;
   }
   if (role === 'leader') {
@@ -51,8 +66,10 @@ export function roleShape(
     pen.poly([x, y - d, x + d, y, x, y + d, x - d, y, x, y - d], {
       ...style, ...(role === 'pre_candidate' ? { dash: [3, 2] } : {}),
     });
+  } else if (role === 'learner') {
+    pen.poly(placed(hexagonCorners, { x, y }, 1.1 * r), style);
   } else {
-    pen.circle(x, y, r, { ...style, ...(role === 'learner' ? { dash: [4, 3] } : {}) });
+    pen.circle(x, y, r, style);
   }
 }
 

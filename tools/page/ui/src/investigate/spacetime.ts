@@ -1,7 +1,7 @@
 // Draws the space-time diagram of the current window: roles, terms, messages, and marks.
 import { LabelSpace } from '../drawing/geometry.js';
 import type { Pen } from '../drawing/pen.js';
-import { cross, crown, messageShape } from '../drawing/shapes.js';
+import { bolt, cross, crown, messageShape } from '../drawing/shapes.js';
 import { termColor, type Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
@@ -306,7 +306,7 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
       pen.circle(x, y, 3.6, { fill: theme.paper, stroke: theme.commit, width: 1.6 });
       pen.circle(x, y, 1.5, { fill: theme.commit });
     }),
-    crash: (seq) => at(seq, (x, { y }) => cross(pen, x, y, 6, theme.violation, 2.4)),
+    crash: (seq) => at(seq, (x, { y }) => bolt(pen, { x, y }, 9, theme.fault)),
     recovered: (seq) => at(seq, (x, { y }) =>
       pen.poly([x - 4, y - 5, x + 5, y, x - 4, y + 5], { fill: theme.ink })),
     truncate: (seq) => at(seq, (x, { y }) => {
@@ -364,7 +364,7 @@ function drawViolations(picture: Picture): void {
     });
     point(picture, seq, x, layout.bottom - 8);
     const style = { color: theme.violation, size: isMain ? 12 : 10, weight: isMain ? 700 : 400 };
-    const words = `✗ ${name.replaceAll('_', ' ')}`;
+    const words = `! ${name.replaceAll('_', ' ')}`;
     const width = pen.measure(words, style);
     // The main text is to the left of its line, because later events are grayed out.
     const isBefore = isMain ? x - width - 12 > layout.left : x + 6 + width > layout.width - 4;

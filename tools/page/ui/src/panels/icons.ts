@@ -1,6 +1,7 @@
 // The icons of the panels, as polygons for the canvas and as SVG elements.
 import type { Place } from '../drawing/geometry.js';
 import type { Pen } from '../drawing/pen.js';
+import { boltCorners, placed } from '../drawing/shapes.js';
 import type { Theme } from '../drawing/theme.js';
 import type { StepRow } from '../stage/facts.js';
 
@@ -10,15 +11,18 @@ export type Icon = StepRow['icon'];
 const polygons: Record<Icon, number[]> = {
   leader: [-1, 0.6, -1, -0.4, -0.45, 0.1, 0, -0.7, 0.45, 0.1, 1, -0.4, 1, 0.6],
   client: [-0.9, -0.8, 0.9, 0, -0.9, 0.8, -0.4, 0],
-  fault: [0.3, -1.1, -0.7, 0.2, -0.1, 0.2, -0.3, 1.1, 0.7, -0.25, 0.1, -0.25],
-  heal: [-0.9, 0.05, -0.6, -0.25, -0.25, 0.15, 0.65, -0.8, 0.95, -0.5, -0.25, 0.8],
+  fault: boltCorners,
+  heal: [ // a plus
+    -0.9, -0.25, -0.25, -0.25, -0.25, -0.9, 0.25, -0.9, 0.25, -0.25, 0.9, -0.25, 0.9, 0.25,
+    0.25, 0.25, 0.25, 0.9, -0.25, 0.9, -0.25, 0.25, -0.9, 0.25,
+  ],
   wait: [-0.6, -0.9, 0.6, -0.9, 0.1, 0, 0.6, 0.9, -0.6, 0.9, -0.1, 0],
-  violation: [
-    -0.8, -0.5, -0.5, -0.8, 0, -0.3, 0.5, -0.8, 0.8, -0.5, 0.3, 0, 0.8, 0.5, 0.5, 0.8, 0, 0.3,
-    -0.5, 0.8, -0.8, 0.5, -0.3, 0,
+  violation: [ // an exclamation mark
+    -0.4, -1.2, 0.4, -1.2, 0.22, 0.3, 0, 0.3, 0, 0.6, 0.3, 0.6, 0.3, 1.2, -0.3, 1.2, -0.3, 0.6,
+    0, 0.6, 0, 0.3, -0.22, 0.3,
   ],
   note: [-0.6, -0.9, 0.9, -0.3, -0.3, 0.2, -0.3, 1, -0.6, 1],
-  event: [-0.35, 0, 0, -0.35, 0.35, 0, 0, 0.35],
+  event: [-0.5, -0.15, 0.5, -0.15, 0.5, 0.15, -0.5, 0.15],
 };
 
 function iconColor(icon: Icon, theme: Theme): string {
@@ -27,9 +31,8 @@ function iconColor(icon: Icon, theme: Theme): string {
   return icon === 'violation' ? theme.violation : theme.accent;
 }
 
-export function drawIcon(pen: Pen, theme: Theme, icon: Icon, { x, y }: Place): void {
-  const points = polygons[icon].map((value, i) => 5.5 * value + (i % 2 === 0 ? x : y));
-  pen.poly(points, { fill: iconColor(icon, theme) });
+export function drawIcon(pen: Pen, theme: Theme, icon: Icon, place: Place): void {
+  pen.poly(placed(polygons[icon], place, 5.5), { fill: iconColor(icon, theme) });
 }
 
 export function stepIcon(icon: Icon): SVGSVGElement {

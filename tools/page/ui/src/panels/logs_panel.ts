@@ -123,7 +123,7 @@ export class LogsPanel {
   private showProgress({ run, seq }: Moment, servers: number[], columns: number): void {
     const leader = latestLeader(run, seq);
     const followers = progressOf(run, leader, seq);
-    setText(this.marks, followers.length > 0 ? `${nameOf(leader)}’s ● match and ▲ next index` : '');
+    setText(this.marks, followers.length > 0 ? `${nameOf(leader)}’s ┛ match and ↑ next index` : '');
     servers.forEach((server, i) => {
       const { match, next } = followers.find(({ node }) => node === server) ?? {};
       for (let column = 1, index = this.first; column <= columns; ++column, ++index)

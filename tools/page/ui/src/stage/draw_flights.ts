@@ -1,6 +1,6 @@
 // Draws messages that move with the time, each with a tail that shows its direction.
 import type { Pen, Style } from '../drawing/pen.js';
-import { cross, crown, messageShape } from '../drawing/shapes.js';
+import { cross, messageShape } from '../drawing/shapes.js';
 import { termColor, type Theme } from '../drawing/theme.js';
 import type { Flight } from './flights.js';
 import { type Path, placeOn, traceOf } from './paths.js';
@@ -84,8 +84,7 @@ function drawCopies(
     draw(height / 9, { fill: '#000', alpha: 0.2 });
     draw(0, { fill: termColor(theme, term), stroke: theme.ink, width: 1.5 });
     if (height < 12) continue;
-    if (value === '') crown(pen, x, at.y + size * 0.35, size * 0.6, theme.ink);
-    else pen.text(x, at.y, value,
+    pen.text(x, at.y, value,
       { color: theme.ink, size, weight: 600, align: 'center', max: width - 3 });
   }
 }

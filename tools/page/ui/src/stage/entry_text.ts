@@ -8,7 +8,7 @@ import type { Seq } from '../engine/trace.js';
 
 export interface EntryText {
   key: string; // the small line above; may be empty
-  value: string; // empty for the entry that a new leader appends
+  value: string;
   roomy?: { key: string; value: string }; // for a wide box: "n1..n3 →" and "n1 n4 n5"
   hasNoEffect: boolean; // a cas whose expected value didn't match, or an expired session
   words: string; // "river: Mula → Mutha"
@@ -18,7 +18,7 @@ export interface EntryText {
 export function entryText(run: Run, node: number, entry: Entry, seq: Seq): EntryText {
   const plain = (value: string, words: string) =>
     ({ key: '', value, hasNoEffect: false, words });
-  if (entry.kind === 'noop') return plain('', 'new leader');
+  if (entry.kind === 'noop') return plain('no-op', 'new leader');
   if (entry.kind === 'session') return plain('session', 'new session');
   if (entry.kind === 'configuration')
     return { ...plain('members', 'new members'), ...configurationText(run, entry) };

@@ -15,7 +15,7 @@ import type { StageLayout } from './types.js';
 export interface Copy {
   column: number;
   term: number;
-  value: string; // empty for the entry that a new leader appends
+  value: string;
 }
 
 export interface Flight extends Shape {
