@@ -280,7 +280,7 @@ export class Frame implements WatchHost {
 
   help(): void {
     const keys = this.view === 'watch' ? undefined : this.investigate?.keys;
-    openHelp(this.view, this.session?.text ?? this.opening.scenario, keys);
+    openHelp(this.view, this.session?.text ?? this.opening.scenario, this.theme, keys);
   }
 
   draw(): void {

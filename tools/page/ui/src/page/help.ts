@@ -1,6 +1,8 @@
 // Fills the help dialog of either view: how to read the view, its keys, and the scenario.
 import { byId, h } from '../drawing/dom.js';
+import type { Theme } from '../drawing/theme.js';
 import { escapeUnsafeLines } from '../engine/text.js';
+import { fullLegend } from '../watch/legend.js';
 import type { ViewName } from './address.js';
 
 const watchKeys = [
@@ -21,10 +23,11 @@ const watchKeys = [
 ];
 
 // Each of `keys` has the keys to press, separated by spaces, and their effect.
-export function openHelp(view: ViewName, scenario: string, keys = watchKeys): void {
+export function openHelp(view: ViewName, scenario: string, theme: Theme, keys = watchKeys): void {
   const dialog = byId('help-dialog') as HTMLDialogElement;
   for (const part of dialog.querySelectorAll<HTMLElement>('[data-only]'))
     part.hidden = part.dataset.only !== view;
+  byId('help-legend').replaceChildren(...fullLegend(theme));
   byId('help-keys').replaceChildren(...keys.map(([pressed, effect]) => h('div', {},
     h('dt', {}, ...pressed.split(' ').map((key) => h('kbd', {}, key))), h('dd', {}, effect))));
   byId('help-scenario').textContent = escapeUnsafeLines(scenario);

@@ -18,13 +18,13 @@ export function drawLinks(pen: Pen, theme: Theme, { run, seq }: Moment, layout: 
       const isAlike = there === run.links.at(b, a, seq).state;
       if (a === b || there === 'cut' || (isAlike && b < a)) continue;
       const path = pathBetween(layout, a, b)!;
-      const style = styleOf(theme, there);
+      const style = linkStyle(theme, there);
       pen.poly(traceOf(path), isAlike ? style : { ...style, stroke: theme.fault });
       if (!isAlike) drawArrowhead(pen, theme, path);
     }
 }
 
-function styleOf(theme: Theme, state: LinkState): Style {
+export function linkStyle(theme: Theme, state: LinkState): Style {
   if (state === 'slow') return { stroke: theme.fault, width: 1.6, dash: [8, 4] };
   if (state === 'lossy') return { stroke: theme.fault, width: 2, dash: [2, 4] };
   return { stroke: theme.faint, width: 1 };
@@ -32,7 +32,7 @@ function styleOf(theme: Theme, state: LinkState): Style {
 
 // Draws the arrowhead of a one-way link. It lies well before the end of the path, because all links
 // of a server meet there.
-function drawArrowhead(pen: Pen, theme: Theme, path: Path): void {
+export function drawArrowhead(pen: Pen, theme: Theme, path: Path): void {
   const [tip, { x, y }] = [placeOn(path, 0.65), placeOn(path, 0.65 - 9 / path.length)];
   const [dx, dy] = [(tip.x - x) / 2, (tip.y - y) / 2];
   pen.poly([tip.x, tip.y, x - dy, y + dx, x + dy, y - dx], { fill: theme.fault });

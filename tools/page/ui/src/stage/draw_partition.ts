@@ -4,7 +4,7 @@ import type { Theme } from '../drawing/theme.js';
 import { partitionLines } from './partition.js';
 import type { Place, StageLayout } from './types.js';
 
-const dots = [4, 5];
+export const partitionDash = [4, 5];
 
 export function drawPartition(
   pen: Pen, theme: Theme, layout: StageLayout, groups: number[][], isPlanned: boolean): void {
@@ -13,7 +13,8 @@ export function drawPartition(
   const isNamed = style === 'wide' && !isPlanned;
   for (const [i, y] of partitionLines(layout, groups).entries()) {
     pen.line(left, y, width - left, y, {
-      stroke: theme.fault, width: style === 'wide' ? 3 : 2, dash: isPlanned ? undefined : dots,
+      stroke: theme.fault, width: style === 'wide' ? 3 : 2,
+      dash: isPlanned ? undefined : partitionDash,
     });
     if (!isNamed || i > 0) continue;
     const length = pen.measure('partition', words);

@@ -61,7 +61,7 @@ function curve(from: Place, to: Place, x: number): Place[] {
   });
 }
 
-function pathThrough(points: Place[]): Path {
+export function pathThrough(points: Place[]): Path {
   const distances = [0];
   for (const [i, { x, y }] of points.slice(1).entries())
     distances.push(distances[i] + (Math.hypot(x - points[i].x, y - points[i].y) || 1e-6));

@@ -29,6 +29,7 @@ export interface WatchHost {
   readonly isEmbedded: boolean;
   readonly hasNames: boolean; // messages show their names
   explain(): void;
+  help(): void;
   addBug(): void;
   titleOfBug(name: string): string;
   moved(): void; // the user has chosen another moment
@@ -143,7 +144,8 @@ export class Watch {
     if (this.narrator) this.narrator.replace(this.facts.captions);
     else this.narrator = new Narrator(this.facts.captions);
     this.gestures.clients.begin(run);
-    this.legend.replaceChildren(...legendItems(run));
+    this.legend.replaceChildren(...legendItems(run),
+      h('li', {}, h('button', { click: () => this.host.help() }, 'All symbols')));
     if (before && !hasSameNodes(before, run)) this.layOut();
   }
 
