@@ -53,6 +53,9 @@ enum class MessageKind {
     reply,    // to a client
     read_index,
     read_index_reply,
+    pre_vote,        // `request_vote` selects these, too
+    pre_vote_reply,  // `request_vote_reply` selects these, too
+    other,           // a message that the adapter doesn't identify
 };
 
 // The faults that `fired` can test. `loss` to `reorder` are rates from the `network` setup line.
@@ -80,7 +83,8 @@ enum class FaultKind {
     apply,
 };
 
-enum class Role { leader, follower, candidate, learner, down };
+// A voter of the committed configuration also has one of the other roles.
+enum class Role { leader, follower, candidate, learner, down, voter };
 enum class Presence { holds, lacks };
 
 // "from A to B": the links from each node in A to each node in B.

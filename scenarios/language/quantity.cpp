@@ -52,11 +52,13 @@ Decimal read_decimal(std::string_view text, std::size_t places) {
 
 struct Unit {
     std::string_view name;
-    std::size_t places;  // the number of decimal places in a microsecond
+    std::size_t places;     // the number of decimal places that it may have
+    std::int64_t step = 1;  // the microseconds in the last of these places
 };
 
 // Longer names come first, because "ms" ends in "s".
-constexpr Unit duration_units[] = {{"us", 0}, {"ms", 3}, {"s", 6}};
+constexpr Unit duration_units[] = {{"us", 0},      {"ms", 3},    {"s", 6},
+                                   {"min", 6, 60}, {"m", 6, 60}, {"h", 6, 3600}};
 
 constexpr struct {
     std::string_view name;
@@ -84,12 +86,12 @@ Quantity<Duration> read_duration(std::string_view word) {
         if (number.flaw == Flaw::too_precise) {
             return {{}, fmt::format("'{}' is too precise; microseconds must be whole", word)};
         }
-        if (number.flaw == Flaw::too_large || magnitude > longest_duration.us) {
+        if (number.flaw == Flaw::too_large || magnitude > longest_duration.us / unit.step) {
             return {{},
                     fmt::format("'{}' is too long; the longest duration is {}", word,
                                 to_text(longest_duration))};
         }
-        return {Duration{number.value}, ""};
+        return {Duration{number.value * unit.step}, ""};
     }
     if (is_number(word))
         return {{},

@@ -32,6 +32,9 @@ enum class Pick {
     spares,
     some_of,        // `count` random nodes of `argument`
     former_leader,  // the node that was elected before the latest leader, whatever it is now
+    // "any of A", or "any server" without an argument. It is the only item of a condition's
+    // selector, and makes the condition hold if it does for at least one of these nodes.
+    any_of,
 };
 
 // One item of a selector: a word and, for some words, an argument.
@@ -41,7 +44,7 @@ struct SelectorItem {
     NodeId last;              // Pick::range only; follows `node` and is of the same sort
     std::uint32_t count = 1;  // Pick::some_of only
     std::string name;         // Pick::name only
-    // One selector for leader_among, follower_of, minority_with, and some_of; otherwise empty.
+    // One selector for leader_among, follower_of, minority_with, some_of, and "any of A".
     std::vector<Selector> argument;
     Spot at;
 

@@ -53,13 +53,14 @@ VOCABULARY(Comparison, "a comparison",          //
 VOCABULARY(MessageKind, "a kind of message",                                    //
            {"request_vote", request_vote},                                      //
            {"request_vote_reply", request_vote_reply},                          //
+           {"pre_vote", pre_vote}, {"pre_vote_reply", pre_vote_reply},          //
            {"append_entries", append_entries},                                  //
            {"append_entries_reply", append_entries_reply},                      //
            {"install_snapshot", install_snapshot},                              //
            {"install_snapshot_reply", install_snapshot_reply},                  //
            {"timeout_now", timeout_now},                                        //
            {"read_index", read_index}, {"read_index_reply", read_index_reply},  //
-           {"request", request}, {"reply", reply}, {"any", any})
+           {"request", request}, {"reply", reply}, {"other", other}, {"any", any})
 
 // ReplyAnswer::any has no word.
 VOCABULARY(ReplyAnswer, "an answer",  //
@@ -81,7 +82,7 @@ VOCABULARY(FaultKind, "a fault",                                  //
 VOCABULARY(Role, "a role",                                  //
            {"leader", leader}, {"follower", follower},      //
            {"candidate", candidate}, {"learner", learner},  //
-           {"down", down})
+           {"down", down}, {"voter", voter})
 
 VOCABULARY(Presence, "a verb", {"holds", holds}, {"lacks", lacks})
 
@@ -161,7 +162,8 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
 constexpr auto free_words = std::to_array<std::string_view>(
     {"elect", "repeat", "damage", "backup", "restore", "garbling", "read_index", "read_index_reply",
-     "apply", "kill", "rename", "read", "do", "answer"});
+     "apply", "kill", "rename", "read", "do", "answer", "pre_vote", "pre_vote_reply", "other",
+     "voter"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -122,8 +122,12 @@ kv::OperationKind operation_kind(OperationKind kind) {
 
 std::vector<std::uint8_t> kinds_of(MessageKind kind) {
     using enum MessageKind;
-    // In the order of raft::MessageKind. The language counts pre-votes as votes, and doesn't count
-    // the other messages of a guest.
+    if (kind == pre_vote) return {static_cast<std::uint8_t>(raft::MessageKind::pre_vote)};
+    if (kind == pre_vote_reply)
+        return {static_cast<std::uint8_t>(raft::MessageKind::pre_vote_reply)};
+    if (kind == other) return {static_cast<std::uint8_t>(raft::MessageKind::other)};
+    // In the order of raft::MessageKind. The remaining words count pre-votes as votes, and don't
+    // count the other messages of a guest.
     constexpr std::array counted_as = {request_vote,
                                        request_vote_reply,
                                        request_vote,

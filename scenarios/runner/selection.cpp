@@ -12,6 +12,16 @@
 
 namespace whitewater::scenarios {
 
+namespace {
+
+NodeSet nodes_in_range(const SelectorItem& item) {
+    NodeSet range;
+    for (NodeId id = item.node; id <= item.last; ++id.value) range.insert(id);
+    return range;
+}
+
+}  // namespace
+
 NodeSet Selection::followers(NodeSet among) const {
     NodeSet set;
     for (const NodeId id : among& cluster_.up())
@@ -81,11 +91,8 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
     switch (item.pick) {
         case Pick::node:
             return NodeSet::of(item.node) & context.allowed;
-        case Pick::range: {
-            NodeSet range;
-            for (NodeId id = item.node; id <= item.last; ++id.value) range.insert(id);
-            return range & context.allowed;
-        }
+        case Pick::range:
+            return nodes_in_range(item) & context.allowed;
         case Pick::name: {
             const auto bound = names_.find(item.name);
             return bound == names_.end() ? NodeSet() : bound->second & context.allowed;
@@ -123,6 +130,8 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
             return members - voters;
         case Pick::spares:
             return servers - members;
+        case Pick::any_of:
+            return item.argument.empty() ? servers : argument() & context.allowed;
         case Pick::some_of: {
             const NodeSet candidates = argument() & context.allowed;
             if (candidates.size() < item.count) return {};
@@ -188,6 +197,7 @@ std::string words_of(const SelectorItem& item) {
     if (item.pick == Pick::follower_of) return "follower of " + argument();
     if (item.pick == Pick::minority_with) return "minority with " + argument();
     if (item.pick == Pick::some_of && item.count == 1) return argument();
+    if (item.pick == Pick::any_of && !item.argument.empty()) return argument();
     return print_selector({{item}, {}, {}});
 }
 

@@ -8,6 +8,7 @@
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/print/print.hpp"
+#include "scenarios/language/quantity.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::scenarios {
@@ -65,9 +66,11 @@ class Schedule {
         now_ = now_ + time;
         shorten_load(time);
         if (was_in_time && now_ > setup_.limit)
-            found_.push_back({step.at, fmt::format("the steps up to here take at least {}, but the "
-                                                   "limit is {}",
-                                                   to_text(now_), to_text(setup_.limit))});
+            found_.push_back(
+                {step.at, fmt::format("the steps up to here take at least {}, but the "
+                                      "limit is {}; write 'limit {}' in the setup",
+                                      to_text(now_), to_text(setup_.limit),
+                                      to_text(std::min(now_ + setup_.limit, longest_duration)))});
     }
 
     void shorten_load(Duration most) { load_left_ = std::max(load_left_ - most, Duration{}); }

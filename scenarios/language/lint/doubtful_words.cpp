@@ -57,6 +57,7 @@ class WordsCheck {
             if (std::holds_alternative<Repeat>(step.action)) repeats.push_back(&step);
             before = &step;
         }
+        check_first_restart();
         for (UnwrittenValue& value : unwritten_values(scenario_))
             warn(value.at, std::move(value.message));
         return std::move(found_);
@@ -115,7 +116,37 @@ class WordsCheck {
             warn(step.at, "a profile of chaos has no clauses, so this step happens once");
     }
 
+    // Warns of a `restart` before any step that could have stopped a server.
+    void check_first_restart() {
+        for (const Step& step : scenario_.steps) {
+            if (std::holds_alternative<Chaos>(step.action) ||
+                std::holds_alternative<Administration>(step.action))
+                return;
+            const auto* fault = std::get_if<FaultStep>(&step.action);
+            const auto* machines =
+                fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+            if (machines == nullptr) continue;
+            if (std::holds_alternative<Restart>(machines->fault) && !fault->is_precaution &&
+                !scenario_.setup.is_lenient)
+                warn(step.at,
+                     fmt::format("'restart' only starts a server that is down; to reboot a "
+                                 "running one, write 'kill {} for 100ms'",
+                                 print_selector(machines->who)));
+            return;
+        }
+    }
+
     void check(const Elect& elect, const Spot& /*at*/) { check_selector(elect.who); }
+    void check(const Await& await, const Spot& /*at*/) {
+        const auto* role = std::get_if<HasRole>(&await.condition.test);
+        if (role == nullptr) return;
+        const SelectorItem& item = role->who.items.front();
+        if (item.pick == Pick::some_of && item.count == 1)
+            warn(item.at,
+                 fmt::format("'one of' picks a random server, and waits only for that one; "
+                             "to wait for whichever is first, write 'any of {}'",
+                             print_selector(item.argument.front())));
+    }
     void check(const Load& load, const Spot& /*at*/) {
         if (load.via) check_selector(*load.via);
     }

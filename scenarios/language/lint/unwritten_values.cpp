@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 
+#include "scenarios/language/parse/other_words.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"
@@ -192,10 +193,13 @@ class Finder {
     void check_pair(const std::string& key, const std::string& value, const Spot& line,
                     std::string_view other = {}) {
         if (writes_.can_hold(key, value)) return;
+        std::string message =
+            fmt::format("no operation writes {} to {}", in_quotes(value), in_quotes(key));
+        if (!our_word_for(value, {"refused"}).empty())
+            message += "; for an operation that doesn't succeed, write 'refused or timeout'";
         report({.text = value,
                 .line = line,
-                .message =
-                    fmt::format("no operation writes {} to {}", in_quotes(value), in_quotes(key)),
+                .message = message,
                 .known = writes_.values_of(key),
                 .other = other});
     }

@@ -110,7 +110,7 @@ void parse_mix(Cursor& line, Load& load) {
         if (repeated) line.fail(token.at, fmt::format("'{}' is listed twice", token.text));
         sum.ppm += share.share.ppm;
         load.mix.push_back(share);
-    } while (!line.failed() && !line.is("on"));
+    } while (!line.at_end() && !line.is("on") && !line.is("every") && !line.is("for"));
     if (!line.failed() && sum != Ratio::percent(100)) {
         line.fail(line.since(first),
                   fmt::format("the shares add up to {}, not 100%", to_text(sum)));

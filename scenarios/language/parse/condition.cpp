@@ -14,6 +14,26 @@ constexpr Range<std::uint64_t> any_number{0, std::numeric_limits<std::uint64_t>:
 using Test = Condition::Test;
 using WordList = std::vector<std::string_view>;
 
+// Reads the nodes that a condition is about: a selector, "any of A", or "any server".
+Selector parse_subject(Cursor& line, const WordList& follow) {
+    if (!line.is("any")) return parse_selector(line, Naming::nodes, follow);
+    SelectorItem item;
+    item.pick = Pick::any_of;
+    item.at = line.take().at;
+    if (line.accept("of"))
+        item.argument.push_back(parse_selector(line, Naming::nodes, follow));
+    else if (!line.accept("node"))
+        line.expect("server", "any server is candidate");
+    return {{item}, {}, line.since(item.at)};
+}
+
+// Rejects the selectors that can't list the voters of a configuration.
+void check_voters(Cursor& line, const Selector& voters) {
+    refuse_list_of_learners(line, voters);
+    if (!line.failed() && voters.items.front().pick == Pick::any_of)
+        line.fail(voters.at, "'members =' lists all voters; write 'any of n4 n5 is voter'");
+}
+
 // Reads a part of a condition, with one overload for each type.
 struct PartReader {
     Cursor& line;
@@ -21,7 +41,7 @@ struct PartReader {
     WordList follow;  // the words that may come next, to suggest corrections
 
     void operator()(std::string_view word) const { line.expect(word, example); }
-    void operator()(Selector* who) const { *who = parse_selector(line, Naming::nodes, follow); }
+    void operator()(Selector* who) const { *who = parse_subject(line, follow); }
     void operator()(Syntax::OptionalNodes nodes) const {
         if (line.accept(nodes.word)) (*this)(&nodes.who->emplace());
     }
@@ -98,7 +118,7 @@ class ConditionParser {
                 for (const std::string_view first : first_words(syntax_of(kind).parts.front()))
                     if (line_.is(first)) kinds.push_back(kind);
         if (!kinds.empty()) return read_best(kinds);
-        if (selector_starts(line_)) return leader_or_role();
+        if (selector_starts(line_) || line_.is("any")) return leader_or_role();
         unknown_condition();
         return Converged{};
     }
@@ -162,7 +182,7 @@ class ConditionParser {
             unknown_condition();
             return Converged{};
         }
-        Selector who = parse_selector(line_, Naming::nodes, {"is"});
+        Selector who = parse_subject(line_, {"is"});
         if (line_.accept("is")) {
             if (line_.accept("in")) {
                 for (const char* each : {"joint", "configuration"})
@@ -216,7 +236,7 @@ Condition parse_condition(Cursor& line, Words follow) {
     Condition condition;
     condition.test = ConditionParser(line, follow).parse();
     if (const auto* members = std::get_if<MembersAre>(&condition.test))
-        refuse_list_of_learners(line, members->who);
+        check_voters(line, members->who);
     for (const std::string_view word : {"and", "or", "&&", "|", ","})
         if (line.is(word))
             line.fail_here("conditions can't be combined; write a step for each of them");

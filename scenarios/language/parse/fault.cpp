@@ -124,8 +124,10 @@ FaultStep parse_any_fault(Cursor& line, std::string_view statement) {
 ReplyAnswer parse_answer(Cursor& line, MessageKind kind) {
     if (!value_for<ReplyAnswer>(line.peek().text)) return ReplyAnswer::any;
     if (kind != MessageKind::request_vote_reply && kind != MessageKind::append_entries_reply &&
-        kind != MessageKind::reply)
-        line.fail_here("only request_vote_reply, append_entries_reply, and reply have an answer");
+        kind != MessageKind::pre_vote_reply && kind != MessageKind::reply)
+        line.fail_here(
+            "only request_vote_reply, pre_vote_reply, append_entries_reply, and reply have an "
+            "answer");
     return line.word<ReplyAnswer>();
 }
 

@@ -63,7 +63,7 @@ constexpr Translation translations[] = {
     {"->", "=> returns"},
     {"ok", "success succeeded done yes true"},
     {"failed", "fail failure error false mismatch"},
-    {"refused", "fail failed failure error rejected denied"},
+    {"refused", "fail failed failure error rejected denied fails unavailable"},
     {"timeout", "unknown maybe lost"},
     {"none", "nil null nothing missing absent empty undefined"},
     // Nodes and roles

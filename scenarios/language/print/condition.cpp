@@ -25,6 +25,8 @@ std::string print_item(const SelectorItem& item) {
     if (item.pick == Pick::name) return item.name;
     if (item.pick == Pick::former_leader) return "former leader";
     const auto argument = [&item] { return print_selector(item.argument.at(0)); };
+    if (item.pick == Pick::any_of)
+        return item.argument.empty() ? "any server" : "any of " + argument();
     if (item.pick == Pick::leader_among) return "leader among " + argument();
     if (item.pick == Pick::follower_of) return "follower of " + argument();
     if (item.pick == Pick::minority_with) return "minority with " + argument();

@@ -55,6 +55,7 @@ struct Evaluator {
     }
 
     bool operator()(const HasRole& test) const {
+        if (test.role == Role::voter) return are_voters(test.who);
         look.needs(test.who, test.role == Role::down ? Running::none : Running::all);
         const auto fits = [&](NodeId id) { return role_of(cluster.view(id)) == test.role; };
         return look.each(test.who, fits, [&](NodeId id) {
@@ -217,6 +218,14 @@ struct Evaluator {
                                kv::describe(operation_kind(operation.kind), *operation.result));
         });
         return matches(test.outcomes, operation.kind, *operation.result);
+    }
+
+    bool are_voters(const Selector& who) const {
+        look.needs(who, Running::none);
+        const auto votes = [&](NodeId id) { return cluster.configuration().voters().contains(id); };
+        return look.each(who, votes, [&](NodeId id) {
+            return NodePredicate::has(votes(id) ? "a vote" : "no vote");
+        });
     }
 
     bool store(const Selector& who, const std::string& name,

@@ -22,6 +22,8 @@ struct Evaluation {
     Question question = Question::holds;
     std::string answer{};
 
+    static bool is_any(const Selector& who) { return who.items.front().pick == Pick::any_of; }
+
     // Appends `text()` to the answer if the question is what the condition saw.
     template <class Text>
     void saw(Text text) {
@@ -36,13 +38,18 @@ struct Evaluation {
         return {};
     }
 
-    // Returns true if `who` matches at least one node and `test` is true for each of them.
-    // `predicate_of` describes a node.
+    // Returns true if `who` matches at least one node and `test` is true for each of them. After
+    // `any`, one of them is enough. `predicate_of` describes a node.
     template <class Test, class PredicateOf>
     bool each(const Selector& who, Test test, PredicateOf predicate_of) {
         const std::vector<NodeSet> chosen = choose({&who});
         if (chosen.empty()) return false;
         saw([&] { return describe_each(chosen.front(), predicate_of); });
+        if (is_any(who)) {
+            for (const NodeId id : chosen.front())
+                if (test(id)) return true;
+            return false;
+        }
         for (const NodeId id : chosen.front())
             if (!test(id)) return false;
         return true;
@@ -60,7 +67,7 @@ struct Evaluation {
         const NodeSet nodes = std::get<0>(chosen).front();
         const NodeSet down = nodes - at.cluster.up();
         if (down.is_empty() || running == Running::none) return;
-        if (running == Running::all || down == nodes)
+        if ((running == Running::all && !is_any(who)) || down == nodes)
             answer =
                 fmt::format("{} {} down at {}", names_of(down), down.size() == 1 ? "was" : "were",
                             to_text(at.cluster.world().now()));

@@ -22,11 +22,30 @@ using kv::TraceKind;
 using sim::Record;
 using sim::Seq;
 
+// Returns true if a fault of the scenario selects pre-votes or their replies by name.
+bool names_pre_votes(const Scenario& scenario) {
+    std::set<MessageKind> kinds;
+    for (const Step& step : scenario.steps) {
+        if (const auto* fault = std::get_if<FaultStep>(&step.action))
+            if (const auto* rule = std::get_if<OnLinks>(&fault->fault))
+                kinds.insert(rule->message_kind);
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (const ChaosClause& clause : chaos->clauses)
+                if (const auto* rule = std::get_if<ChaosOnLinks>(&clause.action))
+                    kinds.insert(rule->message_kind);
+    }
+    return kinds.contains(MessageKind::pre_vote) || kinds.contains(MessageKind::pre_vote_reply);
+}
+
 class RunWriter {
   public:
     RunWriter(const Scenario& scenario, const sim::Trace& trace, const Finding& failure,
               Loads loads)
-        : steps_(scenario.steps), trace_(trace), failure_(failure), loads_(loads) {}
+        : steps_(scenario.steps),
+          trace_(trace),
+          failure_(failure),
+          loads_(loads),
+          names_pre_votes_(names_pre_votes(scenario)) {}
 
     // Returns the steps as text.
     std::string write() {
@@ -115,12 +134,12 @@ class RunWriter {
     }
 
     void add_fault(const Record& event) {
-        // A rule for vote requests also has a part for pre-votes, which the language doesn't name.
+        // A rule for vote requests also has a part for pre-votes, which needs no step of its own.
         const auto messages = static_cast<raft::MessageKind>(
             trace_.details_of(event.seq).find(sim::DetailKey::messages).value_or(sim::any_kind));
-        const bool is_second_part = messages == raft::MessageKind::pre_vote ||
-                                    messages == raft::MessageKind::pre_vote_reply;
-        if (is_second_part || campaigns_.contains(event.cause)) return;
+        const bool is_pre_vote = messages == raft::MessageKind::pre_vote ||
+                                 messages == raft::MessageKind::pre_vote_reply;
+        if ((is_pre_vote && !names_pre_votes_) || campaigns_.contains(event.cause)) return;
         if (sim::row_of(event).verb == "stop") is_stopping_ = true;
         const std::string text = sim::fault_as_step(trace_, event.seq);
         const auto duration = durations_.find(event.seq);
@@ -142,6 +161,7 @@ class RunWriter {
     const sim::Trace& trace_;
     const Finding& failure_;
     Loads loads_;
+    bool names_pre_votes_;
     std::string text_;
     Time now_;                           // the time that the text has reached
     std::map<Seq, Duration> durations_;  // of faults that ended by themselves

@@ -103,7 +103,7 @@ void expect_refused(const Quantity<T>& quantity, std::string_view word, std::str
 
 TEST(Quantity, AnInvalidDurationIsRefusedWithAReason) {
     for (const std::string_view word :
-         {"", "s", "ms", "5", "-s", "1.s", ".5s", "1..5s", "5 5s", "1e3s", "0x5s", "5m", "5µs",
+         {"", "s", "ms", "5", "-s", "1.s", ".5s", "1..5s", "5 5s", "1e3s", "0x5s", "5d", "5µs",
           "--5s", "1,5s", "infs", "2sec"})
         expect_refused(read_duration(word), word, "not a duration");
     expect_refused(read_duration("0.5us"), "0.5us", "too precise");

@@ -47,6 +47,15 @@ void expect_exact_repetitions(Scenario scenario) {
     }
 }
 
+TEST(PlainSteps, KeepARuleThatSelectsOnlyPreVotes) {
+    const Scenario scenario =
+        parse("drop pre_vote from all to all\nawait leader within 2s", "").value();
+    const Finding failure = run(scenario, {}).findings.at(0);
+    const auto plain =
+        plain_steps(scenario, LocalExecutor().record(scenario), failure, Loads::kept);
+    EXPECT_NE(print(plain.value()).find("pre_vote from"), std::string::npos);
+}
+
 TEST(PlainSteps, RepeatTheRunExactlyIfLoadsStay) {
     expect_exact_repetitions(parse(stormy, "stormy.scenario").value());
 }
