@@ -9,6 +9,7 @@
 #include <set>
 
 #include "kv/explanation/claims/phrases.hpp"
+#include "scenarios/language/hints/failed_step.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/crash.hpp"
 #include "scenarios/runner/adapters/stacks.hpp"
@@ -38,7 +39,11 @@ std::string plural(std::uint64_t count, const char* one, const char* many) {
 std::string failed_line(const Scenario& scenario, const Finding& finding) {
     if (finding.where.line == 0) return {};
     const char* what = finding.verdict == Verdict::vacuous ? "this had no effect" : "this failed";
-    return to_text(diagnostic_at(scenario, finding.where, what));
+    Diagnostic diagnostic = diagnostic_at(scenario, finding.where, what);
+    diagnostic.hints = finding.verdict == Verdict::vacuous
+                           ? hints_for_idle_step(scenario, finding.where.line)
+                           : hints_for_failed_step(scenario, finding.where.line);
+    return to_text(diagnostic);
 }
 
 std::string raft_of(const RunResult& result) {

@@ -50,6 +50,7 @@ std::string to_text(const Diagnostic& diagnostic) {
         text += fmt::format("    {}{:^>{}}\n", indent_to(diagnostic.source_line, place.column), "",
                             std::max(1, place.length));
     }
+    for (const std::string& hint : diagnostic.hints) text += fmt::format("  {}\n", shown(hint));
     return text;
 }
 

@@ -26,10 +26,12 @@ struct Diagnostic {
     Place place;
     std::string message;      // says what is wrong and, if possible, how to fix it
     std::string source_line;  // the line to show, or empty
+    // Lines that say what to write instead.
+    std::vector<std::string> hints{};
 };
 
 // Returns "file:line:column: message" and a newline, then the source line and a line with carets,
-// if there is a source line.
+// if there is a source line, and then the hints.
 std::string to_text(const Diagnostic& diagnostic);
 
 // A value of T, or at least one diagnostic.

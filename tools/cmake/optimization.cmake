@@ -7,7 +7,7 @@
 # Each event passes through these groups, and each operation of a history.
 set(whitewater_hot_groups sim sim_trace raft raft_checks kv kv_replica kv_linearizability)
 # These run once for a command, a seed, or a failure. Together they take a few percent of a search.
-set(whitewater_cold_groups
+set(whitewater_cold_groups scenarios_language_hints
   scenarios_search_shrink scenarios_search_swarm scenarios_testing tools_commands)
 
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release AND WHITEWATER_FROM_SCRATCH)

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/failure/project/retry.hpp"
+#include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -53,7 +54,7 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     // Without a file, parse a placeholder. Its name is "--set", because only a setting can cause an
     // error then.
     const ScenarioText source = file.text.empty() ? ScenarioText{"--set", "wait 1s"} : file;
-    Result<Scenario> base = scenarios::parse(source.text, source.name);
+    Result<Scenario> base = scenarios::parse_with_hints(source.text, source.name);
     if (!base) return base.errors();
     Swarm swarm;
     swarm.base = std::move(base.value());

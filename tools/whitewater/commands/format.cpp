@@ -1,5 +1,6 @@
 // whitewater format: prints scenario files in canonical form.
 
+#include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/verdict.hpp"
@@ -17,7 +18,7 @@ namespace {
 
 // Returns the canonical form of a file's text.
 Result<std::string> formatted(const std::string& text, const std::string& name) {
-    const Result<scenarios::Scenario> parsed = scenarios::parse(text, name);
+    const Result<scenarios::Scenario> parsed = scenarios::parse_with_hints(text, name);
     if (!parsed) return parsed.errors();
     for (const Diagnostic& warning : warnings_about(parsed.value())) print_diagnostic(warning);
     std::string canonical = scenarios::print(parsed.value());

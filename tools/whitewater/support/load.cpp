@@ -1,6 +1,7 @@
 // Reads, parses, and checks scenario files.
 #include "tools/whitewater/support/load.hpp"
 
+#include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
@@ -15,7 +16,7 @@ using scenarios::Scenario;
 Result<Scenario> load_scenario(const ScenarioFile& file) {
     const Result<std::string> text = read_scenario_text(file);
     if (!text) return text.errors();
-    Result<Scenario> scenario = scenarios::parse(text.value(), file.name);
+    Result<Scenario> scenario = scenarios::parse_with_hints(text.value(), file.name);
     if (scenario || !file.name.ends_with(".trace")) return scenario;
     return about(file.name, "this is a trace; use 'whitewater replay' or 'whitewater view'");
 }

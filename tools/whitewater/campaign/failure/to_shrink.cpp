@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
@@ -134,7 +135,8 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     Result<FailureFile> failure = FailureFile{};
     if (is_trace) {
         failure = read_from_trace(bytes.value(), file.name, seeds);
-    } else if (Result<Scenario> parsed = scenarios::parse(as_text(bytes.value()), file.name)) {
+    } else if (Result<Scenario> parsed =
+                   scenarios::parse_with_hints(as_text(bytes.value()), file.name)) {
         for (const Diagnostic& warning : warnings_about(parsed.value()))
             if (!FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete())
                 print_diagnostic(warning);

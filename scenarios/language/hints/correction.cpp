@@ -1,0 +1,165 @@
+// Applies idioms and respellings, the cheapest first, until the parser accepts the result.
+//
+// "eventually one leader" becomes "await one leader" by a synonym, and then "await leaders = 1" and
+// "await leaders = 1 within 5s" by two idioms. Most drafts are nonsense, which the parser rejects.
+#include "scenarios/language/hints/correction.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "scenarios/language/hints/idioms.hpp"
+#include "scenarios/language/hints/respellings.hpp"
+#include "scenarios/language/parse/grammar.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// An idiom or a synonym costs 1. These changes are more likely to alter the meaning.
+constexpr std::size_t cost_of_typo = 2;
+constexpr std::size_t cost_of_dropped_word = 1;
+constexpr std::size_t cost_of_move_to_setup = 2;
+
+constexpr std::size_t max_changes = 5;
+constexpr std::size_t max_drafts = 1500;
+constexpr std::size_t max_corrected_words = 24;
+
+const std::vector<IdiomPattern>& idiom_patterns() {
+    static const std::vector<IdiomPattern> patterns = [] {
+        std::vector<IdiomPattern> all;
+        for (const auto table : {setup_idioms(), condition_idioms(), step_idioms(), fault_idioms()})
+            for (const Idiom& idiom : table) all.emplace_back(idiom);
+        return all;
+    }();
+    return patterns;
+}
+
+// Returns the index of the word at which the parser rejects the line, or nullopt if it accepts it.
+// Adds the names that the line defines to `scope`.
+std::optional<std::size_t> rejected_word(const std::string& line, FileSection section,
+                                         Scope& scope) {
+    const LexedLine lexed = lex_line(line, 1);
+    if (lexed.is_blank()) return std::nullopt;
+    Cursor cursor(lexed, scope);
+    if (section == FileSection::chaos) {
+        parse_chaos_clause(cursor);
+    } else if (!is_setup_line(cursor)) {
+        cursor.accept("ideally");
+        parse_action(cursor);
+    } else if (const auto parsed = parse(line + "\nwait 1s", ""); !parsed) {
+        cursor.fail({1, parsed.errors().front().place.column, 1}, "");
+    }
+    if (!cursor.failed()) return std::nullopt;
+    std::size_t index = 0;
+    while (index + 1 < lexed.tokens.size() &&
+           lexed.tokens[index + 1].at.column <= cursor.mistake().at.column)
+        ++index;
+    return index;
+}
+
+class CorrectionSearch {
+  public:
+    CorrectionSearch(FileSection section, const Scope& scope) : section_(section), scope_(scope) {}
+
+    std::vector<std::string> find(const LineWords& phrase) {
+        enqueue({{line_of(phrase)}});
+        while (!queue_.empty()) {
+            const Draft draft = std::move(queue_.extract(queue_.begin()).mapped());
+            if (!draft.wrong_line) return draft.lines;
+            if (draft.changes < max_changes && expanded_.size() < max_drafts &&
+                expanded_.insert(draft.lines).second)
+                expand(draft);
+        }
+        return {};
+    }
+
+  private:
+    struct Draft {
+        std::vector<std::string> lines;
+        std::size_t cost = 0;
+        std::size_t changes = 0;
+        std::optional<std::size_t> wrong_line{};  // the first one
+        std::size_t wrong_word = 0;
+    };
+
+    void enqueue(Draft draft) {
+        Scope scope = scope_;
+        for (std::size_t i = 0; i < draft.lines.size() && !draft.wrong_line; ++i) {
+            const std::string& line = draft.lines[i];
+            const bool is_clause = line.starts_with(' ') && draft.lines[0].starts_with("chaos");
+            const auto word = rejected_word(line, is_clause ? FileSection::chaos : section_, scope);
+            if (!word) continue;
+            draft.wrong_line = i;
+            draft.wrong_word = *word;
+        }
+        // Among the steps, "network loss 5%" rather means a fault than a line of the setup.
+        if (!draft.wrong_line && section_ == FileSection::steps &&
+            belongs_to_setup(draft.lines[0])) {
+            queue_.emplace(draft.cost + cost_of_move_to_setup, draft);
+            draft.wrong_line = 0;
+        }
+        queue_.emplace(draft.cost, draft);
+    }
+
+    // Enqueues a copy of the draft in which `lines` replace the wrong line.
+    void enqueue_change(const Draft& draft, const std::vector<std::string>& lines,
+                        std::size_t cost) {
+        Draft changed{{}, draft.cost + cost, draft.changes + 1};
+        for (std::size_t i = 0; i < draft.lines.size(); ++i) {
+            const std::string& old = draft.lines[i];
+            if (i != draft.wrong_line) {
+                changed.lines.push_back(old);
+                continue;
+            }
+            const std::string indentation = old.substr(0, old.find_first_not_of(' '));
+            for (const std::string& line : lines) {
+                if (line.empty()) return;
+                changed.lines.push_back(indentation + line);
+            }
+        }
+        enqueue(std::move(changed));
+    }
+
+    void expand(const Draft& draft) {
+        const LineWords phrase = phrase_of(draft.lines[draft.wrong_line.value()]);
+        if (phrase.size() > max_corrected_words) return;
+        for (const IdiomPattern& pattern : idiom_patterns())
+            for (const Rewording& rewording : pattern.reword(phrase, scope_))
+                enqueue_change(draft, rewording.lines,
+                               1 + rewording.dropped_words * cost_of_dropped_word);
+        if (section_ == FileSection::chaos)
+            enqueue_change(draft, {line_of(phrase) + " every 1s..2s for 500ms"}, 1);
+        if (draft.wrong_word >= phrase.size()) return;
+        const auto replace_word = [&](const std::string& word, std::size_t cost) {
+            LineWords changed = phrase;
+            changed[draft.wrong_word] = word;
+            enqueue_change(draft, {line_of(changed)}, cost);
+        };
+        const std::string& wrong = phrase[draft.wrong_word];
+        for (const std::string& word : synonyms_of(wrong)) replace_word(word, 1);
+        for (const std::string& word : near_spellings_of(wrong, scope_))
+            replace_word(word, cost_of_typo);
+    }
+
+    FileSection section_;
+    const Scope& scope_;
+    std::multimap<std::size_t, Draft> queue_;  // by cost, and then in the order of insertion
+    std::set<std::vector<std::string>> expanded_;
+};
+
+}  // namespace
+
+bool belongs_to_setup(const std::string& line) {
+    const LexedLine lexed = lex_line(line, 1);
+    Scope scope;
+    return is_setup_line(Cursor(lexed, scope));
+}
+
+std::vector<std::string> correction_of(const LineWords& phrase, FileSection section,
+                                       const Scope& scope) {
+    return CorrectionSearch(section, scope).find(phrase);
+}
+
+}  // namespace whitewater::scenarios

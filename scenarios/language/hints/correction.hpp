@@ -1,0 +1,23 @@
+// Searches for the valid lines that are closest to a wrong one.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scenarios/language/hints/phrase.hpp"
+#include "scenarios/language/parse/scope.hpp"
+
+namespace whitewater::scenarios {
+
+// The part of a file in which a line stands. A step may also stand in the setup, and ends it.
+enum class FileSection { setup, steps, chaos };
+
+// Returns true if the line begins like one of the setup.
+bool belongs_to_setup(const std::string& line);
+
+// Returns lines that the parser accepts and that probably mean the same as `phrase`, or none. Some
+// may be remarks, which start with '#', and some may belong to the setup although `phrase` doesn't.
+std::vector<std::string> correction_of(const LineWords& phrase, FileSection section,
+                                       const Scope& scope);
+
+}  // namespace whitewater::scenarios

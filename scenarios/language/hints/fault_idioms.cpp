@@ -1,0 +1,135 @@
+// The lines that people guess to break the network, a machine, a disk, or a clock.
+#include "scenarios/language/hints/idioms.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+constexpr Idiom fault_idiom_table[] = {
+    // Partitions
+    {"partition,drop,block,disconnect one-way? A -> B one-way? X", "cut A -> B X"},
+    {"partition,drop,block,disconnect A <-> B X", "cut A <-> B X"},
+    {"one-way,asymmetric partition,cut? A ->,to,| B X", "cut A -> B X"},
+    {"partition A from,/,vs,and B X", "partition A | B X"},
+    {"partition A X", "partition A | rest X"},
+    {"network partition,split X", "partition X"},
+    {"cut,block from? A to B X", "cut A -> B X"},
+    {"cut,block,disconnect between? A and,-,--,from? B X", "cut A <-> B X"},
+    {"link A <->? B down X", "cut A <-> B X"},
+    {"isolate A inbound,incoming X", "cut rest -> A X"},
+    {"isolate A outbound,outgoing X", "cut A -> rest X"},
+    {"heal,restore,uncut,unblock A ->,<-> B", "heal B"},
+    {"heal,restore network,partition,partitions,links", "heal"},
+    {"undrop,unblock,uncut,unisolate,undelay ...", "heal"},
+    {"stop dropping,delaying ...", "heal"},
+    {"flap A <->,-> B ...", "repeat 10 times\n    cut A <-> B for 500ms\n    wait 1s"},
+    {"flap A ...", "repeat 10 times\n    isolate A for 500ms\n    wait 1s"},
+    // Messages
+    {"network? delay,slow,latency,lag A -> B by? D X", "slow A -> B by D X"},
+    {"network? delay,slow,latency,lag A <->? B by? D X", "slow A <-> B by D X"},
+    {"network? delay,slow,latency,lag A by? D X", "slow A <-> rest by D X"},
+    {"network latency D X", "slow all <-> all by D X"},
+    {"network loss 0%", "heal"},
+    {"network loss P X", "drop any from all to all P X"},
+    {"network duplicate P X", "duplicate any from all to all P X"},
+    {"K next,first,one V X", "K V #1 X"},
+    {"K all V X", "K V X"},
+    {"K V messages X", "K V X"},
+    {"K X from? A -> B Y", "K X from A to B Y"},
+    {"K A -> B V X", "K V from A to B X"},
+    {"K from A X", "K any from A X"},
+    {"K to A X", "K any to A X"},
+    {"K X to A Y", "K X from all to A Y"},
+    {"K X from A Y", "K X from A to rest Y"},
+    {"K P of? V X", "K V X P"},
+    {"K V P?", "K V from all to all P"},
+    {"K V P? for D", "K V from all to all P for D"},
+    {"drop,loss P X", "drop any from all to all P X"},
+    {"duplicate P X", "duplicate any from all to all P X"},
+    {"K V P from X", "K V from X P"},
+    {"delay X D Y", "delay X by D Y"},
+    {"delay K by D X", "delay K from all to all by D X"},
+    {"X vote,request_vote reply,replies,response,responses Y", "X request_vote_reply Y"},
+    {"X request-vote-response,vote-response,vote-reply Y", "X request_vote_reply Y"},
+    {"X append-entries-response,append-response,append-reply Y", "X append_entries_reply Y"},
+    {"K snapshot,snapshots X", "K install_snapshot X"},
+    {"K response,responses,replies X", "K reply X"},
+    // Machines
+    {"crash A during,while,on ... install_snapshot,snapshot ...",
+     "await messages install_snapshot_reply from A to all >= 1 since 0s within 5s\n"
+     "crash A\n"
+     "raft keep 0 chunk 16B"},
+    {"crash A after ... vote,voting,votes,request_vote,request_vote_reply ...",
+     "let asked = now\n"
+     "await messages request_vote_reply accepted from A to all >= 1 since asked within 5s\n"
+     "crash A"},
+    {"crash A during,while,on,in sync,fsync,write,writing X", "crash A after sync #1 X"},
+    {"crash A K next? reply,replying X", "crash A K answer #1 X"},
+    {"crash A K V X", "crash A K V #1 X"},
+    {"crash A ... torn,torn-write,tear ...", "crash A tearing"},
+    {"crash A ... unsynced,lose-unsynced,unflushed ...", "crash A losing"},
+    {"crash A ... wipe,amnesia,disk,lose-disk ...", "wipe A"},
+    {"restart A ... wiped,wipe,empty,fresh,amnesia,blank ...", "wipe A\nrestart A"},
+    {"kill -9 X", "kill X"},
+    {"power-cut,power-loss,power-fail,power cut,loss,off,failure? A X", "crash A X"},
+    {"power-cut,power-loss,power-fail,power cut,loss,off,failure?", "crash all"},
+    {"rolling,rolling-restart ...",
+     "# Restart each server in turn, as 'whitewater explain rolling restart' shows."},
+    {"K A D", "K A for D"},
+    {"K N nodes,servers?", "K N of all"},
+    {"K N followers X", "K N of followers X"},
+    {"X random,any,one node,server Y", "X one of all Y"},
+    {"X random,any,one follower Y", "X follower Y"},
+    {"X old,previous leader Y", "X former leader Y"},
+    // Disks and clocks
+    {"disk A ok,free,freed,normal,heal,healthy,recover,recovers,repair,fixed,fast,restore",
+     "disk A mends"},
+    {"heal,free,repair,fix disk A", "disk A mends"},
+    {"disk A sync,fsync,write? slow,latency,delay,sync,fsync D X", "disk A slow by D X"},
+    {"disk A slow", "disk A slow by 100ms"},
+    {"disk A stall,stalls,hang,hangs for? D", "disk A slow by D for D"},
+    {"disk A fail,fails,error,errors,eio X", "disk A fails sync X"},
+    {"disk A K fail,fails,error X", "disk A fails K X"},
+    {"disk A fail,fails next K", "disk A fails K once"},
+    {"fail next? sync,fsync on? A", "disk A fails sync once"},
+    {"disk A corrupt,corrupts,corrupted,bit-rot,bit-flip ...", "disk A rots log"},
+    {"corrupt ... A snapshot", "disk A rots snapshot"},
+    {"corrupt snapshot of,on? A", "disk A rots snapshot"},
+    {"corrupt disk,log? of,on? A ...", "disk A rots log"},
+    {"disk A wipe,wiped,lost,lose,erase", "wipe A"},
+    {"disk A fill", "disk A full"},
+    {"slow-disk A X", "disk A slow X"},
+    {"K disk of,on? A X", "disk A K X"},
+    {"K A disk X", "disk A K X"},
+    {"disk K on? A X", "disk A K X"},
+    {"skew,clock-skew A X", "clock A X"},
+    {"drift A X", "clock A drift X"},
+    {"K clock of,on? A X", "clock A K X"},
+    {"clock K on? A X", "clock A K X"},
+    {"clock A skew,jump,jumps,offset,shift,advance,by X", "clock A X"},
+    {"clock A forward,ahead? by? D ahead?", "clock A +D"},
+    {"clock A back,backward,backwards,behind by? D", "clock A -D"},
+    {"clock A fast? P X", "clock A drift P X"},
+    {"clock A ... slow,slower,0.5,0.5x ...", "clock A drift -50%"},
+    {"clock A ... fast,faster,1.5,1.5x,2,2x ...",
+     "clock A drift 50%\n# No clock can drift by more than 50%."},
+    {"clock A ok,normal,reset", "clock A mends"},
+    // Random faults
+    {"chaos for? D", "chaos rough for D"},
+    {"chaos,nemesis,random ... crash,crashes ... partition,partitions ... D", "chaos rough for D"},
+    {"chaos,nemesis,random ... for D", "chaos rough for D"},
+    {"chaos,nemesis,random faults,on?", "chaos rough for 10s"},
+    {"every D X", "X every D"},
+    {"X every D for E", "chaos for E\n    X every D for 500ms\nwait E"},
+    {"X every D", "X every D for 10s"},
+    {"crash random X", "crash one of all X"},
+    {"partition random X", "partition minority | rest X"},
+};
+
+}  // namespace
+
+std::span<const Idiom> fault_idioms() {
+    return fault_idiom_table;
+}
+
+}  // namespace whitewater::scenarios
