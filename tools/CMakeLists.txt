@@ -64,6 +64,8 @@ set_target_properties(whitewater PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CUR
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/whitewater)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios/library
   ${PROJECT_BINARY_DIR}/share/whitewater/scenarios SYMBOLIC)
+file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios/recipes
+  ${PROJECT_BINARY_DIR}/share/whitewater/recipes SYMBOLIC)
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios/upstream
   ${PROJECT_BINARY_DIR}/share/whitewater/upstream SYMBOLIC)
 file(CREATE_LINK ${CMAKE_CURRENT_SOURCE_DIR}/guests

@@ -16,7 +16,8 @@ BUILD = """
     mkdir -p build/release/{tools,include,share/whitewater} && cp "$PROGRAM" build/release/tools &&
     cp raft/guest/whitewater.h build/release/include &&
     ln -sfn "${PROGRAM%/*}/cmake" build/release/tools/cmake &&
-    ln -sf "$PWD"/{tools/guests,tools/docs,scenarios/upstream} build/release/share/whitewater &&
+    ln -sf "$PWD"/{tools/{guests,docs},scenarios/{recipes,upstream}} \
+        build/release/share/whitewater &&
     ln -sfn "$PWD/scenarios/library" build/release/share/whitewater/scenarios"""
 INSTALL = """
     mkdir ~/installed && cp -rL tools/{guests,github} ~/installed &&

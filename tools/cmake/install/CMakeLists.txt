@@ -58,6 +58,7 @@ file(CONFIGURE OUTPUT ${beside}/whitewater-kit-config.cmake
 # What both packages have: the header for adapters, scenarios, example adapters, and the manual
 install(FILES ${PROJECT_SOURCE_DIR}/raft/guest/whitewater.h DESTINATION include COMPONENT data)
 install_folder(data scenarios/library [[\.scenario$]] share/whitewater/scenarios)
+install_folder(data scenarios/recipes [[\.scenario$]] share/whitewater/recipes)
 install_folder(data scenarios/upstream [[\.scenario$]] share/whitewater/upstream)
 set(guests share/whitewater/guests)
 install_folder(data tools/guests [[\.(c|h|go|mod|sum|json|py|md|scenario)$|Makefile$]] ${guests})

@@ -69,14 +69,16 @@ bool is_standard(std::string_view name) {
 
 // Appends the scenarios that `word` stands for. Returns what is wrong with it, or "".
 std::string add_from_library(std::string_view word, std::vector<ScenarioFile>& files) {
-    // These fail on purpose, and only with their library. So they are no part of @all.
-    const bool is_upstream = word.substr(1, word.find('/') - 1) == upstream_folder;
+    // Two folders are no part of @all, which projects run. The scenarios of @upstream fail on
+    // purpose, and the recipes are too plain to allow for every design of Raft.
+    const std::string top(word.substr(1, word.find('/') - 1));
+    const bool is_apart = top == upstream_folder || top == "recipes";
     const fs::path library =
-        is_upstream ? installed_folder(upstream_folder).parent_path() : library_folder();
-    const Result<Words> found = names_in(is_upstream ? library / upstream_folder : library);
+        is_apart ? installed_folder(top.c_str()).parent_path() : library_folder();
+    const Result<Words> found = names_in(is_apart ? library / top : library);
     Words names = found ? found.value() : Words();
     for (std::string& name : names)
-        if (is_upstream) name = fmt::format("{}/{}", upstream_folder, name);
+        if (is_apart) name = fmt::format("{}/{}", top, name);
     if (names.empty())
         return fmt::format("there are no scenarios in {}; set WHITEWATER_SCENARIOS to their folder",
                            library.string());

@@ -15,8 +15,8 @@ namespace whitewater::tools {
 inline constexpr std::string_view about_names =
     "FILE is a path or names a scenario that is installed with Whitewater, such as "
     "@election/a_leader_emerges. @election is that whole folder, and @all is everything but the "
-    "bugs of libraries in @upstream. @standard leaves out the scenarios of the bugs that are "
-    "planted in Whitewater's own Raft.\n";
+    "short examples in @recipes and the bugs of libraries in @upstream. @standard leaves out the "
+    "scenarios of the bugs that are planted in Whitewater's own Raft.\n";
 
 // @upstream/ADAPTER has a scenario for each known bug of that adapter's library.
 inline constexpr const char* upstream_folder = "upstream";
