@@ -57,8 +57,9 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
             checks.insert(checks.begin(), setup.must->property);
         for (const std::string& name : checks)
             if (!raft::check_named(name))
-                report(setup.must->at, fmt::format("nothing called '{}' is checked{}", name,
-                                                   hint_for(name, names_to_violate(), "explain")));
+                report(setup.must->at,
+                       fmt::format("nothing called '{}' is checked{}", name,
+                                   hint_for(name, names_to_violate(), "explain --all")));
     }
     return found;
 }

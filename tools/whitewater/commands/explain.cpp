@@ -19,6 +19,23 @@ namespace whitewater::tools {
 
 namespace {
 
+constexpr std::string_view list_of_topics = R"(usage: whitewater explain WORD
+
+To write a scenario:
+  recipes       short scenarios to copy, such as 'rolling restart'
+  setup         the lines that describe the cluster
+  steps         what can happen; ask for one, such as 'crash', to see examples
+  conditions    what 'expect' and 'await' can test
+  selectors     the ways to name servers
+
+To read the output:
+  scenario, seed, fault, check, failure, shrink, adapter, known
+  kind of failure, roles, messages, planted bugs, exit codes
+  any ID, such as linearizability.no_order
+
+'whitewater explain --all' lists all words.
+)";
+
 // Returns a command in which a planted bug violates the check; empty if @bugs has no such scenario.
 std::string planted_bug_command(const std::string& check) {
     if (check.empty()) return {};
@@ -80,16 +97,24 @@ std::string paragraphs_of(const GlossaryEntry& entry) {
 int explain_command(const Words& words) {
     Parsed parsed;
     const Help help{
-        "usage: whitewater explain [WORD]",
+        "usage: whitewater explain [WORD | --all]",
         "Says what a word of the output means, why it matters, and what to do. WORD is "
         "a term such as seed, a name such as 'lost write', an ID, an exit code, an adapter "
-        "such as @etcd, or one of its options. Without WORD, lists them all.\n",
+        "such as @etcd, or one of its options. For a step such as crash, prints its syntax and "
+        "examples. Without WORD, lists topics.\n",
         false};
-    if (const auto code = parse_words(words, {"options"}, help, parsed)) return *code;
-    if (parsed.files.empty()) {
+    boost::program_options::options_description options("options");
+    options.add_options()("all", "list all words, one per line");
+    if (const auto code = parse_words(words, options, help, parsed)) return *code;
+    if (parsed.has("all")) {
+        if (!parsed.files.empty()) return report_errors({about("--all", "takes no WORD")});
         std::set<std::string> all;
         for (const GlossaryEntry& each : glossary()) all.insert(each.word);
         print_lines(fmt::format("{}\n", fmt::join(all, "\n")));
+        return 0;
+    }
+    if (parsed.files.empty()) {
+        print_lines(list_of_topics);
         return 0;
     }
 
@@ -99,7 +124,7 @@ int explain_command(const Words& words) {
     if (texts.empty()) {
         const Words similar = similar_words(word);
         std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
-        if (similar.empty()) hint = "'whitewater explain' lists all words";
+        if (similar.empty()) hint = "'whitewater explain --all' lists all words";
         if (word.find('/') != std::string::npos)
             hint = word.starts_with('@')
                        ? "to read a scenario, use 'whitewater format NAME'"

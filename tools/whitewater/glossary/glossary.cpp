@@ -15,6 +15,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/search/budgets/counts.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/glossary/language_entries.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -225,19 +226,12 @@ Glossary entries_of_terms(const Glossary& others) {
     return terms;
 }
 
-// Returns the rows of language.md that define the word. Reports quote scenarios, so people also ask
-// about keywords.
-Glossary entries_of_language(const std::string& word) {
-    const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
-    Glossary rows;
-    for (const std::string& row : split_at_each(page ? as_text(page.value()) : "", '\n'))
-        for (const std::string& code : split_at_each(row.substr(0, row.find("`|")), '`'))
-            if (row.starts_with("|`") && !word.empty() &&
-                (" " + code + " ").find(" " + word + " ") != std::string::npos)
-                rows.push_back({.word = word,
-                                .kind = "",
-                                .page = "In a scenario:\n" + with_tables_flattened(row)});
-    return rows;
+void add_roles_and_messages(Glossary& all) {
+    for (const MarkdownRow& row : table_in(page_of_terms(), "|Role|Meaning|"))
+        all.push_back({row.words.at(0), "a role", row.cells[1]});
+    for (const MarkdownRow& row : table_in(page_of_terms(), "|Message|Meaning|"))
+        for (const std::string& kind : row.words)
+            all.push_back({kind, "a kind of message", row.cells[1]});
 }
 
 std::string normalized_word(std::string word) {
@@ -257,6 +251,9 @@ const Glossary& glossary() {
         add_common_name_entries(all);
         add_verdicts_and_exemptions(all);
         add_adapter_entries(all);
+        add_roles_and_messages(all);
+        for (const Glossary& more : {entries_of_topics_and_recipes(), entries_of_planted_bugs()})
+            all.insert(all.end(), more.begin(), more.end());
         const Glossary terms = entries_of_terms(all);
         all.insert(all.begin(), terms.begin(), terms.end());
         return all;
@@ -276,7 +273,10 @@ Glossary entries_for(const std::string& word) {
         if (form == wanted || is_plural || form == "budget." + wanted) exact.push_back(each);
         if (form.ends_with('*') && wanted.starts_with(stem)) by_pattern.push_back(each);
     }
-    return !exact.empty() ? exact : !by_pattern.empty() ? by_pattern : entries_of_language(word);
+    Glossary entries = exact.empty() ? by_pattern : exact;
+    if (const std::string page = page_of_keyword(word); !page.empty())
+        entries.push_back({.word = word, .kind = "a keyword", .page = page});
+    return entries;
 }
 
 Words similar_words(const std::string& word) {
