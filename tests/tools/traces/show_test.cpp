@@ -278,7 +278,7 @@ TEST(Show, EscapesControlCharacters) {
     run.text("put \x1B[31m \xFF");
     const std::string text = shown(run.trace(), Detail::everything);
     EXPECT_EQ(text.find('\x1B'), std::string::npos);
-    EXPECT_EQ(lines_of(text), 8U) << text;
+    EXPECT_EQ(lines_of(text), 10U) << text;
 }
 
 TEST(Show, AcceptsAnEmptyTrace) {

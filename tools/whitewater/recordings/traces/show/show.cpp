@@ -143,6 +143,10 @@ class EventPrinter {
             line(fmt::format("verdict {}", printable(trace_.verdict)), 2,
                  trace_.verdict == "passed" ? Style::good : Style::bad);
         if (!subject.empty()) line(subject);
+        line("roles: L leader, c candidate, p pre-candidate, . follower, o learner, z paused,", 2,
+             Style::faint);
+        line("  x down; the number is the term, and [ ] marks where the event happened", 2,
+             Style::faint);
         out_.text() += '\n';
         line(fmt::format("{:>12} {:>{}}  {}", "time", "event", seq_width_, columns_.names()), 2,
              Style::strong);
