@@ -95,6 +95,15 @@ std::string usage() {
            "74 passed but the output could not be written, 130 interrupted.\n";
 }
 
+std::string short_usage() {
+    std::string text = "usage: whitewater COMMAND [OPTION]... FILE...\n\n";
+    for (std::size_t i = 0; i < first_commands; ++i)
+        text += fmt::format("  {:<8} {}\n", subcommands[i].name, subcommands[i].purpose);
+    return text +
+           "\n'whitewater explain' teaches scenarios and the words of the output.\n"
+           "'whitewater --help' lists all commands.\n";
+}
+
 int unknown(const std::string& word) {
     std::vector<std::string_view> names;
     names.reserve(subcommands.size());
@@ -118,7 +127,7 @@ int dispatch(const Words& words) {
     if (first == "help" && words.size() > 1 && words[1] != "help")
         return dispatch({words[1], "--help"});
     if (first == "--help" || first == "-h" || first == "help") {
-        print_lines(usage());
+        print_lines(first == "-h" ? short_usage() : usage());
         return 0;
     }
     if (first == "--version" || first == "version") {

@@ -18,7 +18,7 @@ po::options_description test_options() {
     po::options_description options("options");
     auto add = options.add_options();
     add("base", text_value("BASE"),
-        "fail only for what this version doesn't have, too: a git revision, a folder, a released "
+        "fail only for failures that this version lacks: a git revision, a folder, a released "
         "version of the library, or 'none'");
     add("fail-unattributed", "also fail if it stays open whether the base has a failure");
     add("no-coverage", "with a base, don't look for changed functions that no run reaches");

@@ -5,12 +5,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <sstream>
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/short_help.hpp"
 
 namespace whitewater::tools {
 
@@ -34,7 +36,7 @@ std::string hint_for_option(std::string name, const po::options_description& opt
 std::optional<int> parse_words(const Words& words, const po::options_description& options,
                                const Help& help, Parsed& parsed) {
     po::options_description all;
-    all.add(options).add_options()("help,h", "print this help");
+    all.add(options).add_options()("help,h", "print this help; -h prints a short one");
     po::options_description with_files;
     with_files.add(all).add_options()("file", po::value<Words>()->composing());
     po::positional_options_description positional;
@@ -49,6 +51,10 @@ std::optional<int> parse_words(const Words& words, const po::options_description
                   unknown == nullptr ? "" : hint_for_option(unknown->get_option_name(), all));
         print_err_lines(help.usage + "\n");
         return scenarios::exit_code(scenarios::Verdict::usage);
+    }
+    if (parsed.has("help") && std::count(words.begin(), words.end(), "-h") > 0) {
+        print_lines(fmt::format("{}\n\n{}", help.usage, short_help(help.about, options)));
+        return 0;
     }
     if (parsed.options.count("help") != 0) {
         std::ostringstream list;
