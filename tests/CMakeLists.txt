@@ -187,6 +187,11 @@ whitewater_script(untried tools COMMAND ${tests}/tools/untried/check ${whitewate
 # A new user gets along with six commands and eight terms.
 whitewater_script(newcomer tools COMMAND ${tests}/tools/newcomer/check ${whitewater})
 
+# The terminal teaches the language: by its errors, by `explain`, and by the recipes.
+foreach(part first_attempts reference)
+  whitewater_script(newcomer/${part} tools COMMAND ${tests}/tools/newcomer/${part} ${whitewater})
+endforeach()
+
 # On a terminal, the commands have colors and fit its width.
 whitewater_script(terminal tools TIER ci
   COMMAND ${tests}/tools/terminal/check ${whitewater})
