@@ -75,13 +75,15 @@ TEST(ExplainedStep, HasItsOwnCrashIfAnotherFollowsAtOnce) {
 
 TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
     const ExplainedRun& run = run_of("learner_never_stands");
-    EXPECT_PRED_FORMAT2(IsSubstring, "refused, because the candidate's log was behind", run.text());
+    EXPECT_PRED_FORMAT2(IsSubstring, "refused in the end, because the candidate's log was behind",
+                        run.text());
     EXPECT_PRED_FORMAT2(IsSubstring, "n4, a learner in term 2, refused its vote", cause_of(run));
     EXPECT_PRED_FORMAT2(IsSubstring, "n4 never asked for votes", run.explanation.decision);
 }
 
 TEST(ExplainedWait, EndsBeforeTheLaterWritesThatGotTheClusterGoing) {
-    EXPECT_PRED_FORMAT2(IsSubstring, "which was lost. It had no acknowledgment of entry 3",
+    EXPECT_PRED_FORMAT2(IsSubstring,
+                        "which was lost. In this term, it had no acknowledgment of entry 3",
                         run_of("lost_append_not_resent").explanation.decision);
 }
 
@@ -147,7 +149,8 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
 
 TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {
     const ExplainedRun& run = run_of("ack_of_earlier_life");
-    EXPECT_PRED_FORMAT2(IsSubstring, "n3 refused, because the log ended before", run.text());
+    EXPECT_PRED_FORMAT2(IsSubstring, "n3 refused in the end, because the log ended before",
+                        run.text());
     EXPECT_PRED_FORMAT2(IsSubstring, "n3 had crashed since it sent it", cause_of(run));
 }
 
