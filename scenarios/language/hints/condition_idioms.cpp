@@ -29,7 +29,8 @@ constexpr Idiom condition_idiom_table[] = {
     {"W ... per term", "# Delete this line: every run checks that no term has two leaders."},
     {"expect,await progress,available,availability,liveness,live X", "c1 put progress 1 -> ok X"},
     {"expect,await writes succeed X", "c1 put progress 1 -> ok X"},
-    // Leaders and roles
+    // Leaders and roles. A follower that changes its role is none, so the servers need a name.
+    {"W any follower is X", "let watched = followers\nW any of watched is X"},
     {"W exactly? one,single leader X", "W leaders = 1 X"},
     {"W exactly? N leader,leaders X", "W leaders = N X"},
     {"W at most one,1 leader X", "W leaders <= 1 X"},

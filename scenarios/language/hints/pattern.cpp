@@ -78,9 +78,10 @@ class PhraseMatcher {
     const std::vector<Rewording>& rewordings() const { return rewordings_; }
 
   private:
-    // Returns the words for a word of `meant`. "+D" and "-D" put a sign before the duration.
+    // Returns the words for a word of `meant`. A quantity may have a prefix, such as a sign.
     LineWords filled_word(const std::string& word) const {
-        if (word == "+D" || word == "-D") return {word[0] + captures_.at('D').front()};
+        if (word == "+D" || word == "-D" || word == "-P" || word == "c1..cN")
+            return {word.substr(0, word.size() - 1) + captures_.at(word.back()).front()};
         if (!is_placeholder(word) || !captures_.contains(word[0])) return {word};
         const std::span<const std::string> capture = captures_.at(word[0]);
         return {capture.begin(), capture.end()};

@@ -88,6 +88,7 @@ constexpr Idiom step_idiom_table[] = {
     {"load X keys Y", "load X keys every 10ms Y"},
     {"start load,workload X", "load X"},
     {"load,workload stop,off", "stop load"},
+    {"load,workload clients N X", "load c1..cN put 50% get 50% on 3 keys every 10ms X"},
     {"C load,workload X", "load C X"},
     {"C? load,put,write N writes,puts,keys,entries,values ...",
      "load c1 put 100% on 5 keys every 1ms for N operations\n"
