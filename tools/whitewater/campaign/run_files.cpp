@@ -126,9 +126,9 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
         write_trace(trace, fmt::format("{}{} events", run, result.figures.records));
     if (options_.html_file.empty()) return;
     const sim::Trace events = trace_in(trace);
-    tools::write(options_.html_file,
-                 page_of_run(trace, events, result, explanation_of(events), reproduction),
-                 run + "open it in a browser");
+    const ReplayReport report =
+        replay_report_of(events, result, explanation_of(events), reproduction);
+    tools::write(options_.html_file, replay_page(trace, report), run + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
@@ -148,12 +148,12 @@ std::string RunFiles::unwritten_files() const {
     return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
 }
 
-std::string page_of_run(const Bytes& binary, const sim::Trace& trace, const RunResult& result,
-                        const kv::Explanation& explanation, const std::string& reproduction) {
+ReplayReport replay_report_of(const sim::Trace& trace, const RunResult& result,
+                              const kv::Explanation& explanation, const std::string& reproduction) {
     ReplayReport report = report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
     report.reproduction = reproduction;
-    return replay_page(binary, report);
+    return report;
 }
 
 kv::Explanation explanation_of(const sim::Trace& trace) {

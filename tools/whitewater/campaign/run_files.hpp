@@ -9,6 +9,7 @@
 #include "scenarios/runner/report.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
+#include "tools/whitewater/report/replay_report.hpp"
 
 namespace whitewater::tools {
 
@@ -62,10 +63,9 @@ class RunFiles {
     std::optional<Rank> written_;
 };
 
-// Returns the replay page for a run and its binary trace.
-std::string page_of_run(const Bytes& binary, const sim::Trace& trace,
-                        const scenarios::RunResult& result, const kv::Explanation& explanation,
-                        const std::string& reproduction);
+// Returns what the replay page says about a run.
+ReplayReport replay_report_of(const sim::Trace& trace, const scenarios::RunResult& result,
+                              const kv::Explanation& explanation, const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);

@@ -14,6 +14,7 @@
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -173,7 +174,7 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
     kv::Explanation explanation = run.explanation;
     if (difference_ && difference_->exists())
         add_first_difference(*difference_, explanation.sentences);
-    return page_of_run(trace, run.trace, run.result, explanation, command);
+    return replay_page(trace, replay_report_of(run.trace, run.result, explanation, command));
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
