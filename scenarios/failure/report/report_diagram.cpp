@@ -88,13 +88,13 @@ class SmallDiagram {
     // Adds the end of each fault that is drawn, unless it follows all else. Without it, a message
     // would seem to cross a cut link.
     void add_ends_of_faults() {
-        std::map<std::uint64_t, std::string> drawn_faults;  // their words, by their numbers
+        std::map<std::uint64_t, sim::Seq> drawn_faults;  // their first events, by their numbers
         for (const sim::Record& event : trace_.records) {
             if (labels_.empty() || event.seq > labels_.rbegin()->first) return;
             if (event.kind == sim::Kind::fault_on && labels_.contains(event.seq))
-                drawn_faults[event.a] = fault_words(event);
+                drawn_faults[event.a] = event.seq;
             if (event.kind == sim::Kind::fault_off && drawn_faults.contains(event.a))
-                labels_.try_emplace(event.seq, label_of("end of " + drawn_faults[event.a]));
+                add_end(at(drawn_faults[event.a]), event);
         }
     }
 
@@ -122,6 +122,16 @@ class SmallDiagram {
     sim::Seq event_drawn_for(sim::Seq seq) const {
         const auto end = message_ends_.find(seq);
         return end == message_ends_.end() ? seq : end->second;
+    }
+
+    // If the diagram has no room for another note, the fault's own note says that it ends.
+    void add_end(const sim::Record& fault, const sim::Record& end) {
+        if (notes_left_ == 0) {
+            labels_[fault.seq] = label_of(fault_words(fault) + " (only for a while)");
+            return;
+        }
+        --notes_left_;
+        labels_.try_emplace(end.seq, label_of("end of " + fault_words(fault)));
     }
 
     bool crashes(const sim::Record& fault) const {
