@@ -245,13 +245,13 @@ void name_differing_part(Explanation& explanation, const sim::Trace& trace) {
 Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     const FileStory story = file_story(trace);
     std::vector<Sentence>& all = explanation.sentences;
-    for (Sentence& each : sentences_of(story, trace)) {
-        each.abridged = "";  // a report shows the files in a section of their own
+    for (Sentence& sentence : sentences_of(story, trace)) {
+        sentence.abridged = "";  // a report shows the files in a section of their own
         const auto tells_it = [&](const Sentence& told) {
-            return told.events[0] == each.events[0];
+            return told.events[0] == sentence.events[0];
         };
-        if (each.events.size() > 1 || std::none_of(all.begin(), all.end(), tells_it))
-            insert_in_order(each, all);
+        if (sentence.events.size() > 1 || std::none_of(all.begin(), all.end(), tells_it))
+            insert_in_order(sentence, all);
     }
     if (!explanation.is_decision && !story.losses.empty()) {
         explanation.cause = story.losses.front().events.front();

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <filesystem>
 
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 
@@ -63,7 +64,7 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
     NewProject project = advice_for_go_server(library, adapter);
 
     TextPairs templates;
-    const bool has_adapter = contains_any(source_text(adapter), {"whole.Main("});
+    const bool has_adapter = has_any(source_text(adapter), {"whole.Main("});
     if (has_adapter)
         project.about = fmt::format(
             "{} already connects your server. Check it against these steps.", adapter.string());

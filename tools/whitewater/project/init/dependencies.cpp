@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <sstream>
 #include <vector>
 
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {
@@ -18,18 +18,17 @@ namespace {
 // A workspace may call its own crate "raft", but that one has a path.
 bool depends_on_crate(std::string manifest, const std::string& crate) {
     std::erase(manifest, ' ');
-    std::istringstream lines(manifest);
     std::string table;
     bool is_dependency = false;
-    for (std::string line; std::getline(lines, line);) {
+    for (std::string_view line : lines_of(manifest)) {
         line = line.substr(0, line.find_first_of("#\r"));
         if (line.starts_with('[')) table = line;
         const bool is_in_list = table == "[dependencies]" || table == "[workspace.dependencies]";
         const bool is_about_crate = (is_in_list && line.starts_with(crate + "=")) ||
                                     table == "[dependencies." + crate + "]";
         if (!is_about_crate) continue;
-        if (contains_any(line, {"path="})) return false;
-        is_dependency |= contains_any(line, {crate + "=\"", "version=", "git="});
+        if (has_any(line, {"path="})) return false;
+        is_dependency |= has_any(line, {crate + "=\"", "version=", "git="});
     }
     return is_dependency;
 }
@@ -43,12 +42,12 @@ std::optional<RaftDependency> raft_in_rust(const fs::path& file) {
 }
 
 std::optional<RaftDependency> raft_on_jvm(const fs::path& file) {
-    if (!contains_any(file.filename().native(),
-                      {"pom.xml", "build.gradle", "build.sbt", "libs.versions.toml"}))
+    if (!has_any(file.filename().native(),
+                 {"pom.xml", "build.gradle", "build.sbt", "libs.versions.toml"}))
         return std::nullopt;
     const std::string text = source_text(file);
-    if (contains_any(text, {"io.microraft"})) return RaftDependency{"MicroRaft", "@microraft"};
-    if (contains_any(text, {"kafka-raft"})) return RaftDependency{"KRaft", "@kraft"};
+    if (has_any(text, {"io.microraft"})) return RaftDependency{"MicroRaft", "@microraft"};
+    if (has_any(text, {"kafka-raft"})) return RaftDependency{"KRaft", "@kraft"};
     return std::nullopt;
 }
 
@@ -56,7 +55,7 @@ std::optional<RaftDependency> raft_in_c(const fs::path& file) {
     const std::string ending = file.extension();
     if (!ending.starts_with(".c") && !ending.starts_with(".h")) return std::nullopt;
     // Many Rafts have a raft.h, so that header says too little.
-    if (!contains_any(source_text(file), {"#include <raft/uv.h>"})) return std::nullopt;
+    if (!has_any(source_text(file), {"#include <raft/uv.h>"})) return std::nullopt;
     return RaftDependency{"libraft", "@libraft"};
 }
 
@@ -81,7 +80,7 @@ std::optional<RaftDependency> raft_used_in(const std::string& language) {
     std::vector<fs::path> files = paths_in_project();
     std::sort(files.begin(), files.end());
     for (const fs::path& file : files) {
-        if (contains_any(file.native(), {"/bench", "/test/", "/tests/"})) continue;
+        if (has_any(file.native(), {"/bench", "/test/", "/tests/"})) continue;
         std::optional<RaftDependency> dependency;
         if (language == "rust") dependency = raft_in_rust(file);
         if (language == "jvm") dependency = raft_on_jvm(file);

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <vector>
 
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 
@@ -29,24 +30,22 @@ bool is_source_of_module(const fs::path& file) {
 }
 
 std::string without_line_comments(const std::string& source) {
-    std::istringstream lines(source);
     std::string code;
-    for (std::string line; std::getline(lines, line);)
-        code += line.substr(0, line.find("//")) + '\n';
+    for (const std::string_view line : lines_of(source))
+        code += std::string(line.substr(0, line.find("//"))) + '\n';
     return code;
 }
 
 std::set<std::string> imports_in_go(const std::string& code) {
     std::set<std::string> imports;
-    std::istringstream lines(code);
     bool is_in_list = false;
-    for (std::string line; std::getline(lines, line);) {
+    for (const std::string_view line : lines_of(code)) {
         if (!is_in_list && !line.starts_with("import ")) continue;
-        if (contains_any(line, {"("})) is_in_list = true;
-        if (contains_any(line, {")"})) is_in_list = false;
+        if (has_any(line, {"("})) is_in_list = true;
+        if (has_any(line, {")"})) is_in_list = false;
         const std::size_t opening = line.find('"');
         const std::size_t closing = line.rfind('"');
-        if (opening != closing) imports.insert(line.substr(opening + 1, closing - opening - 1));
+        if (opening != closing) imports.emplace(line.substr(opening + 1, closing - opening - 1));
     }
     return imports;
 }
@@ -56,18 +55,18 @@ std::set<std::string> imports_in_go(const std::string& code) {
 bool holds_elections(std::string code) {
     for (char& letter : code)
         letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-    return contains_any(code, {"candidate"}) && contains_any(code, {"follower", "term++"}) &&
-           contains_any(code, {".votedfor", ".votes", ") becomecandidate("});
+    return has_any(code, {"candidate"}) && has_any(code, {"follower", "term++"}) &&
+           has_any(code, {".votedfor", ".votes", ") becomecandidate("});
 }
 
 void add_go_file(const std::string& code, GoPackage& package) {
     package.imports.merge(imports_in_go(code));
-    package.is_program |= contains_any(code, {"\nfunc main()"});
-    package.has_step_method |= contains_any(code, {") Step(", ") Tick("});
+    package.is_program |= has_any(code, {"\nfunc main()"});
+    package.has_step_method |= has_any(code, {") Step(", ") Tick("});
     if (!holds_elections(code)) return;
     package.implements_raft = true;
     package.raft_has_goroutines |=
-        contains_any(code, {"\tgo ", "\tselect {", "time.After", "time.Sleep("});
+        has_any(code, {"\tgo ", "\tselect {", "time.After", "time.Sleep("});
 }
 
 std::set<std::string> transitive_imports(const GoPackages& packages, const std::string& root) {
@@ -108,7 +107,7 @@ GoPackages read_go_packages() {
     for (const fs::path& file : paths_in_project()) {
         if (!is_source_of_module(file)) continue;
         const std::string source = source_text(file);
-        if (contains_any(source, {"//go:build ignore", "// +build ignore"})) continue;
+        if (has_any(source, {"//go:build ignore", "// +build ignore"})) continue;
         const fs::path folder = file.parent_path().lexically_normal();
         GoPackage& package =
             packages[folder == "." ? module_path : (module_path / folder).string()];
@@ -132,7 +131,7 @@ std::string folder_of_server(const GoPackages& packages, const std::string& libr
         if (!package.is_program) continue;
         const std::set<std::string> imports = transitive_imports(packages, path);
         if (!library.empty() && !imports.contains(library)) continue;
-        const bool is_product = !contains_any(package.folder, {"bench", "example", "test"});
+        const bool is_product = !has_any(package.folder, {"bench", "example", "test"});
         best = std::max(best, {is_product, imports.size(), package.folder});
     }
     return std::get<std::string>(best);

@@ -1,8 +1,6 @@
 // Lists and reads the project's own files.
 #include "tools/whitewater/project/init/sources.hpp"
 
-#include <algorithm>
-
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::init {
@@ -41,12 +39,6 @@ std::string source_text(const fs::path& file) {
     if (!fs::is_regular_file(file, none)) return "";
     const Result<Bytes> bytes = read_file(file, 1 << 20);
     return bytes ? std::string(as_text(ByteView(bytes.value()))) : "";
-}
-
-bool contains_any(std::string_view text, std::initializer_list<std::string_view> parts) {
-    return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) {
-        return text.find(part) != std::string_view::npos;
-    });
 }
 
 }  // namespace whitewater::tools::init

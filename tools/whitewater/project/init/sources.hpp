@@ -2,9 +2,7 @@
 #pragma once
 
 #include <filesystem>
-#include <initializer_list>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace whitewater::tools::init {
@@ -14,7 +12,5 @@ std::vector<std::filesystem::path> paths_in_project();
 
 // Returns about the first MiB of a regular file, or an empty string if it can't be read.
 std::string source_text(const std::filesystem::path& file);
-
-bool contains_any(std::string_view text, std::initializer_list<std::string_view> parts);
 
 }  // namespace whitewater::tools::init
