@@ -6,7 +6,7 @@
 
 namespace whitewater::scenarios {
 
-Ingredients lacking(const FailurePattern& run, const Cause& cause) {
+Ingredients lacking(const FailurePattern& run, const FailureCause& cause) {
     Ingredients missing = cause.needs;
     std::erase_if(missing, [&run](const std::string& name) {
         return run.ingredients.contains(name) ||
@@ -15,19 +15,19 @@ Ingredients lacking(const FailurePattern& run, const Cause& cause) {
     return missing;
 }
 
-bool has_cause(const FailurePattern& run, const Cause& cause) {
+bool has_cause(const FailurePattern& run, const FailureCause& cause) {
     return cause.symptoms.contains(run.symptom) && lacking(run, cause).empty();
 }
 
-Cause cause_of(const FailurePattern& shrunk) {
-    Cause cause{.symptoms = {shrunk.symptom}};
+FailureCause cause_of(const FailurePattern& shrunk) {
+    FailureCause cause{.symptoms = {shrunk.symptom}};
     for (const std::string& name : shrunk.ingredients)
         if (kind_of_ingredient(name) != IngredientKind::default_option) cause.needs.insert(name);
     return cause;
 }
 
 // Version 0.3 requires the two empty fields, and may read the same repository.
-std::string to_json(const Cause& cause) {
+std::string to_json(const FailureCause& cause) {
     return readable_json({{"format", folder_format_version},
                           {"symptoms", cause.symptoms},
                           {"companions", Json::array()},
@@ -37,8 +37,8 @@ std::string to_json(const Cause& cause) {
                           {"extras", Json::object()}});
 }
 
-Result<Cause> parse_cause(std::string_view text, const std::string& file) {
-    Cause cause;
+Result<FailureCause> parse_cause(std::string_view text, const std::string& file) {
+    FailureCause cause;
     const auto errors = read_json(text, {file, 1, 1}, [&cause](const nlohmann::ordered_json& json) {
         json.at("symptoms").get_to(cause.symptoms);
         json.at("needs").get_to(cause.needs);

@@ -14,30 +14,30 @@
 
 namespace whitewater::scenarios {
 
-struct Cause {
+struct FailureCause {
     std::set<std::string> symptoms{};  // IDs of first findings; only version 0.3 wrote several
     // Features and conditions that all its failed runs have, including the shrunk one.
     Ingredients needs{};
     Rate rate{};  // how often it occurred in the search that found it
-    friend bool operator==(const Cause&, const Cause&) = default;
+    friend bool operator==(const FailureCause&, const FailureCause&) = default;
 };
 
 // Returns the features and options that the cause needs, and the run lacks. Circumstances don't
 // count, because the runs of one bug differ in them: 234 of 236 stale reads of hashicorp/raft came
 // from a leader, and two from a server that had just stepped down.
-Ingredients lacking(const FailurePattern& run, const Cause& cause);
+Ingredients lacking(const FailurePattern& run, const FailureCause& cause);
 
 // Returns true if the run began to fail with one of the cause's finding IDs, and has all the
 // features and options that the cause needs.
-bool has_cause(const FailurePattern& run, const Cause& cause);
+bool has_cause(const FailurePattern& run, const FailureCause& cause);
 
 // Returns the cause that one shrunk run suggests: the ID of its earliest finding, and its features,
 // circumstances, and non-default options.
-Cause cause_of(const FailurePattern& shrunk);
+FailureCause cause_of(const FailurePattern& shrunk);
 
 // The file with the cause in a failure's folder.
 inline constexpr const char* cause_file = "cause.json";
-std::string to_json(const Cause& cause);
-Result<Cause> parse_cause(std::string_view text, const std::string& file);
+std::string to_json(const FailureCause& cause);
+Result<FailureCause> parse_cause(std::string_view text, const std::string& file);
 
 }  // namespace whitewater::scenarios

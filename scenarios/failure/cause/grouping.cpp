@@ -54,7 +54,7 @@ std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
 // Sets the group's cause to what all its runs share: the earliest finding's ID, and features,
 // options, and circumstances.
 void describe(CauseGroup& group) {
-    Cause& cause =
+    FailureCause& cause =
         group.cause = {{group.example->pattern.symptom}, group.example->pattern.ingredients};
     std::erase_if(cause.needs, [&group](const std::string& name) {
         if (kind_of_ingredient(name) == IngredientKind::default_option)
@@ -93,7 +93,7 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
         }
         const std::string core =
             groups.size() == most_causes_per_symptom ? "" : commonest_ingredient(group, rest);
-        Cause cause{.symptoms = {symptom}};
+        FailureCause cause{.symptoms = {symptom}};
         if (!core.empty()) cause.needs = {core};
         for (const FailedRun* run : std::exchange(rest, {}))
             (has_cause(run->pattern, cause) ? group.runs : rest).push_back(run);

@@ -15,7 +15,7 @@
 namespace whitewater::scenarios {
 
 struct CauseGroup {
-    Cause cause{};  // the caller fills in `rate.of`
+    FailureCause cause{};  // the caller fills in `rate.of`
     RunList runs{};
     const FailedRun* example = nullptr;
     // The example's features, options, and circumstances after shrinking.

@@ -44,7 +44,7 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
 
 // Adds the IDs that a stall may have today to a cause from version 0.3, which used one ID for
 // several kinds of stalls.
-void add_variants_of_stalls(Cause& cause) {
+void add_variants_of_stalls(FailureCause& cause) {
     if (cause.symptoms.contains("recovery.no_leader"))
         cause.symptoms.insert("recovery.no_leader_in_change");
     if (!cause.symptoms.contains("recovery.no_service")) return;
@@ -110,7 +110,7 @@ Result<KeptExample> read_example(const std::string& folder) {
         example.forms.push_back(std::move(form.value()));
     }
     if (!files.has(cause_file) || is_about_steps(example.finding)) return example;
-    const Result<Cause> cause = parse_cause(files.text_of(cause_file), files.file(cause_file));
+    const Result<FailureCause> cause = parse_cause(files.text_of(cause_file), files.file(cause_file));
     if (!cause) return cause.errors();
     example.cause = cause.value();
     if (example.symptom.empty()) add_variants_of_stalls(*example.cause);

@@ -104,7 +104,7 @@ class Retrier {
             return resembles(each) || (!example_.cause && is_kept_failure(failure.finding));
         };
         if (std::none_of(result.findings.begin(), result.findings.end(), begins_it)) return;
-        Cause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
+        FailureCause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
         cause.symptoms.insert(pattern.symptom);
         if (!has_cause(pattern, cause)) return;
         if (!trial_.cause || is_kept_failure(failure.finding)) trial_.finding = failure.finding;

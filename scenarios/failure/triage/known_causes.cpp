@@ -17,7 +17,7 @@ constexpr RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
 
 }  // namespace
 
-void KnownCauses::add(const KeptFailure& kept, const Cause& cause) {
+void KnownCauses::add(const KeptFailure& kept, const FailureCause& cause) {
     const auto is_wider = [&cause](const StillFailing& example) {
         return example.cause.needs.size() < cause.needs.size();
     };

@@ -13,7 +13,7 @@ namespace whitewater::scenarios {
 class KnownCauses {
   public:
     // Notes the cause with which an example of `kept` still fails. `kept` must outlive this object.
-    void add(const KeptFailure& kept, const Cause& cause);
+    void add(const KeptFailure& kept, const FailureCause& cause);
     // Counts a run of the search, whether it has failed or not.
     void count_random_run() { ++random_runs_; }
 
@@ -29,7 +29,7 @@ class KnownCauses {
     // An example that still fails as it did.
     struct StillFailing {
         const KeptFailure* kept = nullptr;
-        Cause cause;
+        FailureCause cause;
         std::uint64_t random_runs = 0;  // the random runs that failed with its cause
     };
 

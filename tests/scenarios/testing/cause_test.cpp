@@ -169,8 +169,8 @@ TEST_F(Causes, WithOneSymptomAreSplitByTheirFeatures) {
     add(4, {stall, {}, {"snapshot", "learner"}});
     const std::vector<CauseGroup> found = groups();
     ASSERT_EQ(found.size(), 2U);
-    EXPECT_EQ(found[0].cause, (Cause{{stall}, {"snapshot"}, {6}}));
-    EXPECT_EQ(found[1].cause, (Cause{{stall}, {"transfer"}, {3}}));
+    EXPECT_EQ(found[0].cause, (FailureCause{{stall}, {"snapshot"}, {6}}));
+    EXPECT_EQ(found[1].cause, (FailureCause{{stall}, {"transfer"}, {3}}));
     EXPECT_EQ(shrunk, 2);
 }
 
@@ -188,7 +188,7 @@ TEST_F(Causes, NeverHaveTwoSymptoms) {
 }
 
 TEST(Cause, CoversOnlyItsSymptomWithItsFeaturesButInAnyCircumstances) {
-    const Cause cause{{stall}, {"snapshot", "restart"}};
+    const FailureCause cause{{stall}, {"snapshot", "restart"}};
     EXPECT_TRUE(has_cause({stall, {}, {"snapshot", "transfer"}}, cause));
     EXPECT_FALSE(has_cause({stall, {}, {"restart"}}, cause));
     EXPECT_FALSE(has_cause({"recovery.no_convergence", {}, {"snapshot", "restart"}}, cause));

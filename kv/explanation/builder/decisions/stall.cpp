@@ -35,7 +35,7 @@ Seq last_interference(const TraceQueries& run) {
 
 // Blames a server that keeps getting appends or their replies from a later term, but stays in its
 // own. Vote requests don't count, because a server that hears from a leader may ignore them.
-void find_ignored_term(Stall& stall, NodeId server) {
+void find_ignored_term(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const std::uint64_t later = stall.final_states[server].term.value + 1;
     const auto news = gets(server, append_entries)
@@ -56,29 +56,29 @@ void find_ignored_term(Stall& stall, NodeId server) {
 
 }  // namespace
 
-bool Stall::repeats(const EventPattern& pattern) const {
+bool StalledCluster::repeats(const EventPattern& pattern) const {
     // A sender may back off, so two attempts after the middle of the stall are enough.
     return run.count(pattern, middle).count > 1 &&
            run.count(pattern, last_disturbance).count >= repetitions;
 }
 
-bool Stall::lacks(const EventPattern& pattern) const {
+bool StalledCluster::lacks(const EventPattern& pattern) const {
     return run.first(pattern, middle) == 0;
 }
 
-Seq Stall::since(const EventPattern& pattern) const {
+Seq StalledCluster::since(const EventPattern& pattern) const {
     return std::max(run.last(pattern), run.last(does(pattern.node, TraceKind::recovered)));
 }
 
-raft::Configuration Stall::members_of(NodeId server) const {
+raft::Configuration StalledCluster::members_of(NodeId server) const {
     return run.index().members(run.last_of(server, run.end()));
 }
 
-void Stall::blame(const Statement& decision) {
+void StalledCluster::blame(const Statement& decision) {
     if (!found || decision.seq < found->seq) found = decision;
 }
 
-void find_missing_reply(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
+void find_missing_reply(StalledCluster& stall, const EventPattern& requests, const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(requests) || !stall.lacks(replies)) return;
     const Seq arrival = run.first(requests, stall.since(replies));
@@ -99,7 +99,7 @@ void find_missing_reply(Stall& stall, const EventPattern& requests, const EventP
 WrongDecision missing_action(const TraceQueries& run) {
     using enum raft::Evidence;
     if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};
-    Stall stall{run, last_interference(run)};
+    StalledCluster stall{run, last_interference(run)};
     const Duration quiet = run[run.end()].time - run[stall.last_disturbance].time;
     if (stall.last_disturbance == 0 || quiet < seconds(2)) return {};
     stall.middle = stall.last_disturbance;

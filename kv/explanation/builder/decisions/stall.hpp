@@ -10,7 +10,7 @@ namespace whitewater::kv::decisions {
 // The end of a run in which the cluster makes no progress, from the last fault on. A server is
 // blamed if it should have acted by `middle`, and still hasn't at the end. The statement then names
 // the first input on which it should have acted.
-struct Stall {
+struct StalledCluster {
     // How often a message must go unanswered before we blame its receiver. A single one may have
     // been overtaken, or have met a full queue.
     static constexpr std::uint64_t repetitions = 3;
@@ -37,17 +37,17 @@ struct Stall {
 };
 
 // Blames the receiver of these requests if it has stopped sending these replies.
-void find_missing_reply(Stall& stall, const EventPattern& requests, const EventPattern& replies);
+void find_missing_reply(StalledCluster& stall, const EventPattern& requests, const EventPattern& replies);
 
 // Blames a server that keeps the cluster from electing or keeping a leader.
 // REQUIRES: no server leads in the second half of the stall.
-void examine_elections(Stall& stall);
+void examine_elections(StalledCluster& stall);
 
 // Blames a server that keeps entries from being replicated, committed, or applied.
 // REQUIRES: the winner of `election` leads throughout the second half of the stall.
-void examine_replication(Stall& stall, const Record& election);
+void examine_replication(StalledCluster& stall, const Record& election);
 // Blames a server that never serves a client or the administrator.
 // REQUIRES: the winner of `election` leads throughout the second half of the stall.
-void examine_requests(Stall& stall, const Record& election);
+void examine_requests(StalledCluster& stall, const Record& election);
 
 }  // namespace whitewater::kv::decisions

@@ -44,7 +44,7 @@ bool is_undisturbed(const TraceQueries& run, const Record& begin, Seq end) {
 
 // Blames a server that gets a majority of votes but never leads, or of pre-votes but never starts
 // the election. A round begins with its own vote, or with its first request for a pre-vote.
-void find_unused_majority(Stall& stall, NodeId server, MessageKind kind) {
+void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind) {
     const TraceQueries& run = stall.run;
     const bool is_real = kind == request_vote;
     const EventPattern rounds = is_real ? self_votes(server) : sends(server, pre_vote);
@@ -107,7 +107,7 @@ bool has_reason_to_refuse(const TraceQueries& run, const Record& arrival) {
 // Blames a voter that keeps refusing a candidate with a later term and a log as good as its own.
 // Without a leader, it has no reason to. If the request understates the candidate's log, this
 // blames the candidate.
-void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventPattern& replies) {
+void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests, const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(replies.with_answer(no)) || !stall.lacks(replies.with_answer(yes))) return;
     const EntryId offered = end_of_log_in(stall.middle_states[requests.peer]);
@@ -150,7 +150,7 @@ void find_wrong_refusal(Stall& stall, const EventPattern& requests, const EventP
     }
 }
 
-void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
+void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
     const TraceQueries& run = stall.run;
     const EventPattern requests = sends(candidate, request_vote).with(voter);
     const Seq stood = run.first(self_votes(candidate), stall.since(requests));
@@ -176,7 +176,7 @@ void examine_voter(Stall& stall, NodeId candidate, NodeId voter) {
     }
 }
 
-bool can_win(Stall& stall, NodeId server) {
+bool can_win(StalledCluster& stall, NodeId server) {
     const raft::Configuration members = stall.members_of(server);
     NodeSet supporters;
     for (const NodeId voter : stall.running)
@@ -187,7 +187,7 @@ bool can_win(Stall& stall, NodeId server) {
 
 // Blames a learner that has the best log but never stands. n4 is a learner in its own log, but a
 // voter in n2's shorter one. So n2 needs a vote that n4 must refuse. REQUIRES: no voter can win.
-void find_blocking_learner(Stall& stall, NodeId server) {
+void find_blocking_learner(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).with_answer(no);
     if (stall.members_of(server).voters().contains(server) || !stall.repeats(refusals)) return;
@@ -212,7 +212,7 @@ void find_blocking_learner(Stall& stall, NodeId server) {
 }
 
 // Blames a server that hears from no leader, but never starts an election.
-void find_missing_candidate(Stall& stall, NodeId server) {
+void find_missing_candidate(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const EventPattern heartbeats = gets(server, append_entries);
     const Seq last = std::max(
@@ -255,7 +255,7 @@ void find_missing_candidate(Stall& stall, NodeId server) {
 
 // Blames the first leader after the last fault if it stepped down wrongly, or stopped sending
 // heartbeats. Call it if leaders keep changing.
-void find_lost_leadership(Stall& stall) {
+void find_lost_leadership(StalledCluster& stall) {
     const TraceQueries& run = stall.run;
     const Record& won = run[run.first(wins(nobody), stall.last_disturbance)];
     const Record& lost = run[run.first(does(won.node, TraceKind::role_changed), won.seq)];
@@ -306,7 +306,7 @@ void find_lost_leadership(Stall& stall) {
 
 }  // namespace
 
-void examine_elections(Stall& stall) {
+void examine_elections(StalledCluster& stall) {
     using enum raft::Evidence;
     if (!stall.run.sees({votes, votes_sent, acks_sent, members})) return;
     if (stall.repeats(wins(nobody))) find_lost_leadership(stall);

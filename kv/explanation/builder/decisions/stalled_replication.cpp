@@ -12,7 +12,7 @@ namespace {
 // follower from catching up.
 class FollowerExchange {
   public:
-    FollowerExchange(Stall& stall, const Record& election, NodeId follower)
+    FollowerExchange(StalledCluster& stall, const Record& election, NodeId follower)
         : stall_(stall),
           run_(stall.run),
           election_(election),
@@ -294,14 +294,14 @@ class FollowerExchange {
                               "{0.peer} had acknowledged that entry."));
     }
 
-    Stall& stall_;
+    StalledCluster& stall_;
     const TraceQueries& run_;
     const Record& election_;
     NodeId leader_;
     NodeId follower_;
 };
 
-void find_missing_commit(Stall& stall, const Record& election) {
+void find_missing_commit(StalledCluster& stall, const Record& election) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     const ServerView& view = stall.final_states[leader];
@@ -343,7 +343,7 @@ void find_missing_commit(Stall& stall, const Record& election) {
 
 // Blames a server that has committed a command, but never applies it. Other entries don't count,
 // because a Raft need not pass them to its state machine.
-void find_missing_apply(Stall& stall, NodeId server) {
+void find_missing_apply(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const ServerView& view = stall.middle_states[server];
     const auto commands = does(server, TraceKind::appended).labeled(raft::EntryKind::command);
@@ -367,7 +367,7 @@ void find_missing_apply(Stall& stall, NodeId server) {
 
 }  // namespace
 
-void examine_replication(Stall& stall, const Record& election) {
+void examine_replication(StalledCluster& stall, const Record& election) {
     using enum raft::Evidence;
     if (!stall.run.sees({commits, acks_sent, members})) return;
     find_missing_commit(stall, election);

@@ -11,7 +11,7 @@ enum class Access : std::uint8_t { read, write };
 
 // Returns the arrival of the first read or write since the server last served one, as `serves`
 // matches it. Returns 0 unless it came before `stall.middle`, and at least three went unserved.
-Seq first_unserved(const Stall& stall, Access access, const EventPattern& serves, Seq after) {
+Seq first_unserved(const StalledCluster& stall, Access access, const EventPattern& serves, Seq after) {
     const TraceQueries& run = stall.run;
     Seq first = 0;
     std::uint64_t count = 0;
@@ -23,10 +23,10 @@ Seq first_unserved(const Stall& stall, Access access, const EventPattern& serves
         if (serves.matches(run.trace(), run[seq])) count = 0;
         if (gets(serves.node, request).matches(run.trace(), run[seq]) && ++count == 1) first = seq;
     }
-    return count >= Stall::repetitions && first < stall.middle ? first : 0;
+    return count >= StalledCluster::repetitions && first < stall.middle ? first : 0;
 }
 
-void find_unserved_client(Stall& stall, const Record& election, Access access) {
+void find_unserved_client(StalledCluster& stall, const Record& election, Access access) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     // A new leader may put requests off until it has committed an entry.
@@ -89,7 +89,7 @@ void find_unserved_client(Stall& stall, const Record& election, Access access) {
     stall.blame(said);
 }
 
-void find_unfinished_change(Stall& stall, const Record& election) {
+void find_unfinished_change(StalledCluster& stall, const Record& election) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     const auto changes = does(leader, TraceKind::appended).labeled(raft::EntryKind::configuration);
@@ -144,7 +144,7 @@ void find_unfinished_change(Stall& stall, const Record& election) {
 
 }  // namespace
 
-void examine_requests(Stall& stall, const Record& election) {
+void examine_requests(StalledCluster& stall, const Record& election) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     // Whatever keeps entries from being committed also holds up requests.
