@@ -39,7 +39,7 @@ std::string outcomes(Pool& pool) {
     return text;
 }
 
-std::string outcomes(const std::vector<SeedRange>& work, const Task& task, unsigned jobs) {
+std::string outcomes(const std::vector<SeedRange>& work, const WorkerTask& task, unsigned jobs) {
     Pool pool(work, task, {.jobs = jobs});
     return outcomes(pool);
 }
@@ -67,7 +67,7 @@ TEST(Pool, ReturnsAnswersOfAnySize) {
 constexpr std::uint64_t many = 640;
 
 TEST(Pool, ContinuesWithTheNextSeedAfterAWorkerDied) {
-    const Task task = [](const Assignment& assignment) {
+    const WorkerTask task = [](const Assignment& assignment) {
         std::signal(SIGSEGV, SIG_DFL);  // a sanitizer would exit instead
         if (assignment.seed % 16 == 3) std::raise(SIGSEGV);
         if (assignment.seed % 16 == 4) ::_exit(0);
@@ -88,7 +88,7 @@ TEST(Pool, ContinuesWithTheNextSeedAfterAWorkerDied) {
 
 // Otherwise, the order of the output would depend on the number of jobs.
 TEST(Pool, PrintsNothingIfAnAssertionFailsInAWorker) {
-    const Task task = [](const Assignment&) -> Bytes {
+    const WorkerTask task = [](const Assignment&) -> Bytes {
         __assert_fail("a < b", "guest.c", 7, "vote");
         return {};
     };
@@ -98,7 +98,7 @@ TEST(Pool, PrintsNothingIfAnAssertionFailsInAWorker) {
 }
 
 TEST(Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState) {
-    const Task task = [](const Assignment&) {
+    const WorkerTask task = [](const Assignment&) {
         static int calls = 0;
         return bytes_of(std::to_string(++calls));
     };
@@ -109,7 +109,7 @@ TEST(Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState) {
 }
 
 TEST(Pool, KillsAWorkerWhoseEventDoesNotEnd) {
-    const Task task = [](const Assignment& assignment) {
+    const WorkerTask task = [](const Assignment& assignment) {
         activity() = {.seed = assignment.seed, .is_simulating = true};
         while (assignment.seed == 2) {
         }
@@ -126,7 +126,7 @@ const HangLimits impatient{.idle = std::chrono::milliseconds(200)};
 TEST(Pool, AcceptsASleepThatDoesNotRepeat) {
     const std::string mark = ::testing::TempDir() + "whitewater.Pool.has_slept";
     std::filesystem::remove(mark);
-    const Task task = [&mark](const Assignment&) {
+    const WorkerTask task = [&mark](const Assignment&) {
         activity().is_simulating = true;
         if (std::filesystem::create_directory(mark)) ::pause();
         return bytes_of("ok");
@@ -141,7 +141,7 @@ TEST(Pool, AcceptsASleepThatDoesNotRepeat) {
 TEST(Pool, DoesNotTakeAStoppedProcessForOneThatSleeps) {
     std::array<int, 2> ends{};
     ASSERT_EQ(::pipe2(ends.data(), O_NONBLOCK), 0);
-    const Task task = [&ends](const Assignment&) {
+    const WorkerTask task = [&ends](const Assignment&) {
         activity().is_simulating = true;
         const pid_t program = ::fork();
         if (program == 0) ::_exit(std::raise(SIGSTOP));
@@ -162,7 +162,7 @@ TEST(Pool, DoesNotTakeAStoppedProcessForOneThatSleeps) {
 }
 
 TEST(Pool, GivesEachSeedItsOwnOutput) {
-    const Task task = [](const Assignment& assignment) {
+    const WorkerTask task = [](const Assignment& assignment) {
         std::fprintf(assignment.seed == 1 ? stdout : stderr, "seed %d", int(assignment.seed));
         if (assignment.seed == 3) ::_exit(1);
         return Bytes();
@@ -184,7 +184,7 @@ TEST(Pool, LeavesOutTheRestOfAScenario) {
 }
 
 TEST(Pool, AsksItsWorkersToStopAndKillsThoseThatDoNot) {
-    const Task task = [](const Assignment& assignment) {
+    const WorkerTask task = [](const Assignment& assignment) {
         activity().is_simulating = true;
         while (!assignment.should_stop() || assignment.seed == 2) ::usleep(100);
         return bytes_of("stopped");
@@ -199,7 +199,7 @@ TEST(Pool, LeavesNoWorkerBehindIfTheMainProcessIsKilled) {
     ASSERT_EQ(::pipe(ends.data()), 0);
     const pid_t main = ::fork();
     if (main == 0) {
-        const Task task = [&](const Assignment&) {
+        const WorkerTask task = [&](const Assignment&) {
             if (::write(ends[1], "x", 1) == 1) ::pause();
             return Bytes();
         };

@@ -34,12 +34,12 @@ void blame_exit_on_interrupt(scenarios::RunResult& result) {
 }
 
 // Prints a line about a run, in place of the progress line.
-void print_about_run(const Campaign& campaign, const RunId& run, const std::string& text) {
+void print_about_run(const CampaignRequest& campaign, const RunId& run, const std::string& text) {
     if (ProgressLine::is_visible()) print_err_bytes("\r\033[K");
     print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
 }
 
-void report_slow_seed(const Campaign& campaign, const SlowSeed& slow) {
+void report_slow_seed(const CampaignRequest& campaign, const SlowSeed& slow) {
     if (slow.running < campaign.slow_run_after) return;
     print_about_run(
         campaign, campaign.run_of({slow.seed, slow.scenario}),
@@ -89,7 +89,7 @@ unsigned workers_worth_starting(const std::vector<SeedRange>& work) {
     return static_cast<unsigned>((std::min(runs, plenty) + runs_per_worker - 1) / runs_per_worker);
 }
 
-Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
+Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
     PoolOptions how{
         .jobs = options.jobs,
         .is_interrupted = options.is_interrupted,
@@ -103,7 +103,7 @@ Pool pool_of(const Campaign& campaign, const SimulationOptions& options) {
 
 }  // namespace
 
-void run_campaign(const Campaign& campaign, const SimulationOptions& options, Summary& summary) {
+void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options, Summary& summary) {
     Pool pool = pool_of(campaign, options);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;

@@ -14,9 +14,9 @@ namespace whitewater::tools {
 enum class AfterRun : std::uint8_t { run, scenario, nothing };
 
 // The runs to execute, and the callbacks through which a command gets their results.
-struct Campaign {
+struct CampaignRequest {
     std::vector<SeedRange> work;
-    Task task;  // runs a seed, and returns a ScenarioAnswer as bytes
+    WorkerTask task;  // runs a seed, and returns a ScenarioAnswer as bytes
     std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
     std::function<AfterRun(const RunId&, ScenarioAnswer)>
         take;  // gets each result, even after Ctrl-C
@@ -35,6 +35,6 @@ struct Campaign {
 // A run whose worker was killed from outside is tried once more. The first failure with each ID is
 // repeated in a new process, to see that it doesn't depend on earlier runs. The summary gets the
 // time that the runs took.
-void run_campaign(const Campaign& campaign, const SimulationOptions& options, Summary& summary);
+void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options, Summary& summary);
 
 }  // namespace whitewater::tools

@@ -21,7 +21,7 @@ bool counts_statements(const SimulationOptions& options) {
     return options.guest != nullptr && options.guest->built();
 }
 
-Task with_coverage(const Runs& runs, const std::string& counters) {
+WorkerTask with_coverage(const Runs& runs, const std::string& counters) {
     // The folder also tells --resume to go on counting.
     std::error_code reported_at_the_end;
     std::filesystem::create_directory(counters, reported_at_the_end);
@@ -50,8 +50,8 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);
 
-    Search search(runs, folder, pipeline, Search::Shrinking::meanwhile);
-    const Task task =
+    ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::meanwhile);
+    const WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task, pipeline)) return *code;
     const std::string resume =

@@ -102,14 +102,14 @@ class Runner final : RunSource {
         return has_many_runs() ? without_skipped(result) : result;
     }
 
-    Campaign campaign() {
+    CampaignRequest campaign() {
         std::vector<SeedRange> work;
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};
         task.is_recorded = !has_many_runs() && (files_.are_wanted() || options_.explain);
         task.reach = scenarios::SeparationScope::as_run;
-        Campaign all{
+        CampaignRequest all{
             work, task_of(options_.scenarios, task),
             [this](const RunId& run) { return scenario_of(run); },
             [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },

@@ -123,7 +123,7 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
 
 // An adapter saves its counters after each run, because the next one may kill it. A program learns
 // the folder before its first run, so that it can also save them when it panics.
-Task saving_coverage(const Task& task, const std::shared_ptr<Guest>& guest,
+WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
                      const std::string& counters) {
     return [task, guest, counters](const Assignment& assignment) {
         if (guest->is_program() && activity().program == Activity::Program::none)
@@ -197,7 +197,7 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     return answer;
 }
 
-Task Runs::task() const {
+WorkerTask Runs::task() const {
     return [this](const Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
         const Scenario drawn = scenario(run);

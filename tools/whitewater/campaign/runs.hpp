@@ -28,7 +28,7 @@ struct RunRecord {
     std::vector<scenarios::FailedRun> failures;
     bool passes_if_ignored = false;  // the run passes once its failures are ignored
     bool is_of_search = false;
-    std::optional<std::set<Situation>> situations;  // with --coverage: those new in its search
+    std::optional<std::set<SituationId>> situations;  // with --coverage: those new in its search
 
     // Keeps only the failures in `rest`, because the others are known or old. If none is left, the
     // run passes if `passes_if_ignored`. If not, it neither passes nor fails, and `excused` names
@@ -48,7 +48,7 @@ struct RunRecord {
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 // Returns a task that also lets the guest save its coverage in the folder `counters`.
-Task saving_coverage(const Task& task, const std::shared_ptr<Guest>& guest,
+WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
                      const std::string& counters);
 
 class Runs {
@@ -64,7 +64,7 @@ class Runs {
 
     // Returns the task for the workers. In place of a seed, it takes the run's number in the
     // campaign.
-    Task task() const;
+    WorkerTask task() const;
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
     scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;

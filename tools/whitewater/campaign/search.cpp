@@ -25,7 +25,7 @@ constexpr Duration shrink_grace_period =
 
 }  // namespace
 
-std::optional<int> Search::run(const Task& task, RunCounter& next_stage) {
+std::optional<int> ResumableSearch::run(const WorkerTask& task, RunCounter& next_stage) {
     next_stage_ = &next_stage;
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
@@ -40,7 +40,7 @@ std::optional<int> Search::run(const Task& task, RunCounter& next_stage) {
     print_err("exploring from seed {}{}; the results go to {}\n", plan_.at(progress_.runs).seed,
               plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
     pipeline_.write_page();
-    Campaign all{{{0, progress_.runs, plan_.size() - 1}},
+    CampaignRequest all{{{0, progress_.runs, plan_.size() - 1}},
                  task,
                  [this](const RunId& run) { return runs_.scenario(run); },
                  [this](const RunId& run, const ScenarioAnswer& answer) {
@@ -56,23 +56,23 @@ std::optional<int> Search::run(const Task& task, RunCounter& next_stage) {
     return std::nullopt;
 }
 
-bool Search::searches_first() const {
+bool ResumableSearch::searches_first() const {
     return plan_.lasting && options_.persistent_workers != nullptr && !plan_.ends_at_failure;
 }
 
-bool Search::has_time_to_shrink() const {
+bool ResumableSearch::has_time_to_shrink() const {
     if (options_.is_interrupted()) return false;
     return !searches_first() ||
            at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + shrink_grace_period;
 }
 
-void Search::count(RunRecord& record) {
+void ResumableSearch::count(RunRecord& record) {
     if (runs_.counts_situations) situations_.add_run(record.run, record.situations);
     next_stage_->count(record);
 }
 
 // Counts, logs, and saves the result of a run. Returns false if the search ends here.
-bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
+bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     if (was_interrupted(answer.result)) return false;
     RunRecord record = runs_.record_of(run, answer);
     if (runs_.counts_situations) record.situations = answer.situations;
@@ -89,14 +89,14 @@ bool Search::take(const RunId& run, const ScenarioAnswer& answer) {
     return !is_complete() && !options_.is_interrupted();
 }
 
-void Search::shrink_while(const std::function<bool()>& has_time) {
+void ResumableSearch::shrink_while(const std::function<bool()>& has_time) {
     while (shrinking_ == Shrinking::meanwhile && pipeline_.unshrunk() > 0 && has_time()) {
         pipeline_.shrink_most_severe();
         pipeline_.write_page();
     }
 }
 
-void Search::show_progress() {
+void ResumableSearch::show_progress() {
     const Duration passed = watch_.elapsed();
     if (passed >= last_page_ + page_interval) {
         pipeline_.write_page();

@@ -10,7 +10,7 @@
 
 namespace whitewater::tools {
 
-class Search {
+class ResumableSearch {
   public:
     // When failures are shrunk. `explore` does it during the search. `test` waits, because it
     // shrinks only one example of each cause.
@@ -19,13 +19,13 @@ class Search {
     // The arguments must outlive the search.
     // REQUIRES: the folder is locked, and the pipeline's list of scenarios begins with those of
     // `runs`, in the same order.
-    Search(const Runs& runs, CampaignFolder& folder, Pipeline& pipeline, Shrinking shrinking)
+    ResumableSearch(const Runs& runs, CampaignFolder& folder, Pipeline& pipeline, Shrinking shrinking)
         : runs_(runs), folder_(folder), pipeline_(pipeline), shrinking_(shrinking) {}
 
     // Counts the results that the folder has already logged, and executes the remaining runs.
     // `task` is Runs::task(), or a wrapper of it. `next_stage` is the pipeline, or a stage before
     // it. Returns an exit code if the folder can't be read or written.
-    std::optional<int> run(const Task& task, RunCounter& next_stage);
+    std::optional<int> run(const WorkerTask& task, RunCounter& next_stage);
 
     bool is_complete() const { return progress_.is_complete(plan_); }
     bool has_time_to_shrink() const;

@@ -39,7 +39,7 @@ void Summary::add(const RunRecord& record) {
 // adds the runs of its shards in any order.
 void Summary::add_failure(const scenarios::FailedRun& failed) {
     const RunId run = failed.run;
-    Problem& problem = failed_[{run.scenario, failed.finding.id}];
+    CampaignProblem& problem = failed_[{run.scenario, failed.finding.id}];
     if (problem.runs++ == 0 || run.seed < problem.seed) {
         problem = {failed.finding, run.scenario, {failed.command},
                    problem.runs,   run.seed,     problem.ids};
@@ -134,7 +134,7 @@ RunResult Summary::judge_whole_campaign() const {
 }
 
 // Adds a problem for each scenario that never ran, or whose runs were all vacuous.
-void Summary::judge_scenarios(std::vector<Problem>& problems) const {
+void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
     if (plan_.scenarios.empty())
         problems.push_back({make_finding(Verdict::vacuous, "campaign.nothing_applicable",
                                          "this Raft can run none of the scenarios")});
@@ -156,11 +156,11 @@ void Summary::judge_scenarios(std::vector<Problem>& problems) const {
     }
 }
 
-std::vector<Problem> Summary::problems() const {
-    std::vector<Problem> problems;
+std::vector<CampaignProblem> Summary::problems() const {
+    std::vector<CampaignProblem> problems;
     problems.reserve(failed_.size());
     for (const auto& each : failed_) problems.push_back(each.second);
-    std::stable_sort(problems.begin(), problems.end(), [](const Problem& a, const Problem& b) {
+    std::stable_sort(problems.begin(), problems.end(), [](const CampaignProblem& a, const CampaignProblem& b) {
         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
     });
     problems.insert(problems.end(), other_problems_.begin(), other_problems_.end());
@@ -174,7 +174,7 @@ std::vector<Problem> Summary::problems() const {
 Verdict Summary::verdict() const {
     scenarios::WorstFinding worst;
     if (total_.failed > 0) worst.note(total_.worst.example);
-    for (const Problem& problem : problems()) worst.note(problem.finding);
+    for (const CampaignProblem& problem : problems()) worst.note(problem.finding);
     return worst.verdict();
 }
 

@@ -17,7 +17,7 @@ namespace whitewater::tools {
 struct CampaignPage;
 
 // A reason why a campaign doesn't pass.
-struct Problem {
+struct CampaignProblem {
     scenarios::Finding finding;
     std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
     Words command_and_folder{};             // how to repeat it; the folder may be missing
@@ -96,14 +96,14 @@ class Summary {
     scenarios::RunResult judge_budgets(IsExceeded is_exceeded) const;
     // Returns what only all runs together show: findings, advice, and notes on relaxed checks.
     scenarios::RunResult judge_whole_campaign() const;
-    void judge_scenarios(std::vector<Problem>& problems) const;
+    void judge_scenarios(std::vector<CampaignProblem>& problems) const;
     // Returns the failures, in the order of their first runs, and then the other problems.
-    std::vector<Problem> problems() const;
+    std::vector<CampaignProblem> problems() const;
     scenarios::Verdict verdict() const;
-    ListedFailure listed(const Problem& problem) const;
+    ListedFailure listed(const CampaignProblem& problem) const;
     // Merges the problems that have the same ID or cause. The terminal, Markdown, JSON, and the
     // page all show these groups.
-    std::vector<ListedFailure> grouped(const std::vector<Problem>& problems) const;
+    std::vector<ListedFailure> grouped(const std::vector<CampaignProblem>& problems) const;
     // Returns the result of grouped() with its advice, and the known findings, the worst first.
     std::vector<ListedFailure> failures(Stage stage) const;
     void add_remarks(Digest& digest) const;
@@ -116,11 +116,11 @@ class Summary {
     Words lines_for_inapplicable_runs() const;
     std::string details_of_search() const;
     std::string details() const;
-    std::string line_of(const Problem& problem) const;
+    std::string line_of(const CampaignProblem& problem) const;
     void add_findings(CampaignPage& page, Stage stage) const;
     void add_budgets(CampaignPage& page) const;
     std::string notes_on(std::size_t scenario) const;
-    JunitCase case_of_scenario(std::size_t index, const std::vector<Problem>& all) const;
+    JunitCase case_of_scenario(std::size_t index, const std::vector<CampaignProblem>& all) const;
     std::string junit() const;
 
     const Plan& plan_;
@@ -128,13 +128,13 @@ class Summary {
     // These two have an item for each scenario, and one for that of --planned-failure.
     std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
-    std::map<std::pair<std::size_t, std::string>, Problem> failed_;         // by scenario and ID
+    std::map<std::pair<std::size_t, std::string>, CampaignProblem> failed_;         // by scenario and ID
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     std::map<std::size_t, std::string> why_inapplicable_;  // by scenario, from its first such run
     scenarios::FailedRuns failed_runs_;
     std::optional<std::vector<ListedFailure>> causes_;
-    std::vector<Problem> other_problems_;
-    std::optional<Problem> missing_runs_;
+    std::vector<CampaignProblem> other_problems_;
+    std::optional<CampaignProblem> missing_runs_;
     std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
     bool is_search_ = false;        // true for a search, whose runs report faults and costs

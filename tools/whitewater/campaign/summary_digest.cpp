@@ -70,7 +70,7 @@ std::string title_of_plan(const Plan& plan) {
                        plan.seeds ? ", " + to_text(*plan.seeds) : "");
 }
 
-ListedFailure Summary::listed(const Problem& problem) const {
+ListedFailure Summary::listed(const CampaignProblem& problem) const {
     ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
     add_other_ids_and_scenarios(problem.ids, {}, plan_, failure);
     if (problem.runs > 0)
@@ -85,10 +85,10 @@ ListedFailure Summary::listed(const Problem& problem) const {
     return failure;
 }
 
-std::vector<ListedFailure> Summary::grouped(const std::vector<Problem>& problems) const {
+std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& problems) const {
     std::vector<ListedFailure> groups = causes_.value_or(std::vector<ListedFailure>());
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
-    for (const Problem& problem : problems) {
+    for (const CampaignProblem& problem : problems) {
         if (causes_ && problem.runs > 0) continue;
         const auto [position, is_first] = positions.emplace(problem.finding.id, groups.size());
         if (is_first || !problem.scenario) {
@@ -103,9 +103,9 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<Problem>& problems
 }
 
 std::vector<ListedFailure> Summary::failures(Stage stage) const {
-    std::vector<Problem> all = problems();
+    std::vector<CampaignProblem> all = problems();
     if (stage == Stage::running)
-        std::erase_if(all, [](const Problem& problem) { return problem.runs == 0; });
+        std::erase_if(all, [](const CampaignProblem& problem) { return problem.runs == 0; });
     std::vector<ListedFailure> list = grouped(all);
     for (ListedFailure& failure : list)
         for (const auto& advice : total_.advice) {

@@ -82,7 +82,7 @@ std::string Summary::run_name(const RunId& run) const {
     return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
 }
 
-std::string Summary::line_of(const Problem& problem) const {
+std::string Summary::line_of(const CampaignProblem& problem) const {
     std::string what = scenarios::name_of(problem.finding.verdict);
     if (problem.runs > 0)
         what += fmt::format(" in {}, first with {}", counted(problem.runs, "run"),
@@ -151,10 +151,10 @@ std::string Summary::notes_on(std::size_t scenario) const {
 
 // Returns the case that stands for a whole scenario. Its name is the same whatever happens, so a CI
 // server can show that a scenario broke, and that it was fixed.
-JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem>& all) const {
+JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<CampaignProblem>& all) const {
     using enum JunitCase::Outcome;
     JunitCase test{.name = printable(plan_.scenarios[index].name), .time = times_[index]};
-    for (const Problem& problem : all) {
+    for (const CampaignProblem& problem : all) {
         if (problem.scenario != index) continue;
         if (test.outcome != failed) {
             test.outcome = failed;
@@ -184,9 +184,9 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Problem
 // Returns the JUnit XML, with one test case for each problem and one for each scenario.
 std::string Summary::junit() const {
     using enum JunitCase::Outcome;
-    const std::vector<Problem> all = problems();
+    const std::vector<CampaignProblem> all = problems();
     std::vector<JunitCase> cases;
-    for (const Problem& problem : all) {
+    for (const CampaignProblem& problem : all) {
         const scenarios::Finding& finding = problem.finding;
         cases.push_back({finding.id, failed, printable(finding.sentence),
                          scenarios::name_of(finding.verdict),

@@ -31,9 +31,9 @@ int list_rafts(const Parsed& parsed) {
     const Result<Words> names = shipped_libraries();
     if (!names) return report_errors(names.errors());
     for (const std::string& name : names.value()) {
-        const Result<Manifest> found = manifest_of(name);
+        const Result<LibraryManifest> found = manifest_of(name);
         if (!found) return report_errors(found.errors());
-        const Manifest& manifest = found.value();
+        const LibraryManifest& manifest = found.value();
         print_out("{:<12} {:<27} {:<7} {}  (tried: {})\n", name, manifest.library, manifest.version,
                   manifest.folder.string(), tried_versions(manifest));
     }

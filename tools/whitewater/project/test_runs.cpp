@@ -100,7 +100,7 @@ void TestRuns::count(RunRecord record) {
 
 std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
-    Search search(search_, folder_, pipeline_, Search::Shrinking::afterwards);
+    ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::afterwards);
     retry_kept();
     if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
     if (test_.searches && folder_.has_results())
@@ -191,7 +191,7 @@ void TestRuns::run_scenarios() {
                 command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
         return AfterRun::run;
     };
-    const Campaign part{.work = work,
+    const CampaignRequest part{.work = work,
                         .task = task_of(all, {.options = run_options(test_.options),
                                               .wants_ingredients = true,
                                               .reach = SeparationScope::whole_run}),

@@ -15,7 +15,7 @@ namespace whitewater::tools {
 namespace {
 
 // Returns "[00:01:05] [====>     ]".
-std::string clock_and_bar(const Progress& progress) {
+std::string clock_and_bar(const ProgressSnapshot& progress) {
     constexpr std::size_t length = 12;
     const auto full = static_cast<std::size_t>(std::clamp(progress.done, 0.0, 1.0) * length);
     const std::int64_t time = progress.elapsed.us / 1'000'000;
@@ -46,7 +46,7 @@ void ProgressLine::show(const std::string& text) {
     if (is_visible_) replace(fitted(text));
 }
 
-void ProgressLine::show(const Progress& progress) {
+void ProgressLine::show(const ProgressSnapshot& progress) {
     if (!is_visible_ || (!shown_.empty() && progress.elapsed < next_)) return;
     next_ = progress.elapsed + milliseconds(100);
     const std::string failed = fmt::format("{} failed", progress.failed);

@@ -28,7 +28,7 @@ double fraction_of(auto part, auto whole) {
     return static_cast<double>(part) / static_cast<double>(whole);
 }
 
-struct Progress {
+struct ProgressSnapshot {
     Duration elapsed;
     double done = 0;  // from 0 to 1
     std::uint64_t runs = 0;
@@ -43,7 +43,7 @@ class ProgressLine {
 
     void show(const std::string& text);
     // Shows "running [00:00:03] [===>    ] 120 runs, 3 failed", at most ten times per second.
-    void show(const Progress& progress);
+    void show(const ProgressSnapshot& progress);
     void clear();
 
   private:
@@ -51,7 +51,7 @@ class ProgressLine {
 
     bool is_visible_ = is_visible();
     std::string shown_;
-    Duration next_;  // when the next Progress may be shown
+    Duration next_;  // when the next ProgressSnapshot may be shown
 };
 
 }  // namespace whitewater::tools

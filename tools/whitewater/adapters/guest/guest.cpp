@@ -57,7 +57,7 @@ ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
 
 // Commands and folders name the version that was built. Then they still run the same code once
 // "main" has moved on, or a later Whitewater pins another version.
-std::string version_to_save(const Manifest& manifest, const BuildRequest& request,
+std::string version_to_save(const LibraryManifest& manifest, const BuildRequest& request,
                             const ww_raft& raft) {
     const bool is_by_version =
         request.checkout.empty() && (manifest.is_shipped() || !request.version.empty());
@@ -128,7 +128,7 @@ Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms)
 
 Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const BuildRequest& request,
                                             Terms terms) {
-    const Result<Manifest> manifest = manifest_of(name);
+    const Result<LibraryManifest> manifest = manifest_of(name);
     if (!manifest) return manifest.errors();
     // The builder prints a compiler's errors as they come, so say first what may explain them.
     std::string caveat;

@@ -46,7 +46,7 @@ fs::path adapter_in(const fs::path& build) {
 
 // Returns a hash of all that a build reads, apart from its toolchain. Returns nullopt if only the
 // builder can know that: a user's adapter or checkout may take files from anywhere.
-std::optional<std::uint64_t> hash_of_sources(const Manifest& manifest,
+std::optional<std::uint64_t> hash_of_sources(const LibraryManifest& manifest,
                                              const BuildRequest& request) {
     if (!manifest.is_shipped() || !request.checkout.empty()) return std::nullopt;
     if (!request.version.empty() && !is_exact_version(request.version)) return std::nullopt;
@@ -56,7 +56,7 @@ std::optional<std::uint64_t> hash_of_sources(const Manifest& manifest,
     return hash_text(without_v(request.version), files);
 }
 
-std::string builder_command(const Manifest& manifest, const Words& arguments) {
+std::string builder_command(const LibraryManifest& manifest, const Words& arguments) {
     std::error_code none;
     const fs::path program = fs::read_symlink("/proc/self/exe", none);
     const std::string variables = limit_of_builds() + build_environment();
@@ -67,7 +67,7 @@ std::string builder_command(const Manifest& manifest, const Words& arguments) {
 }
 
 // Builds the adapter in the folder, and returns the hash of its file.
-Result<std::uint64_t> build_in(const fs::path& out, const Manifest& manifest,
+Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manifest,
                                const BuildRequest& request) {
     Words arguments{"library", out};
     std::string origin = manifest.version;
@@ -110,13 +110,13 @@ BuildOutcome run_build(const std::string& script, const fs::path& folder) {
     return run_build_command(folder, fmt::format("(export {}; set -e\n{}\n)", variables, script));
 }
 
-std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments,
+std::optional<std::string> run_builder(const LibraryManifest& manifest, const Words& arguments,
                                        const std::string& variables) {
     return command_output_in(manifest.folder,
                              variables + " " + builder_command(manifest, arguments));
 }
 
-Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request) {
+Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request) {
     if (const std::optional<Diagnostic> mistake = mistake_in(request)) return *mistake;
     if (manifest.is_shipped() && without_v(request.version) == without_v(manifest.version))
         request.version.clear();

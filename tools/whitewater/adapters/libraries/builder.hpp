@@ -17,7 +17,7 @@ struct BuildRequest {
 };
 
 struct BuiltAdapter {
-    Manifest manifest;
+    LibraryManifest manifest;
     std::filesystem::path file;  // a program, or a shared object if it ends in .so
     // A hash that identifies the adapter's code. For an adapter that we ship, it is the same on
     // each machine.
@@ -26,7 +26,7 @@ struct BuiltAdapter {
 
 // Returns the adapter from the cache, and builds it first if it is missing. A build is announced on
 // standard error, where the builder also prints its errors.
-Result<BuiltAdapter> build_adapter(const Manifest& manifest, BuildRequest request);
+Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request);
 
 // Returns false for a version whose meaning may change, such as "latest", "main", or "v1.7".
 bool is_exact_version(const std::string& version);
@@ -39,7 +39,7 @@ BuildOutcome run_build(const std::string& script, const std::filesystem::path& f
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
 // `variables` has assignments for a shell.
-std::optional<std::string> run_builder(const Manifest& manifest, const Words& arguments,
+std::optional<std::string> run_builder(const LibraryManifest& manifest, const Words& arguments,
                                        const std::string& variables);
 
 }  // namespace whitewater::tools

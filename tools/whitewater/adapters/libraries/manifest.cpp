@@ -87,13 +87,13 @@ std::array<std::uint64_t, 3> numbers_of_version(const std::string& version) {
 
 }  // namespace
 
-std::string tried_versions(const Manifest& manifest) {
+std::string tried_versions(const LibraryManifest& manifest) {
     if (manifest.tried.empty()) return manifest.version;
     const std::string &oldest = manifest.tried.front(), &newest = manifest.tried.back();
     return oldest == newest ? oldest : oldest + " to " + newest;
 }
 
-bool is_untried(const Manifest& manifest, const std::string& version) {
+bool is_untried(const LibraryManifest& manifest, const std::string& version) {
     if (version.empty() || manifest.tried.empty()) return false;
     return numbers_of_version(version) < numbers_of_version(manifest.tried.front()) ||
            numbers_of_version(version) > numbers_of_version(manifest.tried.back());
@@ -104,10 +104,10 @@ bool names_library(const std::string& raft) {
     return raft.starts_with('@') ? !fs::is_regular_file(raft, none) : fs::is_directory(raft, none);
 }
 
-Result<Manifest> manifest_of(const std::string& raft) {
+Result<LibraryManifest> manifest_of(const std::string& raft) {
     const Result<fs::path> folder = folder_of_adapter(raft);
     if (!folder) return folder.errors();
-    Manifest manifest{raft, folder.value(), {}};
+    LibraryManifest manifest{raft, folder.value(), {}};
     const auto read = [&manifest](const scenarios::Json& json, const auto& field) {
         manifest.builder = builder_named(field("builder"), manifest.folder);
         field("library").get_to(manifest.library);

@@ -13,7 +13,7 @@ namespace whitewater::tools {
 
 // The contents of an adapter's library.json. tools/docs/formats.md describes the fields, and what a
 // builder must do.
-struct Manifest {
+struct LibraryManifest {
     std::string name;               // as for --raft: "@etcd", or the path of a folder
     std::filesystem::path folder;   // of the adapter
     std::filesystem::path builder;  // the program that builds the adapter
@@ -29,16 +29,16 @@ struct Manifest {
 };
 
 // Returns the versions with which the adapter was tried, such as "v1.3.0 to v1.7.3".
-std::string tried_versions(const Manifest& manifest);
+std::string tried_versions(const LibraryManifest& manifest);
 
 // Returns true if the adapter names a range, and this version isn't in it. A name such as "main" is
 // in no range.
-bool is_untried(const Manifest& manifest, const std::string& version);
+bool is_untried(const LibraryManifest& manifest, const std::string& version);
 
 // Returns true if the value of --raft is a name or a folder, and no shared object.
 bool names_library(const std::string& raft);
 
-Result<Manifest> manifest_of(const std::string& raft);
+Result<LibraryManifest> manifest_of(const std::string& raft);
 
 // Returns the field `name` of ./library.json: one string, or each string of a list. The result is
 // empty if the field is missing.

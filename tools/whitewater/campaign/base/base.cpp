@@ -46,7 +46,7 @@ std::string shared_library_in(const fs::path& folder, const Guest& change, const
 
 // Returns the name of the shipped adapter of which this one is a copy, or an empty string.
 std::string shipped_original_of(const std::string& adapter) {
-    const Result<Manifest> copy = manifest_of(adapter);
+    const Result<LibraryManifest> copy = manifest_of(adapter);
     const Result<Words> names = shipped_libraries();
     if (!copy || !names || copy.value().is_shipped()) return {};
     for (const std::string& name : names.value())

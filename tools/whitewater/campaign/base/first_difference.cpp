@@ -41,7 +41,7 @@ std::string with_label(std::string_view label, const Words& lines) {
 }
 
 FirstDifference describe_difference(ComparedCall call, const sim::Record& event) {
-    for (CallAnswer* each : {&call.change, &call.base})
+    for (VersionAnswer* each : {&call.change, &call.base})
         if (!each->status.empty()) each->actions.push_back(each->status);
     Words only_change = without_lines(call.change.actions, call.base.actions);
     Words only_base = without_lines(call.base.actions, call.change.actions);
@@ -94,7 +94,7 @@ class SideBySideRun {
     // version crashes the worker in a call, the run is repeated, and only the old one gets that
     // call.
     std::optional<DifferingCall> find(std::uint64_t lenient_from) {
-        const Task task = [&](const Assignment&) { return answer(lenient_from); };
+        const WorkerTask task = [&](const Assignment&) { return answer(lenient_from); };
         const Assignment assignment{0, scenario_.setup.seed, nullptr};
         fatal_call_ = 0;
         Outcome outcome = outcome_alone(task, assignment);

@@ -22,7 +22,7 @@ using raft::guest::CallWatcher;
 // The functions of ww_raft are plain pointers without a context, so they need this global.
 SideBySideAdapter* current_side_by_side = nullptr;
 
-// Returns the server's status. The watcher records it in the version's CallAnswer.
+// Returns the server's status. The watcher records it in the version's VersionAnswer.
 ww_status status_of(const raft::guest::Adapter& adapter, void* server, CallWatcher& watcher) {
     ww_status status{};
     status.struct_size = sizeof status;
@@ -32,7 +32,7 @@ ww_status status_of(const raft::guest::Adapter& adapter, void* server, CallWatch
     return status;
 }
 
-void add_to_answer(const CallPart& part, CallAnswer& answer) {
+void add_to_answer(const CallPart& part, VersionAnswer& answer) {
     if (part.kind == CallPart::Kind::call) return;
     if (part.kind == CallPart::Kind::remark)
         answer.log.push_back(part.text);
@@ -44,7 +44,7 @@ void add_to_answer(const CallPart& part, CallAnswer& answer) {
 
 // Makes the call. If the adapter's program dies in it, adds a crash to `answer`, and returns the
 // exception. Otherwise returns null.
-std::exception_ptr call_catching_crash(const std::function<void()>& call, CallAnswer& answer) {
+std::exception_ptr call_catching_crash(const std::function<void()>& call, VersionAnswer& answer) {
     try {
         call();
         return nullptr;

@@ -13,7 +13,7 @@
 namespace whitewater::tools {
 
 // The actions of one version during a call.
-struct CallAnswer {
+struct VersionAnswer {
     Words actions;
     std::string status;  // the server's new status; empty if it hasn't changed
     Words log;
@@ -26,8 +26,8 @@ struct ComparedCall {
     NodeId server;
     std::string input;
     bool is_tick = false;
-    CallAnswer change{};
-    CallAnswer base{};
+    VersionAnswer change{};
+    VersionAnswer base{};
 };
 
 class SideBySideAdapter {

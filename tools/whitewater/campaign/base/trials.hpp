@@ -51,7 +51,7 @@ class Trials final : public scenarios::RaftVersion {
     OriginalRunLookup original_of_;
     const SimulationOptions& options_;
     std::function<void()> show_progress_;
-    Task task_;
+    WorkerTask task_;
     PersistentWorkers persistent_;  // used only if the version is a separate program
     bool has_lost_worker_ = false;
 };

@@ -10,17 +10,17 @@
 namespace whitewater::tools {
 
 void SituationGrowth::add_run(const scenarios::RunId& run,
-                              std::optional<std::set<Situation>>& situations) {
+                              std::optional<std::set<SituationId>>& situations) {
     if (!situations) {
         ++unmeasured_;
         return;
     }
     measured_.push_back(run);
-    std::erase_if(*situations, [&](Situation situation) {
+    std::erase_if(*situations, [&](SituationId situation) {
         const auto first = first_run_with_.find(situation);
         return first != first_run_with_.end() && first->second < run;
     });
-    for (const Situation situation : *situations) first_run_with_[situation] = run;
+    for (const SituationId situation : *situations) first_run_with_[situation] = run;
 }
 
 // REQUIRES: `runs` is at least 1, and at most the number of measured runs.

@@ -17,7 +17,7 @@ class SituationGrowth {
   public:
     // Counts a run, and removes from its situations those that an earlier run has reached. The runs
     // of shards may come in any order. `situations` is nullopt if the run had no --coverage.
-    void add_run(const scenarios::RunId& run, std::optional<std::set<Situation>>& situations);
+    void add_run(const scenarios::RunId& run, std::optional<std::set<SituationId>>& situations);
     bool is_empty() const { return measured_.empty(); }
 
     // Returns "situations: 3400 after 500 runs, 2900 after 250, 2100 after 125, 1500 after 62; the
@@ -27,7 +27,7 @@ class SituationGrowth {
   private:
     std::size_t reached_after(std::size_t runs) const;
 
-    std::map<Situation, scenarios::RunId> first_run_with_;
+    std::map<SituationId, scenarios::RunId> first_run_with_;
     std::vector<scenarios::RunId> measured_;
     std::size_t unmeasured_ = 0;
 };

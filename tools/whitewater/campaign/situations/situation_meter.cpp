@@ -18,10 +18,10 @@ class Digits {
         add(static_cast<std::uint32_t>(std::count(conditions.begin(), conditions.end(), true)),
             static_cast<std::uint32_t>(conditions.size() + 1));
     }
-    Situation number() const { return number_; }
+    SituationId number() const { return number_; }
 
   private:
-    Situation number_ = 0;
+    SituationId number_ = 0;
 };
 
 bool says_no(sim::Details message) {
@@ -102,7 +102,7 @@ void SituationMeter::follow_transfer(const sim::Record& request) {
             server.transfers_until = request.time + transfer_time_;
 }
 
-Situation SituationMeter::situation_at(const sim::Record& delivery) const {
+SituationId SituationMeter::situation_at(const sim::Record& delivery) const {
     constexpr std::uint32_t role_count = 5;
     const Server& receiver = servers_[delivery.node.value];
     const std::uint64_t index = delivery.a;

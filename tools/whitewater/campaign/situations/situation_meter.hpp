@@ -28,7 +28,7 @@
 namespace whitewater::tools {
 
 // A number that differs for any two situations.
-using Situation = std::uint32_t;
+using SituationId = std::uint32_t;
 
 class SituationMeter final : public sim::Sink {
   public:
@@ -39,7 +39,7 @@ class SituationMeter final : public sim::Sink {
     void on_details(sim::Details details) override;
     void on_fact(const sim::Fact& fact) override;
 
-    const std::set<Situation>& situations() const { return situations_; }
+    const std::set<SituationId>& situations() const { return situations_; }
 
   private:
     struct Server {
@@ -58,7 +58,7 @@ class SituationMeter final : public sim::Sink {
     void follow_server(const sim::Record& event);
     void follow_client(const sim::Record& event);
     void follow_transfer(const sim::Record& request);
-    Situation situation_at(const sim::Record& delivery) const;
+    SituationId situation_at(const sim::Record& delivery) const;
 
     sim::Sink* next_;
     raft::Configuration first_members_;
@@ -67,7 +67,7 @@ class SituationMeter final : public sim::Sink {
     sim::Record last_event_;
     std::set<OperationId> reads_;    // that their clients still wait for
     std::set<sim::Seq> rejections_;  // the events that sent them
-    std::set<Situation> situations_;
+    std::set<SituationId> situations_;
 };
 
 }  // namespace whitewater::tools

@@ -12,7 +12,7 @@ Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioT
                       task.options.until, task.options.known, task.is_recorded);
 }
 
-Task persistent_task(const scenarios::RunOptions& options, Task search) {
+WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask search) {
     return [options, search = std::move(search)](const Assignment& assignment) {
         if (assignment.input.empty()) return search(assignment);
         Reader from(assignment.input);

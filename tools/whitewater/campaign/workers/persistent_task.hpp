@@ -12,6 +12,6 @@ Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioT
 
 // Returns a task that runs the scenario in an input from encode_persistent_run(). It passes an
 // assignment without an input to `search`.
-Task persistent_task(const scenarios::RunOptions& options, Task search);
+WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask search);
 
 }  // namespace whitewater::tools

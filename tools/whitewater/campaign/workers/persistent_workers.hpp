@@ -18,7 +18,7 @@ class PersistentWorkers {
   public:
     // Sets the task, and ends the idle workers, because a forked worker can't learn a new one.
     // REQUIRES: no pool is using the workers.
-    void set_task(Task task) {
+    void set_task(WorkerTask task) {
         idle_.clear();
         task_ = std::move(task);
     }
@@ -40,7 +40,7 @@ class PersistentWorkers {
         idle_.push_back(std::move(worker));
     }
 
-    Task task_;
+    WorkerTask task_;
     std::vector<std::unique_ptr<Worker>> idle_;
     Pool* borrower_ = nullptr;  // the pool that has the workers which aren't idle
 };

@@ -32,13 +32,13 @@ unsigned available_cores() {
     return static_cast<unsigned>(std::max(CPU_COUNT(&cores), 1));
 }
 
-Outcome outcome_alone(const Task& task, const Assignment& assignment) {
+Outcome outcome_alone(const WorkerTask& task, const Assignment& assignment) {
     Pool pool({{assignment.scenario, assignment.seed, assignment.seed}}, task,
               {.is_interrupted = assignment.should_stop});
     return *pool.next();
 }
 
-Pool::Pool(std::vector<SeedRange> work, Task task, PoolOptions options)
+Pool::Pool(std::vector<SeedRange> work, WorkerTask task, PoolOptions options)
     : work_(work.begin(), work.end()), task_(std::move(task)), options_(std::move(options)) {}
 
 Pool::Pool(std::vector<SeedRange> work, PersistentWorkers& workers, PoolOptions options)

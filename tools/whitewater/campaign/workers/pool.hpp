@@ -65,12 +65,12 @@ struct PoolOptions {
 unsigned available_cores();
 
 // Runs the task for one seed in a new process.
-Outcome outcome_alone(const Task& task, const Assignment& assignment);
+Outcome outcome_alone(const WorkerTask& task, const Assignment& assignment);
 
 class Pool {
   public:
     // The outcomes come in the order of `work`. REQUIRES: no two neighbors have the same scenario.
-    Pool(std::vector<SeedRange> work, Task task, PoolOptions options);
+    Pool(std::vector<SeedRange> work, WorkerTask task, PoolOptions options);
     // Uses these workers and their task. If another pool has them, next() takes them away, and that
     // pool later repeats the seeds that were running.
     Pool(std::vector<SeedRange> work, PersistentWorkers& workers, PoolOptions options);
@@ -111,7 +111,7 @@ class Pool {
     std::size_t running() const;
 
     std::deque<SeedRange> work_;  // not started yet
-    Task task_;
+    WorkerTask task_;
     PersistentWorkers* persistent_ = nullptr;  // takes the place of task_
     std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
     PoolOptions options_;

@@ -43,7 +43,7 @@ Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const Scenar
         };
         return {work, *workers, how};
     }
-    const Task run_scenario = [&scenarios,
+    const WorkerTask run_scenario = [&scenarios,
                                run_seed = task_of(scenarios, task)](const Assignment& of) {
         return run_seed({of.seed, scenarios[of.seed].setup.seed, of.should_stop});
     };

@@ -72,12 +72,12 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
                                        const scenarios::RunOptions& options) {
     const programs::CapturedOutput calls;
     const std::vector<scenarios::Scenario> alone{run.scenario};
-    const Task tapped = task_of(
+    const WorkerTask tapped = task_of(
         alone, {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
                     append_call_part(calls.file(), part);
                 }});
     // The pool repeats a run that seemed to hang in a sleep, so drop the calls of the first try.
-    const Task task = [&](const Assignment& assignment) {
+    const WorkerTask task = [&](const Assignment& assignment) {
         CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
         return tapped(assignment);
     };
@@ -86,7 +86,7 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
     if (is_interrupted() && was_interrupted(answer_of(outcome).result)) return std::nullopt;
     run.calls = call_parts_in(calls);
     if (const std::optional<Finding> end = unexpected_end(outcome, run.result)) {
-        const Task untapped = task_of(alone, {.options = options, .is_recorded = true});
+        const WorkerTask untapped = task_of(alone, {.options = options, .is_recorded = true});
         outcome = outcome_alone(untapped, assignment);
         const std::optional<Finding> next_end = unexpected_end(outcome, run.result);
         // The adapter may crash in code that only a recorded run reaches, such as its logging. That

@@ -133,7 +133,7 @@ Bytes to_bytes(const ScenarioAnswer& answer) {
     return bytes;
 }
 
-Task task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
+WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     return [&scenarios, task](const Assignment& assignment) {
         const Scenario& scenario = scenarios[assignment.scenario];
         // A violation that the scenario expects is no failure, so it isn't worth more runs.
@@ -155,7 +155,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         answer.result = read_value<RunResult>(reader);
         answer.ingredients = read_value<scenarios::Ingredients>(reader);
         answer.failures = read_value<std::vector<scenarios::FailedRun>>(reader);
-        answer.situations = read_value<std::set<Situation>>(reader);
+        answer.situations = read_value<std::set<SituationId>>(reader);
         answer.reran_ignoring_failures = read_value<bool>(reader);
         if (answer.reran_ignoring_failures) answer.continued_run = read_value<RunResult>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");
@@ -187,7 +187,7 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
 
 Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options,
                const Assignment& assignment) {
-    const Task whole = task_of(scenarios, {.options = options, .is_recorded = true});
+    const WorkerTask whole = task_of(scenarios, {.options = options, .is_recorded = true});
     return trace_of(outcome_alone(whole, assignment), scenarios, options);
 }
 

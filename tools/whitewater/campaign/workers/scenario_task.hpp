@@ -36,7 +36,7 @@ struct ScenarioAnswer {
     // to it, too.
     bool reran_ignoring_failures = false;
     scenarios::RunResult continued_run{};
-    std::set<Situation> situations{};  // only if the task counts them
+    std::set<SituationId> situations{};  // only if the task counts them
 };
 
 // Runs one seed in this process. Unlike run_and_separate_failures(), it never repeats the run to
@@ -56,7 +56,7 @@ Bytes to_bytes(const ScenarioAnswer& answer);
 
 // Returns the task for a pool. SeedRange::scenario is an index into `scenarios`, which must outlive
 // the task.
-Task task_of(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task);
+WorkerTask task_of(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task);
 
 // Decodes the answer of task_of(). If the worker died, the result has a finding that says how.
 ScenarioAnswer answer_of(const Outcome& outcome);

@@ -25,11 +25,11 @@ namespace {
 // The index of the frame that crashed. The signal handler and its trampoline come before it.
 constexpr std::size_t interrupted_frame = 2;
 
-Stack* noted_stack = nullptr;
+CrashStack* noted_stack = nullptr;
 
 void note_stack(int signal) {
-    std::array<void*, Stack::most_frames> addresses{};
-    const auto count = static_cast<std::size_t>(::backtrace(addresses.data(), Stack::most_frames));
+    std::array<void*, CrashStack::most_frames> addresses{};
+    const auto count = static_cast<std::size_t>(::backtrace(addresses.data(), CrashStack::most_frames));
     Dl_info own{};
     ::dladdr(&noted_stack, &own);
     noted_stack->size = 0;
@@ -39,7 +39,7 @@ void note_stack(int signal) {
         const char* code = static_cast<const char*>(addresses[i]) - (i > interrupted_frame ? 1 : 0);
         Dl_info object{};
         if (::dladdr(code, &object) == 0 || object.dli_fbase == own.dli_fbase) continue;
-        Stack::Frame frame{};
+        CrashStack::Frame frame{};
         std::string_view(object.dli_fname).copy(frame.file.data(), frame.file.size() - 1);
         frame.offset = static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
         noted_stack->frames[noted_stack->size++] = frame;
@@ -110,7 +110,7 @@ void prepare_stack_walks() {
     ::backtrace(&top, 1);
 }
 
-void note_stack_at_crash(Stack& stack) {
+void note_stack_at_crash(CrashStack& stack) {
     static std::array<char, 65'536> room;  // for the handler, because the stack may be full
     noted_stack = &stack;
     stack_t other{};
@@ -126,7 +126,7 @@ void note_stack_at_crash(Stack& stack) {
     }
 }
 
-std::vector<std::string> top_frames(const Stack& stack) {
+std::vector<std::string> top_frames(const CrashStack& stack) {
     std::vector<std::string> frames;
     for (const auto& [path, offset] : std::span(stack.frames).first(stack.size)) {
         const std::string file = std::filesystem::path(path.data()).filename();

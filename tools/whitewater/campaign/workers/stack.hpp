@@ -10,7 +10,7 @@ namespace whitewater::tools {
 
 // The frames in shared objects, from the top. They name their files, because the main process may
 // not have loaded what the worker has.
-struct Stack {
+struct CrashStack {
     static constexpr std::size_t most_frames = 48;
     struct Frame {
         std::array<char, 1'024> file;
@@ -25,10 +25,10 @@ struct Stack {
 void prepare_stack_walks();
 // Makes this process fill `stack` before it dies of a signal. Keeps handlers that it already has,
 // such as a sanitizer's.
-void note_stack_at_crash(Stack& stack);
+void note_stack_at_crash(CrashStack& stack);
 
 // Returns the top functions that belong neither to Whitewater nor to the language's runtime, up to
 // the first one that isn't a helper for assertions. One without a symbol is "libmine.so+0x1a2b".
-std::vector<std::string> top_frames(const Stack& stack);
+std::vector<std::string> top_frames(const CrashStack& stack);
 
 }  // namespace whitewater::tools

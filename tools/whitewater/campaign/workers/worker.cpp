@@ -59,7 +59,7 @@ Bytes read_exactly(int from, std::size_t size) {
 
 // Runs the task, and aborts if it throws. The worker is a fork, so an exception would unwind a copy
 // of the main process's stack, whose destructors kill the other workers.
-Bytes answer_or_abort(const Task& task, const Assignment& assignment) noexcept {
+Bytes answer_or_abort(const WorkerTask& task, const Assignment& assignment) noexcept {
     return task(assignment);
 }
 
@@ -76,7 +76,7 @@ std::int64_t output_to_keep(const Activity& activity) {
 // The memory that both processes see.
 struct Worker::SharedState {
     Activity activity;
-    Stack stack;
+    CrashStack stack;
     std::atomic<bool> should_stop = false;
     // The number of the order (a batch of seeds) whose answers the main process wants. It starts at
     // 1, and cancel_orders() increments it.
@@ -84,7 +84,7 @@ struct Worker::SharedState {
     std::atomic<std::uint64_t> begun_order = 1;  // the batch being run; 0 after a planned exit
 };
 
-Worker::Worker(const Task& task) {
+Worker::Worker(const WorkerTask& task) {
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
         fail("cannot create a socket for a worker");
@@ -126,7 +126,7 @@ Worker::~Worker() {
     ::munmap(shared_, sizeof(SharedState));
 }
 
-void Worker::work(const Task& task) {
+void Worker::work(const WorkerTask& task) {
     // These signals may reach all processes at once, for example from a terminal or from
     // timeout(1). Only the main process decides what to do.
     std::signal(SIGINT, SIG_IGN);
@@ -146,7 +146,7 @@ void Worker::work(const Task& task) {
     }
 }
 
-void Worker::run_order(ByteView order, const Task& task) {
+void Worker::run_order(ByteView order, const WorkerTask& task) {
     Reader from(order);
     const std::uint64_t number = shared_->begun_order = from.u64();
     const SeedRange seeds{from.u64(), from.u64(), from.u64()};

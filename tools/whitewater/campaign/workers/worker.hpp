@@ -44,7 +44,7 @@ struct Order {
 
 // The work for one seed. It runs in a worker, so changes to variables are lost. Only the returned
 // bytes reach the main process.
-using Task = std::function<Bytes(const Assignment&)>;
+using WorkerTask = std::function<Bytes(const Assignment&)>;
 
 // How a worker ended before it had answered for all its seeds.
 struct Death {
@@ -79,7 +79,7 @@ class Worker {
     };
 
     // Starts a process that waits for orders. Throws std::system_error if the system refuses.
-    explicit Worker(const Task& task);
+    explicit Worker(const WorkerTask& task);
     // Kills the process if it still runs.
     ~Worker();
     Worker(const Worker&) = delete;
@@ -120,8 +120,8 @@ class Worker {
     using Clock = std::chrono::steady_clock;
     using Position = std::pair<std::uint64_t, std::uint64_t>;  // seed and completed events
 
-    [[noreturn]] void work(const Task& task);
-    void run_order(ByteView order, const Task& task);
+    [[noreturn]] void work(const WorkerTask& task);
+    void run_order(ByteView order, const WorkerTask& task);
     void send_orders();
     std::chrono::nanoseconds cpu_time() const;
 

@@ -31,7 +31,7 @@ std::string base_in_origin() {
 // compared with a version that has the same Raft, all failures would count as old, and pass.
 constexpr const char* commented_base_line = "# base = \"origin/main...\"";
 
-bool is_checkout_of(const Manifest& library) {
+bool is_checkout_of(const LibraryManifest& library) {
     std::error_code none;
     return go_module() == library.library ||
            (!library.checkout.empty() &&
@@ -49,7 +49,7 @@ std::string first_version_of(const std::string& path) {
 
 // Returns a copy of the library's adapter that imports `fork` instead. A `replace` can't do that: a
 // renamed fork of etcd's raft takes messages of its own raftpb, which are other types than ours.
-Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& fork,
+Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::string& fork,
                                    const fs::path& folder) {
     const Result<Words> entries = entries_of(library.folder);
     if (!entries) return entries.errors();
@@ -72,7 +72,7 @@ Result<TextPairs> adapter_for_fork(const Manifest& library, const std::string& f
     return files;
 }
 
-Result<NewProject> project_for_checkout(const Manifest& library) {
+Result<NewProject> project_for_checkout(const LibraryManifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
         .files = {},
@@ -190,20 +190,20 @@ Result<NewProject> project_for_sources(const Language& language) {
 
 }  // namespace
 
-Result<std::optional<Manifest>> recognize_library() {
+Result<std::optional<LibraryManifest>> recognize_library() {
     const Result<Words> names = shipped_libraries();
     if (!names) return names.errors();
     for (const std::string& name : names.value()) {
-        const Result<Manifest> library = manifest_of(name);
+        const Result<LibraryManifest> library = manifest_of(name);
         if (!library) return library.errors();
         if (is_checkout_of(library.value())) return std::optional(library.value());
     }
-    return std::optional<Manifest>();
+    return std::optional<LibraryManifest>();
 }
 
 Result<NewProject> plan_project(const std::string& language, SkeletonKind kind) {
     if (!language.empty() || kind != SkeletonKind::usual) return project_of_kind(language, kind);
-    const Result<std::optional<Manifest>> library = recognize_library();
+    const Result<std::optional<LibraryManifest>> library = recognize_library();
     if (!library) return library.errors();
     if (library.value()) return project_for_checkout(*library.value());
     if (const std::string lab = folder_of_lab(); !lab.empty()) return project_for_lab(lab);

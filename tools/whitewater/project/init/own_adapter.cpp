@@ -78,7 +78,7 @@ Result<NewProject> project_with_copy(const std::string& settings) {
     if (!raft.text.starts_with('@'))
         return about(scenarios::project_file,
                      "it names no shipped adapter such as \"@etcd\", so there is nothing to copy");
-    const Result<Manifest> library = manifest_of(raft.text);
+    const Result<LibraryManifest> library = manifest_of(raft.text);
     if (!library) return raft.mistake(library.errors().front().message);
     const Result<std::string> new_settings = pointed_to_copy(settings, raft);
     if (!new_settings) return new_settings.errors();
@@ -107,7 +107,7 @@ Result<NewProject> plan_own_adapter() {
         if (!settings) return settings.errors();
         return project_with_copy(settings.value());
     }
-    const Result<std::optional<Manifest>> library = recognize_library();
+    const Result<std::optional<LibraryManifest>> library = recognize_library();
     if (!library) return library.errors();
     if (!library.value())
         return about("--own-adapter",

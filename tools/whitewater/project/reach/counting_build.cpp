@@ -75,7 +75,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     fs::remove(link);
     if (!tested.is_program()) fs::create_symlink(raft_of(project).file, link);
     copy->mark_whole();
-    return CountingBuild{guest.value(), {Manifest{"", copy->folder(), builder}, link}, copy};
+    return CountingBuild{guest.value(), {LibraryManifest{"", copy->folder(), builder}, link}, copy};
 }
 
 }  // namespace whitewater::tools
