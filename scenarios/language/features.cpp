@@ -66,14 +66,14 @@ std::set<Feature> features_of(const Scenario& scenario) {
     const bool is_chosen = writes(scenario, Setting::raft_snapshot_every) ||
                            raft.snapshot_every != RaftSettings().snapshot_every;
     if (is_chosen && raft.snapshot_every > 0) used.insert(snapshots);
-    if (raft.reads == ReadMode::lease) used.insert(leases);
+    if (raft.reads == ReadMethod::lease) used.insert(leases);
     return used;
 }
 
 std::optional<Feature> feature_for(const SettingRow& row) {
-    if (const auto* const mode = std::get_if<ReadMode*>(&row.field)) {
-        if (**mode == ReadMode::lease) return leases;
-        return **mode == ReadMode::index ? std::optional(read_index) : std::nullopt;
+    if (const auto* const mode = std::get_if<ReadMethod*>(&row.field)) {
+        if (**mode == ReadMethod::lease) return leases;
+        return **mode == ReadMethod::index ? std::optional(read_index) : std::nullopt;
     }
     const auto* const is_on = std::get_if<bool*>(&row.field);
     const auto* const count = std::get_if<std::uint64_t*>(&row.field);

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "scenarios/language/compat/read_mode.hpp"
 #include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/fault.hpp"
@@ -22,7 +23,7 @@ namespace whitewater::scenarios {
 
 // How a leader answers a get: through the log, with a read index, under a lease, or from its local
 // store. The last one is not linearizable and exists to demonstrate that.
-enum class ReadMode { log, index, lease, local };
+enum class ReadMethod { log, index, lease, local };
 
 // How message latencies are distributed over min..max.
 enum class LatencyShape {
@@ -68,7 +69,7 @@ struct SettingRow {
     // The setting's place in a setup. The type decides how a value is parsed and printed.
     using Field =
         std::variant<bool*, std::uint32_t*, std::uint64_t*, Duration*, Range<Duration>*, Ratio*,
-                     Range<Ratio>*, ReadMode*, CrashStyle*, LivenessScope*, LatencyShape*,
+                     Range<Ratio>*, ReadMethod*, CrashStyle*, LivenessScope*, LatencyShape*,
                      std::optional<std::string>*, std::optional<MustViolate>*, InitialLogs*,
                      Requirements*, OptionValues*>;
 

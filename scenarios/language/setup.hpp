@@ -20,7 +20,7 @@ struct RaftSettings {
     Duration heartbeat = milliseconds(50);
     bool pre_vote = true;
     bool check_quorum = true;
-    ReadMode reads = ReadMode::index;
+    ReadMethod reads = ReadMethod::index;
     std::uint64_t snapshot_every = 1000;  // entries between snapshots; 0 ("off"): no snapshots
     std::uint64_t keep = 100;             // entries to keep that the snapshot already covers
     std::uint64_t chunk = 65'536;         // maximum bytes of a snapshot per message

@@ -27,7 +27,7 @@ VOCABULARY(CrashStyle, "a crash style",                                         
            {"keeps-all", keeping}, {"keeps-prefix", prefix}, {"keeps-any", any},  //
            {"keeps-torn", tearing}, {"garbling", garbling})
 
-VOCABULARY(ReadMode, "a read mode",  //
+VOCABULARY(ReadMethod, "a read mode",  //
            {"log", log}, {"index", index}, {"lease", lease}, {"local", local})
 
 VOCABULARY(LatencyShape, "a latency distribution",  //
@@ -181,7 +181,7 @@ std::vector<std::string_view> words_of_all() {
 }
 
 std::vector<std::string_view> all_words() {
-    auto words = words_of_all<CrashStyle, ReadMode, LatencyShape, Pick, MessageKind, FaultKind,
+    auto words = words_of_all<CrashStyle, ReadMethod, LatencyShape, Pick, MessageKind, FaultKind,
                               Role, Presence, MessageRule::Effect, CrashAt::Moment,
                               CrashAt::IoAction, DiskFails::Operation, DiskRots::Area,
                               Watch::Demand, OperationKind, Outcome::Kind>();

@@ -31,7 +31,7 @@ std::string_view noun();
     template <>                             \
     std::string_view noun<E>();
 WHITEWATER_VOCABULARY(CrashStyle)
-WHITEWATER_VOCABULARY(ReadMode)
+WHITEWATER_VOCABULARY(ReadMethod)
 WHITEWATER_VOCABULARY(LatencyShape)
 WHITEWATER_VOCABULARY(LivenessScope)
 WHITEWATER_VOCABULARY(Pick)

@@ -12,7 +12,7 @@ raft::Switch as_switch(bool on) {
     return on ? raft::Switch::on : raft::Switch::off;
 }
 
-raft::ReadMode read_mode(ReadMode mode) {
+raft::ReadMode read_mode(ReadMethod mode) {
     using enum raft::ReadMode;
     return std::array{log, index, lease, local}[static_cast<std::size_t>(mode)];
 }
@@ -26,7 +26,7 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.check_quorum = as_switch(setup.raft.check_quorum);
     raft.audit = as_switch(setup.raft.audit);
     raft.reads = read_mode(setup.raft.reads);
-    raft.follower_reads = as_switch(setup.raft.follower_reads && setup.raft.reads != ReadMode::log);
+    raft.follower_reads = as_switch(setup.raft.follower_reads && setup.raft.reads != ReadMethod::log);
     raft.batch = static_cast<std::uint32_t>(setup.raft.batch);
     raft.inflight = static_cast<std::uint32_t>(setup.raft.inflight);
     raft.snapshot_every = setup.raft.snapshot_every;

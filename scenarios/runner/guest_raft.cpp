@@ -194,8 +194,8 @@ std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     raft.pre_vote = has(Feature::pre_vote) && (raft.pre_vote || !has(Feature::no_pre_vote));
     raft.check_quorum =
         has(Feature::check_quorum) && (raft.check_quorum || !has(Feature::no_check_quorum));
-    if (raft.reads == ReadMode::lease && !has(Feature::leases)) raft.reads = ReadMode::index;
-    if (raft.reads == ReadMode::index && !has(Feature::read_index)) raft.reads = ReadMode::log;
+    if (raft.reads == ReadMethod::lease && !has(Feature::leases)) raft.reads = ReadMethod::index;
+    if (raft.reads == ReadMethod::index && !has(Feature::read_index)) raft.reads = ReadMethod::log;
     leave_out_steps(scenario, unsupported_features(scenario.setup));
     std::set<std::string> changes = lengthen_timeouts(scenario);
     const Duration shortest = raft.has_own_election()

@@ -14,7 +14,7 @@ constexpr int max_polls = 8;  // one per 1,024 events
 constexpr std::uint32_t max_machines = 7;
 
 bool is_correct(const Setup& setup) {
-    return !setup.mutation.has_value() && setup.raft.reads != ReadMode::local;
+    return !setup.mutation.has_value() && setup.raft.reads != ReadMethod::local;
 }
 
 void check_run(const Scenario& scenario) {

@@ -70,7 +70,7 @@ Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest) {
     const RaftSettings& raft = setup.raft;
     Ingredients all{name_of_switch("pre-vote", raft.pre_vote ? "on" : "off", "on"),
                     name_of_switch("check-quorum", raft.check_quorum ? "on" : "off", "on")};
-    if (raft.reads == ReadMode::lease) all.insert("leases");
+    if (raft.reads == ReadMethod::lease) all.insert("leases");
     if (raft.follower_reads) all.insert("follower_reads");
     if (raft.session_expiry != 0) all.insert("expiry");
     if (guest == nullptr) {

@@ -158,7 +158,7 @@ class HarmSearch {
             return !question_.missing.contains(feature) && draws[row_of(feature).word].one_in(2);
         };
         if (may_drop(Feature::no_pre_vote)) setup.raft.pre_vote = false;
-        if (may_drop(Feature::no_check_quorum) && setup.raft.reads != ReadMode::lease)
+        if (may_drop(Feature::no_check_quorum) && setup.raft.reads != ReadMethod::lease)
             setup.raft.check_quorum = false;
         if (may_drop(Feature::batch)) setup.raft.batch = 1;
         return game_of_opponent(draws, setup, question_.missing);

@@ -21,7 +21,7 @@ class SettingsCheck {
         if (setup_.raft.has_own_election())
             check_heartbeats(setup_.raft.own_election.min, Setting::raft_own_election);
         check_clients();
-        if (setup_.nodes > 1 && setup_.raft.reads == ReadMode::lease) check_leases();
+        if (setup_.nodes > 1 && setup_.raft.reads == ReadMethod::lease) check_leases();
         if (setup_.network.loss == Ratio::percent(100))
             warn({Setting::network_loss}, "no message ever arrives");
         return std::move(found_);

@@ -12,10 +12,9 @@ namespace {
 constexpr Range<std::uint64_t> any_number{0, std::numeric_limits<std::uint64_t>::max()};
 
 using Test = Condition::Test;
-using WordList = std::vector<std::string_view>;
 
 // Reads the nodes that a condition is about: a selector, "any of A", or "any server".
-Selector parse_subject(Cursor& line, const WordList& follow) {
+Selector parse_subject(Cursor& line, const std::vector<std::string_view>& follow) {
     if (!line.is("any")) return parse_selector(line, Naming::nodes, follow);
     SelectorItem item;
     item.pick = Pick::any_of;
@@ -38,7 +37,7 @@ void check_voters(Cursor& line, const Selector& voters) {
 struct PartReader {
     Cursor& line;
     std::string_view example;
-    WordList follow;  // the words that may come next, to suggest corrections
+    std::vector<std::string_view> follow;  // the words that may come next, to suggest corrections
 
     void operator()(std::string_view word) const { line.expect(word, example); }
     void operator()(Selector* who) const { *who = parse_subject(line, follow); }
@@ -77,7 +76,7 @@ struct PartReader {
 };
 
 // Returns the keywords with which a part can start.
-WordList first_words(const Syntax::Part& part) {
+std::vector<std::string_view> first_words(const Syntax::Part& part) {
     if (const auto* word = std::get_if<std::string_view>(&part)) return {*word};
     if (std::holds_alternative<Presence*>(part)) return words_for<Presence>();
     if (std::holds_alternative<Syntax::Terms*>(part)) return {"terms"};
@@ -85,8 +84,8 @@ WordList first_words(const Syntax::Part& part) {
 }
 
 // Returns the keywords with which part `index` of any of these kinds can start.
-WordList words_at(std::size_t index, std::vector<Test> kinds) {
-    WordList words;
+std::vector<std::string_view> words_at(std::size_t index, std::vector<Test> kinds) {
+    std::vector<std::string_view> words;
     for (Test& kind : kinds)
         if (const Syntax syntax = syntax_of(kind); index < syntax.parts.size())
             for (const std::string_view word : first_words(syntax.parts[index]))
@@ -145,12 +144,12 @@ class ConditionParser {
     Test read(Cursor& line, Test test, const std::vector<Test>& kinds) const {
         const Syntax syntax = syntax_of(test);
         for (std::size_t i = 0; i < syntax.parts.size(); ++i) {
-            const WordList words = words_at(i, kinds);
+            const std::vector<std::string_view> words = words_at(i, kinds);
             const auto is_next = [&line](std::string_view word) { return line.is(word); };
             if (words.size() > 1 && !first_words(syntax.parts[i]).empty() &&
                 std::none_of(words.begin(), words.end(), is_next))
                 line.fail_choice("a keyword", words);
-            const WordList follow = i + 1 < syntax.parts.size() ? words_at(i + 1, kinds) : follow_;
+            const std::vector<std::string_view> follow = i + 1 < syntax.parts.size() ? words_at(i + 1, kinds) : follow_;
             std::visit(PartReader{line, syntax.example, follow}, syntax.parts[i]);
         }
         return test;
@@ -218,7 +217,7 @@ class ConditionParser {
     }
 
     Cursor& line_;
-    WordList follow_;
+    std::vector<std::string_view> follow_;
 };
 
 }  // namespace

@@ -282,7 +282,7 @@ class Parser {
     void check_setup() {
         check_servers();
         const RaftSettings& raft = scenario_.setup.raft;
-        if (raft.reads != ReadMode::lease || raft.check_quorum) return;
+        if (raft.reads != ReadMethod::lease || raft.check_quorum) return;
         Spot at;  // stays at line 0 if only `change_` sets this
         for (const SetupLine& line : scenario_.source.setup)
             if (line.settings.contains(Setting::raft_reads)) at = line.at;

@@ -240,7 +240,7 @@ void Campaign::expire_election_timeout() {
     pause_ = pause_ * 2 < setup_.raft.election.max ? pause_ * 2 : round_of(cluster_, setup_);
     // A lease may rely on this clock, but only until the candidate's own timeout has expired.
     const bool is_late = now >= began_ + setup_.raft.election.max * 2;
-    if (setup_.raft.reads != ReadMode::lease || (stands && is_late)) step_clock();
+    if (setup_.raft.reads != ReadMethod::lease || (stands && is_late)) step_clock();
 }
 
 // A Raft that counts ticks takes a step of any size for one tick, so it needs many. A step that

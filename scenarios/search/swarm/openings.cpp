@@ -30,13 +30,13 @@ const Opening& choose_opening(const Draws& draws) {
 // failures, planted bugs, chaos, permanent faults, restored disks, and clock faults with leases.
 bool is_safe_to_vary(const Scenario& opening) {
     const Setup& setup = opening.setup;
-    if (setup.must || setup.mutation || setup.raft.reads == ReadMode::local) return false;
+    if (setup.must || setup.mutation || setup.raft.reads == ReadMethod::local) return false;
     return std::none_of(opening.steps.begin(), opening.steps.end(), [&](const Step& step) {
         const auto* fault = std::get_if<FaultStep>(&step.action);
         const auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
         if (on == nullptr) return std::holds_alternative<Chaos>(step.action);
         return is_permanent(on->fault) || row_of(on->fault).verb == "restore" ||
-               (setup.raft.reads == ReadMode::lease && row_of(on->fault).verb == "clock");
+               (setup.raft.reads == ReadMethod::lease && row_of(on->fault).verb == "clock");
     });
 }
 

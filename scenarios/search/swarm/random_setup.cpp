@@ -170,8 +170,8 @@ class SetupDraw {
         const bool is_free = (cannot_switch || !is_fixed(Setting::raft_check_quorum)) &&
                              !is_fixed(Setting::clock_drift);
         if (is_free && uses(Feature::leases, draws_, swarm_))
-            set(Setting::raft_reads, raft.reads, ReadMode::lease);
-        if (raft.reads != ReadMode::lease) return;
+            set(Setting::raft_reads, raft.reads, ReadMethod::lease);
+        if (raft.reads != ReadMethod::lease) return;
         raft.check_quorum = true;
         set(Setting::clock_drift, setup_.clock.drift, {});
         draw_rows(Among::with_leases, draws_);
@@ -234,7 +234,7 @@ class SetupDraw {
     // stand.
     void draw_own_election(const Draws& draws) {
         RaftSettings& raft = setup_.raft;
-        if (setup_.machines() > 3 || raft.reads == ReadMode::lease) return;
+        if (setup_.machines() > 3 || raft.reads == ReadMethod::lease) return;
         if (lacks(Feature::visible_log)) return;  // a whole server, whose manual may forbid this
         if (!swarm_.base.steps.empty() || is_fixed(Setting::raft_election) ||
             is_fixed(Setting::raft_own_election))

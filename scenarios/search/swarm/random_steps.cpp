@@ -28,7 +28,7 @@ class FaultDraw {
         add_requests(all, swarm);
         add_machine_faults();
         if (swarm.applies_late) add_rows("apply");
-        if (setup_.raft.reads == ReadMode::lease)
+        if (setup_.raft.reads == ReadMethod::lease)
             add_lease_faults();
         else
             add_rows("clock");

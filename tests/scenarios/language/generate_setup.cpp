@@ -81,7 +81,7 @@ Setup Generator::setup() {
     if (maybe())
         s.nodes = static_cast<std::uint32_t>(between(1, max_nodes - s.learners - s.spares));
     if (s.clients == 0) s.clients = max_clients;  // the steps need a client
-    if (s.raft.reads == ReadMode::lease) s.raft.check_quorum = true;
+    if (s.raft.reads == ReadMethod::lease) s.raft.check_quorum = true;
     if (maybe()) s.logs = logs(s.machines());
     return s;
 }

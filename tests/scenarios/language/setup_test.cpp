@@ -82,7 +82,7 @@ TEST(Setup, RaftSettings) {
     EXPECT_EQ(raft.heartbeat, milliseconds(20));
     EXPECT_FALSE(raft.pre_vote);
     EXPECT_FALSE(raft.check_quorum);
-    EXPECT_EQ(raft.reads, ReadMode::local);
+    EXPECT_EQ(raft.reads, ReadMethod::local);
     EXPECT_EQ(raft.snapshot_every, 0u);
     EXPECT_EQ(raft.keep, 0u);
     EXPECT_EQ(raft.chunk, 1u);

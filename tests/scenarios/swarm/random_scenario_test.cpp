@@ -94,7 +94,7 @@ TEST(Swarm, KeepsTheClusterAndTheTimesAroundAServerWithItsOwnTimeout) {
         const RaftSettings raft = random_scenario(seed, swarm).setup.raft;
         EXPECT_EQ(raft.own_election, swarm.base.setup.raft.own_election) << seed;
         EXPECT_EQ(raft.election, swarm.base.setup.raft.election) << seed;
-        EXPECT_NE(raft.reads, ReadMode::lease) << seed;
+        EXPECT_NE(raft.reads, ReadMethod::lease) << seed;
     }
 }
 

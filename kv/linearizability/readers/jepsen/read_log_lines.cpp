@@ -11,7 +11,6 @@
 namespace whitewater::linearizability {
 namespace {
 
-using Problem = std::optional<Diagnostic>;
 
 // Removes the code with which a terminal returns to its usual color.
 std::string_view without_color(std::string_view line) {
@@ -40,11 +39,11 @@ class LogLines {
   public:
     LogLines(std::string_view text, LogBuilder& builder) : text_(text), builder_(builder) {}
 
-    Problem take(std::string_view line, int number) {
+    std::optional<Diagnostic> take(std::string_view line, int number) {
         is_unfinished_ = is_unfinished_line(line, text_);
         const std::optional<std::size_t> start = start_of_operation(line);
         if (start && is_reprint(line.substr(0, *start), number)) return std::nullopt;
-        Problem problem =
+        std::optional<Diagnostic> problem =
             start ? take_operation(without_color(line), *start, number) : skip(line, number);
         return problem && is_unfinished_ && !has_value_ ? builder_.cut_off(*problem) : problem;
     }
@@ -69,7 +68,7 @@ class LogLines {
         return false;
     }
 
-    Problem skip(std::string_view line, int number) {
+    std::optional<Diagnostic> skip(std::string_view line, int number) {
         follows_text_ = true;
         has_value_ = false;
         if (has_operations_ && !has_logger_ && !error_may_continue_)
@@ -82,7 +81,7 @@ class LogLines {
         return std::nullopt;
     }
 
-    Problem take_operation(std::string_view line, std::size_t start, int number) {
+    std::optional<Diagnostic> take_operation(std::string_view line, std::size_t start, int number) {
         has_value_ = false;
         DataParser parser(line, Syntax::edn, *builder_.log().store, number);
         parser.skip(start);
@@ -95,7 +94,7 @@ class LogLines {
         LoggedEvent event;
         event.line = number;
         event.f = builder_.log().store->keyword(name_in(said[2], builder_));
-        if (Problem problem = take_type_and_process(said[1], said[0], builder_, event))
+        if (auto problem = take_type_and_process(said[1], said[0], builder_, event))
             return problem;
         has_operations_ = true;
         has_logger_ |= start > line.find_first_not_of(" \t");
@@ -103,15 +102,15 @@ class LogLines {
         error_may_continue_ =
             event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
         if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
-        if (Problem problem = take_value(parser, line, event)) return problem;
+        if (auto problem = take_value(parser, line, event)) return problem;
         event.is_mismatch = event.is_mismatch && is_prefix_of_etcd_test(line.substr(0, start));
         return builder_.add(event);
     }
 
-    Problem take_value(DataParser& parser, std::string_view line, LoggedEvent& event) {
+    std::optional<Diagnostic> take_value(DataParser& parser, std::string_view line, LoggedEvent& event) {
         event.has_value = parser.next(event.value);
         if (!error_may_continue_ && !event.has_value) {
-            if (Problem problem = parser.error(builder_.log().file)) return problem;
+            if (auto problem = parser.error(builder_.log().file)) return problem;
             if (is_unfinished_ && !has_lines_without_value_)
                 return builder_.wrong(event.line, "this operation has no value");
             has_lines_without_value_ = true;
@@ -133,7 +132,7 @@ class LogLines {
 
     // Checks the last value of a file that ends within a line. Nothing marks the end of a number,
     // so a read of 12 may be a read of 123 that was cut off.
-    Problem check_cut_off(const LoggedEvent& event) {
+    std::optional<Diagnostic> check_cut_off(const LoggedEvent& event) {
         const bool is_bare =
             event.value.kind == Datum::Kind::integer || event.value.kind == Datum::Kind::name;
         if (!is_bare || event.type != LoggedEvent::Type::ok) return std::nullopt;

@@ -12,7 +12,6 @@
 namespace whitewater::linearizability {
 namespace {
 
-using Problem = std::optional<Diagnostic>;
 using EventType = LoggedEvent::Type;
 
 bool is_given(const Datum* value) {
@@ -36,7 +35,7 @@ bool is_put(std::string_view f) {
 
 }  // namespace
 
-Problem RecordReader::take(const Datum& map) {
+std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     record_.assign(map);
     Log& log = builder_.log();
     LoggedEvent event;
@@ -106,7 +105,7 @@ std::optional<EventType> RecordReader::type_of(const Datum& word) const {
     return event_type(name);
 }
 
-Problem RecordReader::take_event(LoggedEvent& event) {
+std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
     const Datum* type = record_.take({"type", "e", "event"});
     const std::optional<EventType> known = type != nullptr ? type_of(*type) : std::nullopt;
     if (!known && event.f.empty() && builder_.calls() == 0)
@@ -127,14 +126,14 @@ Problem RecordReader::take_event(LoggedEvent& event) {
     event.type = *known;
     if (const Datum* id = record_.take({"id"}, FieldFinder::Reach::home); is_given(id))
         event.id = name_in(*id, builder_);
-    if (Problem problem = take_time(record_.take({"time", "t", "ts", "timestamp"}), event))
+    if (auto problem = take_time(record_.take({"time", "t", "ts", "timestamp"}), event))
         return problem;
     if (event.type == EventType::ok)
-        if (Problem problem = take_result(event)) return problem;
+        if (auto problem = take_result(event)) return problem;
     return add(event);
 }
 
-Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
+std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     builder_.log().has_whole_operations = true;
     if (builder_.log().order == EventOrder::lines) return builder_.wrong(call, "sort by time");
     if (call.f.empty()) return builder_.wrong(call, record_.missing("op"));
@@ -143,15 +142,15 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     LoggedEvent end = call;
     const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
     end.type = is_time_of_answer(ended) ? EventType::ok : EventType::info;
-    if (Problem problem = take_outcome(end)) return problem;
+    if (auto problem = take_outcome(end)) return problem;
     // A record without an end field may be an operation without an answer. But in the first record,
     // or in a read that has a value, the field more likely has a name that we don't know.
     if (ended == nullptr &&
         (builder_.calls() == 0 || (is_read_operation(call.f) && !is_blank(call.value))))
         return builder_.wrong(call,
                               record_.missing("end") + ". If there was no answer, write null");
-    if (Problem problem = take_time(&start, call)) return problem;
-    if (Problem problem = take_time(end.type == EventType::ok ? ended : &start, end))
+    if (auto problem = take_time(&start, call)) return problem;
+    if (auto problem = take_time(end.type == EventType::ok ? ended : &start, end))
         return problem;
     if (!end.has_time)
         return builder_.wrong(
@@ -161,13 +160,13 @@ Problem RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
             call, fmt::format("this operation ends at {}, before its start at {}; write all times "
                               "with all their digits, in one unit, and with their zones",
                               end.time_text, call.time_text));
-    if (Problem problem = take_result(end)) return problem;
+    if (auto problem = take_result(end)) return problem;
     if (is_read_operation(call.f)) call.value = Datum();
-    if (Problem problem = add(call)) return problem;
+    if (auto problem = add(call)) return problem;
     return add(end);
 }
 
-Problem RecordReader::take_outcome(LoggedEvent& end) {
+std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* outcome =
         record_.take({"outcome", "ok", "status", "success", "type"}, FieldFinder::Reach::home);
     if (is_given(outcome)) {
@@ -202,7 +201,7 @@ Problem RecordReader::take_outcome(LoggedEvent& end) {
     return std::nullopt;
 }
 
-Problem RecordReader::take_result(LoggedEvent& end) {
+std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     const bool may_be_cas = end.f == "cas" || end.f.empty();
     const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
     const Datum* result = record_.take({"output.value", "result.value"});
@@ -241,7 +240,7 @@ Problem RecordReader::take_result(LoggedEvent& end) {
     return std::nullopt;
 }
 
-Problem RecordReader::take_time(const Datum* time, LoggedEvent& event) {
+std::optional<Diagnostic> RecordReader::take_time(const Datum* time, LoggedEvent& event) {
     if (!is_given(time)) return std::nullopt;
     const bool is_date = date_in(time->text).has_value();
     if (!event.take_time(*time) || dialect_.has_dates.value_or(is_date) != is_date)
@@ -254,7 +253,7 @@ Problem RecordReader::take_time(const Datum* time, LoggedEvent& event) {
     return std::nullopt;
 }
 
-Problem RecordReader::add(LoggedEvent& event) {
+std::optional<Diagnostic> RecordReader::add(LoggedEvent& event) {
     if (!record_.ambiguity().empty()) return builder_.wrong(event, record_.ambiguity());
     if (event.type == EventType::invoke && event.f.empty())
         return builder_.wrong(event, record_.missing("op"));

@@ -19,7 +19,6 @@ struct HistoryConventions {
 // Turns each record into one event or, if it has a start, into the two events of an operation.
 class RecordReader {
   public:
-    using Problem = std::optional<Diagnostic>;
 
     RecordReader(LogBuilder& builder, HistoryConventions& dialect)
         : builder_(builder), dialect_(dialect), record_(dialect.renamings) {}
@@ -27,17 +26,17 @@ class RecordReader {
     // Adds the events of one record, or returns an error. A record with a start and an end needs a
     // builder that sorts by time. Otherwise, this sets Log::has_whole_operations and fails, and the
     // caller must read all files again.
-    Problem take(const Datum& map);
+    std::optional<Diagnostic> take(const Datum& map);
 
   private:
-    Problem take_event(LoggedEvent& event);
-    Problem take_operation(LoggedEvent& call, const Datum& start);
-    Problem take_outcome(LoggedEvent& end);
-    Problem take_result(LoggedEvent& end);
-    Problem take_time(const Datum* time, LoggedEvent& event);
+    std::optional<Diagnostic> take_event(LoggedEvent& event);
+    std::optional<Diagnostic> take_operation(LoggedEvent& call, const Datum& start);
+    std::optional<Diagnostic> take_outcome(LoggedEvent& end);
+    std::optional<Diagnostic> take_result(LoggedEvent& end);
+    std::optional<Diagnostic> take_time(const Datum* time, LoggedEvent& event);
     void take_argument(LoggedEvent& event);
     std::optional<LoggedEvent::Type> type_of(const Datum& word) const;
-    Problem add(LoggedEvent& event);
+    std::optional<Diagnostic> add(LoggedEvent& event);
 
     LogBuilder& builder_;
     HistoryConventions& dialect_;

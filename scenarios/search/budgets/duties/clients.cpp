@@ -35,12 +35,12 @@ void on_read(Model& at, const Event& event) {
     LeaderState& leading = s.leading;
     const NodeId client = event.record.peer;
     const bool is_ready = event.can_handle_now && s.is_settled() && at.has(Feature::majorities);
-    if (is_ready && at.raft.reads == ReadMode::lease && could_hold_lease(at, s))
+    if (is_ready && at.raft.reads == ReadMethod::lease && could_hold_lease(at, s))
         at.expect_in_role("unused_leases", s, at.immediate_limit,
                           is_answered_predicate(at, client));
     // A read must start a round of heartbeats at once only if no earlier round is open. Otherwise,
     // it may wait for that round to end, or for a lost RPC to time out.
-    const bool is_first = is_ready && at.raft.reads == ReadMode::index && leading.reads.empty() &&
+    const bool is_first = is_ready && at.raft.reads == ReadMethod::index && leading.reads.empty() &&
                           (!at.uses_rpcs() || at.is_faultless()) &&
                           s.of_quorum(&Peer::answered_send_time, at.now()) >
                               std::max(leading.last_open_read, last_member_added(s));
@@ -123,7 +123,7 @@ void on_answer_to_client(Model& at, const Event& event) {
         // A leader that answers a read in the same step must have a lease, so its status must
         // report one.
         if (event.record.cause == s.received_seq && event.record.peer == s.received_from &&
-            event.message->answer == Message::Answer::yes && at.raft.reads == ReadMode::lease &&
+            event.message->answer == Message::Answer::yes && at.raft.reads == ReadMethod::lease &&
             s.members.voters().size() > 1 &&
             s.of_quorum(&Peer::last_any_message, at.now()) < at.now() - at.immediate_limit)
             at.count("wrong_status", s, {s.leading.lease_end == Time{}});

@@ -69,7 +69,7 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
         const bool is_read = static_cast<kv::OperationKind>(record.label) == kv::OperationKind::get;
         invoked_[record.node.value] = record.op;
         reads_[record.node.value] =
-            is_read && raft.reads != ReadMode::log ? record.op : OperationId{};
+            is_read && raft.reads != ReadMethod::log ? record.op : OperationId{};
     }
     if (kind == TraceKind::requested && kv::RequestKind{record.label} == kv::RequestKind::snapshot)
         snapshot_wanted_ = true;

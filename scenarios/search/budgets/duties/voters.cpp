@@ -30,7 +30,7 @@ void on_vote_request(Model& at, const Event& event) {
     const bool is_unblocked = m.is_for_transfer || (!s.leads() && at.time_since(s, last_reply) >
                                                                       at.raft.election.min * 5 / 4);
     const bool must_listen = !is_pre_vote && !at.raft.check_quorum &&
-                             at.has(Feature::no_check_quorum) && at.raft.reads != ReadMode::lease;
+                             at.has(Feature::no_check_quorum) && at.raft.reads != ReadMethod::lease;
     const Link& link = s.links[candidate.value];
     const sim::Seq seq = at.seq();
     // n3 handles a vote and this request in one batch. The vote makes it the leader.

@@ -55,7 +55,7 @@ class Script {
     NodeSet reached() const { return reached_; }  // the group of the last connect_only()
     bool may_use(Feature feature) const { return !missing_.contains(feature); }
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
-    bool has_leases() const { return setup_.raft.reads == ReadMode::lease; }
+    bool has_leases() const { return setup_.raft.reads == ReadMethod::lease; }
     Duration trip() const;  // the time for a request and its answer, with syncs
     // Returns the time in which all followers hear from the leader: a heartbeat and a round trip.
     Duration round() const { return setup_.raft.heartbeat + trip(); }

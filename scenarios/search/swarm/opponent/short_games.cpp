@@ -210,7 +210,7 @@ void play_short_game(Script& script) {
     if (script.setup().nodes >= 3) {
         subjects.push_back(&ShortGame::campaign_without_replies);
         subjects.insert(subjects.end(), 2, &ShortGame::return_with_open_requests);
-        if (script.setup().raft.reads != ReadMode::log)
+        if (script.setup().raft.reads != ReadMethod::log)
             subjects.insert(subjects.end(), 3, &ShortGame::repeat_a_read);
     }
     (game.*subjects[draws.index_below(subjects.size())])();

@@ -147,9 +147,9 @@ Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     return verdict;
 }
 
-using Judge = Result<LogVerdict> (*)(const Log&, const JudgeOptions&);
+using JudgeFunction = Result<LogVerdict> (*)(const Log&, const JudgeOptions&);
 
-constexpr std::array<std::pair<const char*, Judge>, 8> judges = {{
+constexpr std::array<std::pair<const char*, JudgeFunction>, 8> judges = {{
     {"kv", judge_store<StoreModel::kv>},
     {"register", judge_store<StoreModel::one_register>},
     {"cas-register", judge_store<StoreModel::cas_register>},

@@ -4,7 +4,7 @@
 
 namespace whitewater::tools {
 
-bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, LogFile& file) {
+bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, ServerLogFile& file) {
     using EventKind = ServerEvent::Kind;
     const linearizability::Datum* state = step.find("state");
     if (state == nullptr || step.find("name") == nullptr || step.find("role") == nullptr)

@@ -16,7 +16,7 @@ bool is_library_line(std::string_view written);
 // Finds the messages anywhere in a line, so the logger and its wrappers don't matter.
 class LibraryLineReader {
   public:
-    explicit LibraryLineReader(LogFile& file) : file_(file) {}
+    explicit LibraryLineReader(ServerLogFile& file) : file_(file) {}
 
     // Adds the event in the line. Returns false if the line has no message of these libraries.
     bool take(std::string_view line);
@@ -42,7 +42,7 @@ class LibraryLineReader {
     std::string_view group_of_line() const;
     void note_possible_new_run();
 
-    LogFile& file_;
+    ServerLogFile& file_;
     std::string_view line_;
     std::map<ServerInGroup, Server> servers_;
     // By group and term: the line of each "election won" of hashicorp/raft that no "entering leader
@@ -61,7 +61,7 @@ class EtcdTrace {
     }
     // Adds an event for each change of role, term, log, vote, or commit index since the server's
     // last step. Returns false if the step lacks a field.
-    bool take(const linearizability::Datum& step, std::uint32_t group, LogFile& file);
+    bool take(const linearizability::Datum& step, std::uint32_t group, ServerLogFile& file);
 
   private:
     struct State {

@@ -15,7 +15,6 @@ namespace whitewater::tools {
 
 namespace {
 
-using LogKind = ServerEvent::Kind;
 using LogText = std::string_view;
 
 // Returns what follows `mark`, up to one of the characters in `ends`; or "" if there is no mark.
@@ -192,9 +191,9 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     event.is_out_of_order = !leader.empty();
     event.candidate = voted_for.empty() ? event.server : file_.server_named(std::string(voted_for));
     const bool votes = role == "candidate" || !voted_for.empty();
-    event.kind = votes                                 ? LogKind::vote
-                 : role == "leader" || !leader.empty() ? LogKind::leader
-                                                       : LogKind::other_role;
+    event.kind = votes                                 ? ServerEvent::Kind::vote
+                 : role == "leader" || !leader.empty() ? ServerEvent::Kind::leader
+                                                       : ServerEvent::Kind::other_role;
     // Two signs of a second run in the same file: a server that has logged before is back in term
     // 0, or it is a candidate in a term that it has already led.
     if (*term == raft::Term{}
@@ -231,7 +230,7 @@ void LibraryLineReader::note_fields() {
                      .damage = [] {},
                      .wants_any = true}
         .read(line);
-    file_.logs.has_leader |= file_.logs.events.back().kind == LogKind::leader;
+    file_.logs.has_leader |= file_.logs.events.back().kind == ServerEvent::Kind::leader;
     for (const LogTag& tag : tags)
         if (!is_of_library(tag.name)) note_tag(tag, file_);
 }
@@ -239,7 +238,7 @@ void LibraryLineReader::note_fields() {
 void LibraryLineReader::take_hashicorp(ServerEvent event) {
     const LogText role = entered_role(line_);
     event.term = logged_term(value_of_key(line_, "term")).value_or(raft::Term{});
-    event.kind = role.empty() || role == "leader" ? LogKind::leader : LogKind::other_role;
+    event.kind = role.empty() || role == "leader" ? ServerEvent::Kind::leader : ServerEvent::Kind::other_role;
     if (role.empty()) {
         if (event.term != raft::Term{})
             unmatched_election_wins_.insert({{event.group, event.term}, file_.line});
@@ -266,7 +265,7 @@ void LibraryLineReader::take_hashicorp(ServerEvent event) {
         file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
     if (role == "leader" && event.term != raft::Term{}) note_second_election_win(event);
     server.candidacy = role == "candidate" ? event.term : raft::Term{};
-    if (event.term == raft::Term{}) event.kind = LogKind::presence;
+    if (event.term == raft::Term{}) event.kind = ServerEvent::Kind::presence;
     add(event);
 }
 
@@ -311,7 +310,7 @@ void LibraryLineReader::add(ServerEvent event) {
     const std::int64_t before = std::exchange(server.time, time_of_line(line_));
     if (before != 0 && server.time != before) time_trend_ += server.time > before ? 1 : -1;
     const ServerEvent* last = file_.before(event);
-    if (event.kind == LogKind::presence && last != nullptr) event.term = last->term;
+    if (event.kind == ServerEvent::Kind::presence && last != nullptr) event.term = last->term;
     // A server's term went down. If its time went back, too, the lines are only out of order, as
     // after `cat etcd.log etcd.log.1`. If it happens twice, as in terms 9, 4, 10, 5, two groups are
     // more likely than a server that forgets its term twice.
@@ -319,7 +318,7 @@ void LibraryLineReader::add(ServerEvent event) {
         event.follows_gap |= server.time < before;
         if (!event.follows_gap && ++server.term_decreases > 1) note_possible_new_run();
     }
-    if (event.kind == LogKind::leader) server.led = event.term;
+    if (event.kind == ServerEvent::Kind::leader) server.led = event.term;
     file_.add(event);
     // A last line without a newline counts, too, because it may be the only one of its group.
     if (event.group == 0 && !contains(line_, kraft_transition)) note_fields();
@@ -339,7 +338,7 @@ void LibraryLineReader::finish() {
             file_.this_line("reversed", "its oldest line here, at the end"));
     for (const auto& [win, line] : unmatched_election_wins_) {
         ServerEvent event;
-        event.kind = LogKind::leader;
+        event.kind = ServerEvent::Kind::leader;
         event.is_out_of_order = true;
         std::tie(event.group, event.term) = win;
         file_.line = line;

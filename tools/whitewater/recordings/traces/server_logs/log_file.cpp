@@ -15,30 +15,30 @@ std::string canonical_server_name(const std::string& name) {
 
 }  // namespace
 
-std::uint32_t LogFile::server_named(const std::string& name) {
+std::uint32_t ServerLogFile::server_named(const std::string& name) {
     const auto [found, is_new] = logs.positions.try_emplace(
         canonical_server_name(name), static_cast<std::uint32_t>(logs.servers.size()));
     if (is_new) logs.servers.push_back({name, std::nullopt});
     return found->second;
 }
 
-std::uint32_t LogFile::group_named(const std::string& name) {
+std::uint32_t ServerLogFile::group_named(const std::string& name) {
     if (name.empty() || may_ignore("group")) return 0;
     return logs.groups.try_emplace(name, static_cast<std::uint32_t>(logs.groups.size() + 1))
         .first->second;
 }
 
-ServerEvent* LogFile::before(const ServerEvent& event) {
+ServerEvent* ServerLogFile::before(const ServerEvent& event) {
     const auto span = spans_.find({event.server, event.group});
     return span == spans_.end() ? nullptr : &logs.events[span->second.second];
 }
 
-bool LogFile::may_have_truncated_term(const ServerEvent& event) const {
+bool ServerLogFile::may_have_truncated_term(const ServerEvent& event) const {
     return may_be_cut_off && event.term.value > 0 &&
            event.term.value <= (highest_term_.value + 1) / 10;
 }
 
-void LogFile::add(ServerEvent event) {
+void ServerLogFile::add(ServerEvent event) {
     event.file = static_cast<std::uint32_t>(logs.files.size() - 1);
     event.line = line;
     highest_term_ = std::max(highest_term_, event.term);
@@ -52,7 +52,7 @@ void LogFile::add(ServerEvent event) {
     logs.events.push_back(event);
 }
 
-void LogFile::add_gap(const std::string& server) {
+void ServerLogFile::add_gap(const std::string& server) {
     if (server.empty())
         last_gap_ = line;
     else if (const auto found = logs.positions.find(canonical_server_name(server));
@@ -60,22 +60,22 @@ void LogFile::add_gap(const std::string& server) {
         last_line_.erase(found->second);
 }
 
-IgnoredInLogs LogFile::this_line(std::string_view name, std::string what) const {
+IgnoredInLogs ServerLogFile::this_line(std::string_view name, std::string what) const {
     return {1, static_cast<std::uint32_t>(logs.files.size() - 1), line, std::string(name),
             std::move(what)};
 }
 
-IgnoredInLogs LogFile::this_field(std::string_view name, std::string what) const {
+IgnoredInLogs ServerLogFile::this_field(std::string_view name, std::string what) const {
     IgnoredInLogs field = this_line(name, std::move(what));
     field.is_field = true;
     return field;
 }
 
-bool LogFile::may_ignore(std::string_view name) const {
+bool ServerLogFile::may_ignore(std::string_view name) const {
     return std::find(options.ignore.begin(), options.ignore.end(), name) != options.ignore.end();
 }
 
-bool LogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const {
+bool ServerLogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const {
     constexpr std::size_t most_doubts = 20;
     if (may_ignore(ignored.name)) return false;
     const auto is_same = [&](const IgnoredInLogs& each) { return each.name == ignored.name; };
@@ -86,7 +86,7 @@ bool LogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) cons
     return true;
 }
 
-void LogFile::doubt_damage() {
+void ServerLogFile::doubt_damage() {
     if (!may_be_cut_off && last_gap_ != line &&
         doubt(this_line(damaged_lines, "what may be a damaged event")))
         add_gap();
@@ -94,7 +94,7 @@ void LogFile::doubt_damage() {
 
 // Rotated files of a server follow each other, such as terms 1 to 4 and 4 to 9. Files with terms 1
 // to 4 and 1 to 9 may be from two runs, which have their own leaders.
-void LogFile::finish() {
+void ServerLogFile::finish() {
     for (const auto& [server, span] : spans_) {
         const ServerEvent& last = logs.events[span.second];
         line = last.line;

@@ -11,9 +11,9 @@
 
 namespace whitewater::tools {
 
-class LogFile {
+class ServerLogFile {
   public:
-    LogFile(const std::string& name, ServerLogs& all, const LogOptions& given)
+    ServerLogFile(const std::string& name, ServerLogs& all, const LogOptions& given)
         : logs(all), options(given) {
         all.files.push_back(name);
     }

@@ -11,32 +11,31 @@ namespace whitewater::tools {
 namespace {
 
 using linearizability::Datum;
-using LogKind = ServerEvent::Kind;
 
-constexpr std::array<std::pair<std::string_view, LogKind>, 12> kinds = {{
-    {"start", LogKind::start},
-    {"follower", LogKind::other_role},
-    {"pre_candidate", LogKind::other_role},
-    {"candidate", LogKind::other_role},
-    {"learner", LogKind::other_role},
-    {"leader", LogKind::leader},
-    {"vote", LogKind::vote},
-    {"append", LogKind::append},
-    {"truncate", LogKind::truncate},
-    {"commit", LogKind::commit},
-    {"apply", LogKind::apply},
-    {"snapshot", LogKind::snapshot},
+constexpr std::array<std::pair<std::string_view, ServerEvent::Kind>, 12> kinds = {{
+    {"start", ServerEvent::Kind::start},
+    {"follower", ServerEvent::Kind::other_role},
+    {"pre_candidate", ServerEvent::Kind::other_role},
+    {"candidate", ServerEvent::Kind::other_role},
+    {"learner", ServerEvent::Kind::other_role},
+    {"leader", ServerEvent::Kind::leader},
+    {"vote", ServerEvent::Kind::vote},
+    {"append", ServerEvent::Kind::append},
+    {"truncate", ServerEvent::Kind::truncate},
+    {"commit", ServerEvent::Kind::commit},
+    {"apply", ServerEvent::Kind::apply},
+    {"snapshot", ServerEvent::Kind::snapshot},
 }};
 
 }  // namespace
 
-std::optional<LogKind> server_event_named(std::string_view name) {
+std::optional<ServerEvent::Kind> server_event_named(std::string_view name) {
     for (const auto& [known, kind] : kinds)
         if (linearizability::is_same_word(known, name)) return kind;
     return std::nullopt;
 }
 
-std::optional<LogKind> server_event_of(const Datum& name,
+std::optional<ServerEvent::Kind> server_event_of(const Datum& name,
                                        const linearizability::Renamings& renamings) {
     return server_event_named(standard_name_of(name, renamings, server_event_named));
 }
@@ -50,10 +49,10 @@ const Datum* take_event_name(linearizability::FieldFinder& record) {
 
 const linearizability::FieldFinder::Field* misnamed_event(linearizability::FieldFinder& record) {
     for (const auto& field : record.fields()) {
-        const std::optional<LogKind> kind = server_event_named(field.value->text);
-        if (!kind || kind == LogKind::other_role) continue;
+        const std::optional<ServerEvent::Kind> kind = server_event_named(field.value->text);
+        if (!kind || kind == ServerEvent::Kind::other_role) continue;
         if (record.find({"node"}) == nullptr) break;
-        return kind == LogKind::start || record.find({"term"}) != nullptr ? &field : nullptr;
+        return kind == ServerEvent::Kind::start || record.find({"term"}) != nullptr ? &field : nullptr;
     }
     return nullptr;
 }

@@ -19,8 +19,6 @@ namespace whitewater::tools {
 namespace {
 
 using linearizability::Datum;
-using LogKind = ServerEvent::Kind;
-using Problem = std::optional<Diagnostic>;
 
 // Returns the name of a server, or an empty text. The number 1 means n1. Some IDs need all 64 bits.
 std::string server_name(const Datum* datum) {
@@ -33,7 +31,7 @@ std::string server_name(const Datum* datum) {
 // Reads the events that tools/docs/formats.md describes, and etcd's trace.
 class EventLineReader {
   public:
-    explicit EventLineReader(LogFile& file)
+    explicit EventLineReader(ServerLogFile& file)
         : file_(file),
           record_(file.options.renamings),
           records_{file.options.renamings, [this](const Datum& map) { return take_record(map); },
@@ -50,14 +48,14 @@ class EventLineReader {
         return is_understood_ && !is_damaged_;
     }
 
-    const Problem& problem() const { return problem_; }
+    const std::optional<Diagnostic>& problem() const { return problem_; }
 
     // Keeps the logs from passing if a line such as {"node":1,"term":2,"role":"leader"} names a
     // leader without the key "event". It is harmless if a real event names the same leader.
     void finish() {
         if (misnamed_leaders_.empty()) return;
         for (const ServerEvent& event : file_.logs.events)
-            if (event.kind == LogKind::leader)
+            if (event.kind == ServerEvent::Kind::leader)
                 misnamed_leaders_.erase({file_.logs.servers[event.server].name, event.term.value});
         for (const auto& [claim, ignored] : misnamed_leaders_) file_.doubt(ignored);
     }
@@ -87,7 +85,7 @@ class EventLineReader {
                      "term, vote, and commit");
             return true;
         }
-        const std::optional<LogKind> kind = server_event_of(*name, file_.options.renamings);
+        const std::optional<ServerEvent::Kind> kind = server_event_of(*name, file_.options.renamings);
         const Datum* const node = record_.take({"node"});
         const bool is_ours = node != nullptr || record_.find({"term"}) != nullptr;
         if (kind && is_ours) {
@@ -110,8 +108,8 @@ class EventLineReader {
             key,
             fmt::format("the field \"{0}\", which may mean \"event\" (--field event={0})", key));
         const std::string node = server_name(record_.take({"node"}));
-        const std::optional<LogKind> kind = server_event_named(field->value->text);
-        if (kind == LogKind::leader)
+        const std::optional<ServerEvent::Kind> kind = server_event_named(field->value->text);
+        if (kind == ServerEvent::Kind::leader)
             misnamed_leaders_.try_emplace({node, raft_number(record_.take({"term"})).value_or(0)},
                                           ignored);
         else if (file_.doubt(ignored))
@@ -122,20 +120,20 @@ class EventLineReader {
     // Nothing marks the end of a line of logfmt, so index=12 may be the beginning of index=123.
     bool may_be_cut_off() const { return file_.may_be_cut_off && records_.is_logfmt; }
 
-    void take_event(LogKind kind, const Datum* node) {
+    void take_event(ServerEvent::Kind kind, const Datum* node) {
         ServerEvent event;
         event.kind = kind;
         event.server = server_in(node, "node");
         const Datum* term = record_.take({"term"});
-        if (kind != LogKind::start || term != nullptr) event.term = {number_in(term, "term")};
-        if (kind == LogKind::vote) take_vote(event);
-        if (kind >= LogKind::append) take_entry(event);
+        if (kind != ServerEvent::Kind::start || term != nullptr) event.term = {number_in(term, "term")};
+        if (kind == ServerEvent::Kind::vote) take_vote(event);
+        if (kind >= ServerEvent::Kind::append) take_entry(event);
         event.group = take_group(node);
         if (!record_.ambiguity().empty()) fail(*map_, record_.ambiguity());
         if (may_be_cut_off() && (problem_ || file_.may_have_truncated_term(event)))
             return problem_.reset();
         if (problem_) return;
-        if (may_be_cut_off() && kind > LogKind::leader)
+        if (may_be_cut_off() && kind > ServerEvent::Kind::leader)
             file_.note_false_alarm_risk(
                 file_.this_line("cut-off", "no end, so its last value may be incomplete"));
         file_.add(event);
@@ -158,7 +156,7 @@ class EventLineReader {
     void take_entry(ServerEvent& event) {
         ServerLogs& logs = file_.logs;
         const Datum* datum = record_.take({"index"});
-        const bool is_commit = event.kind == LogKind::commit;
+        const bool is_commit = event.kind == ServerEvent::Kind::commit;
         const bool is_none = is_commit && datum != nullptr && datum->integer == -1;
         const std::uint64_t index = is_none ? 0 : number_in(datum, "index");
         if (logs.index_shift == 0 && !problem_ && (is_none || (index == 0 && !is_commit))) {
@@ -166,12 +164,12 @@ class EventLineReader {
             for (ServerEvent& each : logs.events) ++each.entry.index.value;
         }
         event.entry.index = {is_none ? 0 : index + logs.index_shift};
-        if (event.kind != LogKind::append && event.kind != LogKind::apply) return;
+        if (event.kind != ServerEvent::Kind::append && event.kind != ServerEvent::Kind::apply) return;
         datum = record_.take({"entry_term", "entry.term"});
-        if (datum != nullptr || event.kind == LogKind::append)
+        if (datum != nullptr || event.kind == ServerEvent::Kind::append)
             event.entry.term = {number_in(datum, "entry_term")};
         event.data = hash_of(record_.take({"data"}, Reach::home));
-        if (event.kind == LogKind::apply)
+        if (event.kind == ServerEvent::Kind::apply)
             event.state = hash_of(record_.take({"state"}, Reach::home));
     }
 
@@ -210,7 +208,7 @@ class EventLineReader {
         return hash_text(to_text(*datum));
     }
 
-    LogFile& file_;
+    ServerLogFile& file_;
     linearizability::FieldFinder record_;
     LineRecordReader records_;
     EtcdTrace trace_;
@@ -218,7 +216,7 @@ class EventLineReader {
     std::vector<Datum> unknown_;
     std::map<std::pair<std::string, std::uint64_t>, IgnoredInLogs>
         misnamed_leaders_;  // by server and term
-    Problem problem_;
+    std::optional<Diagnostic> problem_;
     bool is_damaged_ = false;
     bool is_understood_ = false;
 };
@@ -227,7 +225,7 @@ class EventLineReader {
 
 std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
                                          ServerLogs& logs, const LogOptions& options) {
-    LogFile file(name, logs, options);
+    ServerLogFile file(name, logs, options);
     if (static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')) > most_log_lines)
         return Diagnostic{{name, 0, 0, 1},
                           "this log exceeds the limit of 20 million lines; leave out the lines of "

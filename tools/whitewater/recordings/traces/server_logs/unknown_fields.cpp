@@ -11,7 +11,6 @@ namespace whitewater::tools {
 namespace {
 
 using linearizability::Datum;
-using LogKind = ServerEvent::Kind;
 
 constexpr std::int64_t small_number_limit = 1'000'000;  // times and checksums are larger
 
@@ -22,12 +21,12 @@ bool is_date_or_fraction(const Datum& value) {
 
 void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent& event) {
     constexpr std::size_t enough_values = 4'096;
-    field.is_in_start |= event.kind == LogKind::start;
-    field.is_logger_metadata |= event.kind < LogKind::append &&
+    field.is_in_start |= event.kind == ServerEvent::Kind::start;
+    field.is_logger_metadata |= event.kind < ServerEvent::Kind::append &&
                                 (value.integer != 0 || value.is_word() || !value.items.empty());
-    const bool lacks_content = event.kind == LogKind::apply
+    const bool lacks_content = event.kind == ServerEvent::Kind::apply
                                    ? !event.data || !event.state
-                                   : event.kind == LogKind::append && !event.data;
+                                   : event.kind == ServerEvent::Kind::append && !event.data;
     // If the event already has its data, an unknown field only matters if it is a checksum of the
     // state. A small number, as in "took_us":14, is none.
     const bool is_measure = event.data && value.integer > 0 && value.integer < small_number_limit;
@@ -44,14 +43,14 @@ void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent
     if (field.groups.size() == enough_values) return;
     UnknownFieldValues::Group& group =
         field.groups.try_emplace(hash, UnknownFieldValues::Group{event.server}).first->second;
-    group.has_leader |= event.kind == LogKind::leader;
+    group.has_leader |= event.kind == ServerEvent::Kind::leader;
     field.is_shared |= group.server != event.server;
 }
 
 // Reports unknown flags that could change the verdict on a double vote. Say n1 votes for n2 and
 // then for n3 in one term. "granted":false may mean that one of these is no vote. With a restart
 // between them, "synced":true may mean that n1 had to remember the first.
-void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, LogFile& file) {
+void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, ServerLogFile& file) {
     FlaggedVote now{vote.term, vote.candidate};
     for (std::size_t i = 0; i < fields.size(); i += 2)
         if (fields[i + 1].kind == Datum::Kind::boolean)
@@ -73,7 +72,7 @@ void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, LogFil
 
 // Notes a value of the event that was added last. Returns the field, or nullptr if there are too
 // many.
-UnknownFieldValues* note_field(std::string_view name, const Datum& value, LogFile& file) {
+UnknownFieldValues* note_field(std::string_view name, const Datum& value, ServerLogFile& file) {
     constexpr std::size_t most_names = 1'000;
     ServerLogs& logs = file.logs;
     auto found = logs.unknown.find(name);
@@ -91,18 +90,18 @@ UnknownFieldValues* note_field(std::string_view name, const Datum& value, LogFil
 
 }  // namespace
 
-void note_tag(const LogTag& tag, LogFile& file) {
+void note_tag(const LogTag& tag, ServerLogFile& file) {
     const Datum value = linearizability::datum_of_word(tag.value, file.line, 0);
     UnknownFieldValues* const field = note_field(tag.name, value, file);
     if (field != nullptr) field->is_named_like_group |= tag.is_named_like_group;
 }
 
-void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
+void note_unknown_fields(const std::vector<Datum>& fields, ServerLogFile& file) {
     ServerLogs& logs = file.logs;
     const ServerEvent& event = logs.events.back();
-    logs.has_start |= event.kind == LogKind::start;
-    logs.has_leader |= event.kind == LogKind::leader;
-    if (event.kind == LogKind::vote) note_vote(fields, event, file);
+    logs.has_start |= event.kind == ServerEvent::Kind::start;
+    logs.has_leader |= event.kind == ServerEvent::Kind::leader;
+    if (event.kind == ServerEvent::Kind::vote) note_vote(fields, event, file);
     for (std::size_t i = 0; i < fields.size(); i += 2) {
         const std::string_view name = fields[i].text;
         if (logs.fields.count++ == 0) logs.fields = file.this_field(name);
@@ -116,7 +115,7 @@ void note_unknown_fields(const std::vector<Datum>& fields, LogFile& file) {
 //
 // The values of a short log may not show that. In [n1,r5/1] and [n2,r6/2], both n and r have one
 // value for each server. So a field that is named like a group only needs two values.
-void judge_unknown_fields(LogFile& file) {
+void judge_unknown_fields(ServerLogFile& file) {
     for (const auto& [name, field] : file.logs.unknown) {
         IgnoredInLogs ignored = field.first;
         ignored.what = fmt::format(
