@@ -13,7 +13,7 @@ constexpr std::uint8_t heal_label = 2;
 constexpr std::uint8_t release_label = 3;
 
 // A visitor that adds the parameters of a fault to a list of details.
-struct Writer {
+struct FaultToDetails {
     DetailList& list;
 
     void operator()(const OnMachines& on) const {
@@ -56,7 +56,7 @@ struct Writer {
 };
 
 // A visitor that sets the parameters of a fault, such as its delay, from an event's details.
-struct Reader {
+struct FaultFromDetails {
     Details details;
 
     std::int64_t number(DetailKey key, std::int64_t otherwise = 0) const {
@@ -102,7 +102,7 @@ Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
                  const std::vector<std::string>& message_kinds) {
     event.label = static_cast<std::uint8_t>(&row_of(fault) - fault_rows.data());
     DetailList details;
-    std::visit(Writer{details}, fault);
+    std::visit(FaultToDetails{details}, fault);
     return timeline.record(Record(event), details.view(),
                            timeline.recorder.is_tracing() ? to_text(fault, message_kinds) : "");
 }
@@ -115,12 +115,12 @@ std::optional<Fault> fault_of(const Record& event, Details details) {
     if (event.label == release_label) return Release{kind, details.nodes(from), details.nodes(to)};
     FaultRow::What what = row_of(event).what;
     if (auto* fault = std::get_if<MachineFault>(&what)) {
-        std::visit(Reader{details}, *fault);
+        std::visit(FaultFromDetails{details}, *fault);
         return OnMachines{details.nodes(nodes), *fault};
     }
     auto* fault = std::get_if<LinkFault>(&what);
     if (fault == nullptr) return std::nullopt;
-    std::visit(Reader{details}, *fault);
+    std::visit(FaultFromDetails{details}, *fault);
     const auto direction = static_cast<Direction>(details.find(both_ways) == 1);
     return OnLinks{details.nodes(from), details.nodes(to), *fault, direction, kind};
 }

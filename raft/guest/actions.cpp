@@ -80,7 +80,7 @@ Envelope::Claim claim_of(const ww_message& message, const Promise& promise) {
 
 }  // namespace
 
-ActionRecorder::ActionRecorder(Context& context, Applier& applier, const Store& store)
+ActionRecorder::ActionRecorder(Context& context, Applier& applier, const SaveStore& store)
     : context_(context),
       applier_(applier),
       store_(store),
@@ -144,8 +144,8 @@ void ActionRecorder::send(const ww_message& message) {
         message.stream == 0 ? StreamLabel{} : streams_.write(message, envelope);
     if (!stream) return;
     awaited_save_id_ = std::max(awaited_save_id_, message.after_save);
-    auto& sending = std::get<Call::Sending>(
-        context_.call.actions.emplace_back(std::in_place_type<Call::Sending>));
+    auto& sending = std::get<RecordedCall::Sending>(
+        context_.call.actions.emplace_back(std::in_place_type<RecordedCall::Sending>));
     sending.after_save = std::max(message.after_save, original->after_save);
     Outgoing& outgoing = sending.message;
     const bool has_text = context_.settings.is_recorded && message.text != nullptr;
@@ -188,7 +188,7 @@ void ActionRecorder::report(When when) {
 }
 
 void ActionRecorder::report_status(const ww_status& status, When when) {
-    Call& call = context_.call;
+    RecordedCall& call = context_.call;
     call.report(status, context_.first_members.size());
     if (store_.is_recovering()) return;
     const bool is_waiting = when == When::within_call || call.leaves || store_.is_writing();

@@ -26,7 +26,7 @@ class ActionRecorder {
     // When a status was taken. One within a call to the adapter may show a half-updated server.
     enum class When : std::uint8_t { within_call, after_call };
 
-    ActionRecorder(Context& context, Applier& applier, const Store& store);
+    ActionRecorder(Context& context, Applier& applier, const SaveStore& store);
 
     void send(const ww_message& message);
     void refuse(std::uint64_t id, NodeId leader);
@@ -52,7 +52,7 @@ class ActionRecorder {
 
     Context& context_;
     Applier& applier_;
-    const Store& store_;
+    const SaveStore& store_;
     StatusFilter filter_;
     Streams streams_{context_};
     std::array<std::uint64_t, max_nodes + 1> sent_{};  // the count of messages to each server

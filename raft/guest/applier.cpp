@@ -13,15 +13,15 @@ namespace whitewater::raft::guest {
 void Applier::apply(std::uint64_t index, ByteView command) {
     unmatched_commands_.push_back(context_.call.actions.size());
     context_.call.actions.emplace_back(
-        Call::Applying{index, append(command, context_.call.bytes), {}});
+        RecordedCall::Applying{index, append(command, context_.call.bytes), {}});
 }
 
 std::optional<Applier::Mismatch> Applier::match_applied_entries() {
     std::optional<Mismatch> mismatch;
     std::size_t found = 0;
     while (found < unmatched_commands_.size() && !mismatch) {
-        mismatch =
-            find_entry(std::get<Call::Applying>(context_.call.actions[unmatched_commands_[found]]));
+        mismatch = find_entry(
+            std::get<RecordedCall::Applying>(context_.call.actions[unmatched_commands_[found]]));
         if (!mismatch) ++found;
     }
     unmatched_commands_.erase(unmatched_commands_.begin(),
@@ -35,7 +35,7 @@ void Applier::require_applied_entries() {
 }
 
 // A server may save a snapshot, and apply older entries before it restores that one.
-std::optional<Applier::Mismatch> Applier::find_entry(Call::Applying& applying) {
+std::optional<Applier::Mismatch> Applier::find_entry(RecordedCall::Applying& applying) {
     if (applied_ < context_.disk.log().base().index)
         for (const Log& replaced : context_.disk.replaced_logs())
             if (!find_entry_in(replaced, applying)) return std::nullopt;
@@ -44,7 +44,8 @@ std::optional<Applier::Mismatch> Applier::find_entry(Call::Applying& applying) {
 
 // Finds the entry of an applied command in `log`. If the adapter gave index 0, it must be the next
 // command there.
-std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log, Call::Applying& applying) {
+std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log,
+                                                        RecordedCall::Applying& applying) {
     const Index expected = next(skip_non_commands(
         log, applying.index == 0 ? log.last().index : previous({applying.index})));
     const Index at = applying.index == 0 ? expected : Index{applying.index};
@@ -86,7 +87,7 @@ Index Applier::skip_non_commands(const Log& log, Index end) const {
 }
 
 // Applies the next entries that hold no command, up to `end`. The adapter doesn't mention them.
-Call::Part Applier::apply_non_commands_up_to(const Log& log, Index end) {
+RecordedCall::Part Applier::apply_non_commands_up_to(const Log& log, Index end) {
     const std::size_t begin = context_.call.applied.size();
     for (const Index last = skip_non_commands(log, end); applied_ < last;) {
         applied_ = next(applied_);
@@ -100,9 +101,9 @@ Call::Part Applier::apply_non_commands_up_to(const Log& log, Index end) {
 
 void Applier::apply_non_commands_in(const Log& log, Index end) {
     if (end <= applied_ || !unmatched_commands_.empty()) return;
-    const Call::Part entries = apply_non_commands_up_to(log, end);
+    const RecordedCall::Part entries = apply_non_commands_up_to(log, end);
     if (entries.begin != entries.end)
-        context_.call.actions.emplace_back(Call::Applying{0, {}, entries});
+        context_.call.actions.emplace_back(RecordedCall::Applying{0, {}, entries});
 }
 
 // The new state replaces the effects of all earlier commands, so those whose entries are still
@@ -115,7 +116,7 @@ void Applier::restore(Index index, ByteView state) {
     applied_ = last_command_ = offered_snapshot_ = index;
     applied_term_ = opened.contents.last().term;
     configurations_ = ConfigurationLog({opened.configured, {}});
-    context_.call.actions.emplace_back(Call::Restoring{std::move(opened.contents)});
+    context_.call.actions.emplace_back(RecordedCall::Restoring{std::move(opened.contents)});
 }
 
 // One thread of n3 saves the leader's snapshot up to 7, while another takes its own up to 4.
@@ -138,11 +139,11 @@ ByteView Applier::state_at(Index index) {
     CHECK(context_.machine != nullptr, "there is no state machine");
     std::optional<Restore> restore;
     std::vector<Committed> entries;
-    for (const Call::Action& action : context_.call.actions) {
-        if (const auto* restoring = std::get_if<Call::Restoring>(&action)) {
+    for (const RecordedCall::Action& action : context_.call.actions) {
+        if (const auto* restoring = std::get_if<RecordedCall::Restoring>(&action)) {
             restore = Restore{restoring->state.last(), restoring->state.state()};
             entries.clear();
-        } else if (const auto* applying = std::get_if<Call::Applying>(&action)) {
+        } else if (const auto* applying = std::get_if<RecordedCall::Applying>(&action)) {
             for (std::size_t i = applying->entries.begin; i < applying->entries.end; ++i) {
                 const Applied& each = context_.call.applied[i];
                 entries.push_back(

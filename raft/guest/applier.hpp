@@ -70,9 +70,9 @@ class Applier {
     Index reported_applied() const { return reported_applied_; }
 
   private:
-    std::optional<Mismatch> find_entry(Call::Applying& applying);
-    std::optional<Mismatch> find_entry_in(const Log& log, Call::Applying& applying);
-    Call::Part apply_non_commands_up_to(const Log& log, Index end);
+    std::optional<Mismatch> find_entry(RecordedCall::Applying& applying);
+    std::optional<Mismatch> find_entry_in(const Log& log, RecordedCall::Applying& applying);
+    RecordedCall::Part apply_non_commands_up_to(const Log& log, Index end);
     void apply_non_commands_in(const Log& log, Index end);
     // Returns the log that has the last applied entry, although a snapshot may have replaced it.
     const Log& applied_log() const;
@@ -80,7 +80,7 @@ class Applier {
 
     Context& context_;
     Index reported_applied_;  // the applied index in the server's last status
-    // The applied commands whose entries are unknown, as positions in Call::actions.
+    // The applied commands whose entries are unknown, as positions in RecordedCall::actions.
     std::vector<std::size_t> unmatched_commands_;
     Index applied_;
     Term applied_term_;

@@ -15,7 +15,7 @@ const Item* copy_of(const Item* given, std::size_t count, std::vector<Item>& roo
 
 }  // namespace
 
-void Call::report(const ww_status& status, std::size_t first_members) {
+void RecordedCall::report(const ww_status& status, std::size_t first_members) {
     if (status_count == statuses.size()) statuses.emplace_back();
     Status& kept = statuses[status_count];
     const std::size_t count = status.members == nullptr ? first_members : status.member_count;
@@ -29,13 +29,13 @@ void Call::report(const ww_status& status, std::size_t first_members) {
     actions.emplace_back(Reporting{status_count++});
 }
 
-const ww_status& Call::status_from(std::size_t action) const {
+const ww_status& RecordedCall::status_from(std::size_t action) const {
     if (status_count == 1) return statuses.front().fields;
     while (!std::holds_alternative<Reporting>(actions[action])) ++action;
     return statuses[std::get<Reporting>(actions[action]).status].fields;
 }
 
-void Call::clear() {
+void RecordedCall::clear() {
     message = MessageKind::request;
     actions.clear();
     bytes.clear();

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "raft/consensus.hpp"
+#include "raft/guest/compat/old_names.hpp"
 #include "raft/guest/disk_files.hpp"
 #include "raft/guest/whitewater.h"
 
@@ -20,7 +21,7 @@ inline constexpr std::uint64_t most_actions = 1'000'000;
 inline constexpr std::uint64_t most_bytes = std::uint64_t{256} << 20;
 
 // The size of the work that an adapter asks for.
-struct Demand {
+struct WorkSize {
     std::uint64_t actions = 1;
     std::uint64_t bytes = 0;
 
@@ -42,8 +43,8 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
     return bytes.subspan(range.begin, range.end - range.begin);
 }
 
-// Everything that an adapter did during one call. All byte ranges in it refer to Call::bytes.
-struct Call {
+// Everything that an adapter did during one call. All its byte ranges refer to `bytes`.
+struct RecordedCall {
     // A range of positions in one of the call's lists, such as `changes` or `applied`.
     struct Part {
         std::size_t begin = 0;
@@ -53,8 +54,8 @@ struct Call {
     struct Saving {
         DiskFiles::Write write;
         bool blocks = false;
-        // A range of Call::changes. The element at `end` is the observation that the save has
-        // begun.
+        // A range of RecordedCall::changes. The element at `end` is the observation that the save
+        // has begun.
         Part changes;
         // The kind of storage action. All but `save` come from a guest's own storage code, and
         // share this struct because Action can't gain an alternative. Of those, only an intent (a
@@ -77,7 +78,7 @@ struct Call {
         ByteRange command;
         Part entries;
         // If set, this action is no command, but the answer or observation at this position of
-        // Call::said.
+        // RecordedCall::said.
         std::optional<std::size_t> said{};
     };
     struct Reporting {
@@ -111,7 +112,8 @@ struct Call {
     std::vector<Applied> applied;
     std::vector<Status> statuses;  // only the first `status_count` belong to this call
     std::size_t status_count = 0;
-    Demand demand{0, 0};  // the work that the call asked for, including actions that had no effect
+    // The work that the call asked for, including actions that had no effect.
+    WorkSize demand{0, 0};
     bool leaves = false;
     decltype(Effects::said) said{};
 };

@@ -19,7 +19,7 @@ inline std::string text_or_empty(const char* given) {
 
 // The time that the server sees. If the machine's clock is set back, this one stands still and then
 // goes on, as a monotonic clock would.
-struct Clock {
+struct MonotonicClock {
     void set(LocalTime now) {
         machine = now;
         offset_us = std::max(offset_us, now_us - now.us);
@@ -53,13 +53,13 @@ struct Context {
     const StateMachine* machine = nullptr;  // null in tests that run a guest alone
     Effects* effects = nullptr;            // collects the output of the input that is being handled
     std::unique_ptr<CallWatcher> watcher;  // null unless the calls are recorded
-    Clock clock;
+    MonotonicClock clock;
     Disk disk;
     Observer observer;
-    Call call;
+    RecordedCall call;
     Reporter reporter{adapter, call, disk, observer};
     std::optional<ConsensusFailure> failure;
-    // The server halts or shuts down, so Call::leaves ends its process but not its membership.
+    // The server halts or shuts down, so `call.leaves` ends its process but not its membership.
     bool stays_member = false;
     bool has_formed = false;  // the adapter has reported that all initial members have joined
 };

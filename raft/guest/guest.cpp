@@ -184,17 +184,17 @@ void Guest::retire_if_removed() {
 void Guest::synced(const Synced& sync) {
     const NodeId has_failed{sync.outcome == SyncOutcome::failed ? 1U : 0U};
     switch (store_->synced(sync)) {
-        case Store::Wakeup::none:
+        case SaveStore::Wakeup::none:
             return;
-        case Store::Wakeup::saved:
+        case SaveStore::Wakeup::saved:
             // The checkers learn of this save only with the current Effects, so they can't tell yet
             // whether it has made a commit index true.
             playback_->hold_commit();
             go_on();
             return playback_->release_commit();
-        case Store::Wakeup::unblocked:
+        case SaveStore::Wakeup::unblocked:
             return go_on();
-        case Store::Wakeup::file_synced:
+        case SaveStore::Wakeup::file_synced:
             return accept(Event{WW_FILE_SYNCED, {}, sync.token.value, has_failed});
     }
 }
@@ -312,7 +312,7 @@ void Guest::end_call() {
 
 void Guest::conclude() {
     Effects& effects = *context_->effects;
-    const Clock& clock = context_->clock;
+    const MonotonicClock& clock = context_->clock;
     context_->observer.take(effects.observations);
     effects.durable = store_->durable();
     effects.has_formed = context_->has_formed && !playback_->is_busy();

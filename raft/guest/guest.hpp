@@ -23,7 +23,7 @@ namespace whitewater::raft::guest {
 class ActionRecorder;
 class Applier;
 class Playback;
-class Store;
+class SaveStore;
 struct Context;
 
 class Folder;
@@ -36,8 +36,8 @@ using FolderMaker = std::shared_ptr<Folder> (*)(const sim::FileTree&);
 //
 // 1. accept() translates it. While the server is busy, the event waits.
 // 2. deliver() calls the adapter's step(), which calls the functions of the Harness.
-// 3. Those only record actions in a Call: the Store records saves, the Applier what is applied, and
-//    the ActionRecorder the rest.
+// 3. Those only record actions in a RecordedCall: the SaveStore records saves, the Applier what is
+//    applied, and the ActionRecorder the rest.
 // 4. When step() has returned, the Playback turns the actions into Effects, and the Reporter tells
 //    the checkers at which of them the role and the commit index changed.
 class Guest final : public Consensus {
@@ -110,7 +110,7 @@ class Guest final : public Consensus {
     FolderMaker make_folder_;
     // start() creates these four.
     std::unique_ptr<Applier> applier_;
-    std::unique_ptr<Store> store_;
+    std::unique_ptr<SaveStore> store_;
     std::unique_ptr<ActionRecorder> recorder_;
     std::unique_ptr<Playback> playback_;
 

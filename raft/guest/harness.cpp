@@ -20,8 +20,8 @@ namespace whitewater::raft::guest {
 
 namespace {
 
-Demand demand_of(const ww_save& save) {
-    Demand demand;
+WorkSize demand_of(const ww_save& save) {
+    WorkSize demand;
     const std::uint64_t entries = save.first_index == 0 ? 0 : save.entry_count;
     demand.add(entries, save.snapshot.index == 0 ? 0 : save.snapshot.state.size);
     demand.add(save.key_count, save.snapshot.index == 0 ? 0 : save.snapshot.metadata.size);
@@ -37,8 +37,8 @@ Demand demand_of(const ww_save& save) {
 // Counts the work, and returns false if the call has exceeded its limit of actions or bytes. An
 // adapter that goes on to twice as much is probably in an endless loop. Only an exception can end
 // that, even if it may crash the adapter.
-bool admit(Demand demand, Context& context) {
-    Demand& sum = context.call.demand;
+bool admit(WorkSize demand, Context& context) {
+    WorkSize& sum = context.call.demand;
     const bool is_endless = sum.actions > 2 * most_actions || sum.bytes > 2 * most_bytes;
     if (is_endless && context.failure) throw ConsensusFailure(*context.failure);
     sum.add(demand.actions, demand.bytes);
@@ -54,7 +54,7 @@ bool admit(Demand demand, Context& context) {
     return false;
 }
 
-OwnStore& own_store(Store& store) {
+OwnStore& own_store(SaveStore& store) {
     auto* own = dynamic_cast<OwnStore*>(&store);
     CHECK(own != nullptr, "the server has no files; see WW_SUPPORTS_FILES");
     return *own;
@@ -90,7 +90,7 @@ void Harness::receive(Body /*body*/) {
 // Calls `act` with the guest. No exception may pass through the adapter, so a failure is kept until
 // the call returns. After a failure or leave(), the rest of the call has no effect.
 template <class Act>
-void Harness::perform(ww_harness* harness, const char* function, Demand demand, Act act) {
+void Harness::perform(ww_harness* harness, const char* function, WorkSize demand, Act act) {
     auto& ours = *static_cast<Harness*>(harness);
     Context& context = *ours.owner.context_;
     // status() may crash, too, or make a call that isn't simulated.
@@ -125,7 +125,7 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
     receive<&ww_harness::send>([](ww_harness* h, const ww_message* given) {
         ww_message whole = complete(*given);
         if (whole.kind == WW_FETCH) whole.accepted = WW_ACCEPTED;
-        Demand demand;
+        WorkSize demand;
         demand.add(0, whole.data.size);
         if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
         perform(h, "send", demand, [&](Guest& g) { g.recorder_->send(whole); });

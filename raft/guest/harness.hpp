@@ -7,7 +7,7 @@ namespace whitewater::raft::guest {
 
 class CallWatcher;
 class Guest;
-struct Demand;
+struct WorkSize;
 
 struct Harness : ww_harness {
     explicit Harness(Guest& guest);
@@ -20,7 +20,7 @@ struct Harness : ww_harness {
     template <auto function, class Body>
     void receive(Body body);
     template <class Act>
-    static void perform(ww_harness* harness, const char* function, Demand demand, Act act);
+    static void perform(ww_harness* harness, const char* function, WorkSize demand, Act act);
     void add_later_functions();
     void add_functions_for_files();
     void add_functions_for_own_state();

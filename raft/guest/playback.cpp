@@ -18,10 +18,10 @@ void Playback::end_call() {
     may_follow_commit_ = true;
     lease_end_us_ =
         std::min(lease_end_us_, static_cast<std::int64_t>(context_.latest_status().lease_end_us));
-    std::vector<Call::Action>& actions = context_.call.actions;
+    std::vector<RecordedCall::Action>& actions = context_.call.actions;
     if (context_.adapter.needs(WW_NEEDS_SAVES_FIRST))
         std::stable_partition(actions.begin(), actions.end(), [](const auto& action) {
-            return std::holds_alternative<Call::Saving>(action);
+            return std::holds_alternative<RecordedCall::Saving>(action);
         });
     play();
 }
@@ -32,13 +32,13 @@ void Playback::end_call() {
 void Playback::play() {
     std::size_t place = 0;
     for (; has_actions_left() && !is_blocked(); ++played_) {
-        const Call::Action& action = context_.call.actions[played_];
-        // Call::Action lists its alternatives in the order in which the simulator runs them. A
+        const RecordedCall::Action& action = context_.call.actions[played_];
+        // An Action lists its alternatives in the order in which the simulator runs them. A
         // status may come at any point.
         const std::size_t needed =
-            std::holds_alternative<Call::Reporting>(action) ? place : action.index();
+            std::holds_alternative<RecordedCall::Reporting>(action) ? place : action.index();
         const bool is_second_restore =
-            context_.effects->restore && std::holds_alternative<Call::Restoring>(action);
+            context_.effects->restore && std::holds_alternative<RecordedCall::Restoring>(action);
         if (needed < place || is_second_restore || begins_to_wait(action)) return;
         if (!store_.may_play(action)) return;
         place = needed;
@@ -52,8 +52,8 @@ void Playback::play() {
 
 // Blocks the server and returns true if this is the first command of a call, and must wait for a
 // slow state machine.
-bool Playback::begins_to_wait(const Call::Action& action) {
-    const auto* applying = std::get_if<Call::Applying>(&action);
+bool Playback::begins_to_wait(const RecordedCall::Action& action) {
+    const auto* applying = std::get_if<RecordedCall::Applying>(&action);
     if (applying == nullptr) return false;
     if (!context_.has_own_state() && applying->command.begin == applying->command.end) return false;
     if (std::exchange(has_applied_in_call_, true)) return false;
@@ -65,9 +65,9 @@ bool Playback::begins_to_wait(const Call::Action& action) {
     return true;
 }
 
-void Playback::play(const Call::Saving& saving) {
+void Playback::play(const RecordedCall::Saving& saving) {
     store_.play(played_, saving);
-    using enum Call::Saving::Stage;
+    using enum RecordedCall::Saving::Stage;
     if (saving.stage != save && saving.stage != intent) return;
     if (context_.observer.role() == Role::leader ||
         context_.call.status_from(played_).role == WW_LEADER)
@@ -75,7 +75,7 @@ void Playback::play(const Call::Saving& saving) {
 }
 
 // Reports the client's commands that a leader appended.
-void Playback::place_commands(Call::Part changes) {
+void Playback::place_commands(RecordedCall::Part changes) {
     if (context_.has_own_state()) return;
     const Log& log = context_.disk.log();
     for (std::size_t i = changes.begin; i < changes.end; ++i) {
@@ -90,7 +90,7 @@ void Playback::place_commands(Call::Part changes) {
     }
 }
 
-void Playback::play(const Call::Sending& sending) {
+void Playback::play(const RecordedCall::Sending& sending) {
     Outgoing& message = context_.effects->messages.emplace_back(sending.message);
     message.after = store_.write_token_of(sending.after_save);
     message.bytes = copy_out(message.bytes);
@@ -98,14 +98,14 @@ void Playback::play(const Call::Sending& sending) {
         context_.reporter.sends(played_, message);
 }
 
-void Playback::play(const Call::Restoring& restoring) {
+void Playback::play(const RecordedCall::Restoring& restoring) {
     const Snapshot& state = restoring.state;
     context_.reporter.relies_on(played_, state.last().index);
     restored_ = state;
     context_.effects->restore = Restore{restored_.last(), restored_.state()};
 }
 
-void Playback::play(const Call::Applying& applying) {
+void Playback::play(const RecordedCall::Applying& applying) {
     if (applying.said) return play_state_machine_output(*applying.said);
     for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
         Applied& entry = context_.effects->applied.emplace_back(context_.call.applied[i]);
@@ -128,7 +128,7 @@ void Playback::play_state_machine_output(std::size_t position) {
     context_.reporter.relies_on(played_, index);
 }
 
-void Playback::play(const Call::Reporting& reporting) {
+void Playback::play(const RecordedCall::Reporting& reporting) {
     if (store_.is_recovering()) return;
     const ww_status& status = context_.call.statuses[reporting.status].fields;
     if (context_.hides_log()) return report_hidden_log_status(status, context_, applier_);

@@ -12,7 +12,7 @@ namespace whitewater::raft::guest {
 // adapter applies late by itself.
 class Playback {
   public:
-    Playback(Context& context, Applier& applier, Store& store)
+    Playback(Context& context, Applier& applier, SaveStore& store)
         : context_(context), applier_(applier), store_(store) {}
 
     void begin_call();
@@ -41,21 +41,21 @@ class Playback {
     void release_commit() { may_follow_commit_ = true; }
 
   private:
-    bool begins_to_wait(const Call::Action& action);
-    void play(const Call::Saving& saving);
-    void play(const Call::Sending& sending);
-    void play(const Call::Restoring& restoring);
-    void play(const Call::Applying& applying);
+    bool begins_to_wait(const RecordedCall::Action& action);
+    void play(const RecordedCall::Saving& saving);
+    void play(const RecordedCall::Sending& sending);
+    void play(const RecordedCall::Restoring& restoring);
+    void play(const RecordedCall::Applying& applying);
     void play(const Refused& refused) const { context_.effects->refused.push_back(refused); }
     void play(const ReadAnswer& answer) const { context_.effects->reads.push_back(answer); }
-    void play(const Call::Reporting& reporting);
+    void play(const RecordedCall::Reporting& reporting);
     void play_state_machine_output(std::size_t position);
-    void place_commands(Call::Part changes);
+    void place_commands(RecordedCall::Part changes);
     ByteRange copy_out(ByteRange range);
 
     Context& context_;
     Applier& applier_;
-    Store& store_;
+    SaveStore& store_;
     std::size_t played_ = 0;  // the count of the call's actions that have taken effect
     std::int64_t applies_at_us_ = 0;
     // The call has applied a command, or has begun to wait for the state machine.

@@ -22,7 +22,7 @@ bool removes_entries(const Observation& change) {
 }
 
 // Returns true if these changes remove the entry at `index`.
-bool truncates(const Call& call, Call::Part changes, Index index) {
+bool truncates(const RecordedCall& call, RecordedCall::Part changes, Index index) {
     for (std::size_t i = changes.begin; i < changes.end; ++i) {
         const Observation& change = call.changes[i];
         if (change.kind == ObservationKind::truncated && change.entry.index <= index) return true;
@@ -33,8 +33,8 @@ bool truncates(const Call& call, Call::Part changes, Index index) {
 // Returns true if the message may carry a commit index that the adapter didn't report. Such a
 // message lacks the optional fields, and has entries or is of an unknown kind. A heartbeat may lack
 // these fields only because they are 0, as that of dragonboat to a new member.
-bool may_hide_commit(const Call& call, std::size_t at) {
-    const Outgoing& message = std::get<Call::Sending>(call.actions[at]).message;
+bool may_hide_commit(const RecordedCall& call, std::size_t at) {
+    const Outgoing& message = std::get<RecordedCall::Sending>(call.actions[at]).message;
     if (message.content) return false;
     if (message.kind == MessageKind::append_entries) return message.index != Index{};
     const auto envelope = Envelope::read(ByteView(call.bytes).subspan(message.bytes.begin));
@@ -47,7 +47,7 @@ bool leads_in(const ww_status& status, Term term) {
 
 }  // namespace
 
-void Reporter::saves(std::size_t at, const Call::Saving& saving) {
+void Reporter::saves(std::size_t at, const RecordedCall::Saving& saving) {
     const ww_status& status = call_.status_from(at);
     if (shown_ <= saving.changes.end) show_changes(status, saving.changes);
     for (std::size_t i = saving.changes.begin; i < saving.changes.end; ++i) {
@@ -55,7 +55,7 @@ void Reporter::saves(std::size_t at, const Call::Saving& saving) {
         if (change.kind == ObservationKind::voted) own_vote_ = saving.write.token;
     }
     if (!adapter_.supports(WW_APPLIES_MEMBERS)) show_members(status);
-    if (saving.stage != Call::Saving::Stage::intent)
+    if (saving.stage != RecordedCall::Saving::Stage::intent)
         observer_.wrote(call_.changes[saving.changes.end]);
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP) || adapter_.supports(WW_APPLIES_MEMBERS)) return;
     // n2 uses the members of entry 5, and this save removes that entry. The checkers must hear of
@@ -103,8 +103,8 @@ void Reporter::relies_on(std::size_t at, Index index) {
     if (leads_in(status, observer_.term())) show_leader(status);
     if (status.commit_index == 0 && index > bootstrapped_) observer_.missing(Evidence::commits);
     for (; at < call_.actions.size() && index.value < status.commit_index; ++at) {
-        if (std::holds_alternative<Call::Saving>(call_.actions[at])) break;
-        const auto* applying = std::get_if<Call::Applying>(&call_.actions[at]);
+        if (std::holds_alternative<RecordedCall::Saving>(call_.actions[at])) break;
+        const auto* applying = std::get_if<RecordedCall::Applying>(&call_.actions[at]);
         if (applying != nullptr && applying->entries.end > 0)
             index = std::max(index, call_.applied[applying->entries.end - 1].entry.index);
     }
@@ -147,7 +147,7 @@ void Reporter::persisted(Token token, Index last) {
 }
 
 // Reports what one save changed in the server's memory.
-void Reporter::show_changes(const ww_status& status, Call::Part changes) {
+void Reporter::show_changes(const ww_status& status, RecordedCall::Part changes) {
     const auto first = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.begin);
     const auto last = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.end);
     const Term term = last->term;

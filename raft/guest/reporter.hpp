@@ -27,7 +27,7 @@ namespace whitewater::raft::guest {
 class Reporter {
   public:
     // All arguments must outlive the reporter.
-    Reporter(const Adapter& adapter, const Call& call, const Disk& disk, Observer& observer)
+    Reporter(const Adapter& adapter, const RecordedCall& call, const Disk& disk, Observer& observer)
         : adapter_(adapter), call_(call), disk_(disk), observer_(observer) {}
 
     // Entries up to `last` were there, and committed, before the first start.
@@ -40,7 +40,7 @@ class Reporter {
 
     void asked_to_change_members() { was_asked_ = true; }
     void begin_call() { shown_ = 0; }
-    void saves(std::size_t at, const Call::Saving& saving);
+    void saves(std::size_t at, const RecordedCall::Saving& saving);
     void sends(std::size_t at, const Outgoing& message);
     // Notes that the call's action number `at` applies an entry or a snapshot up to `index`.
     void relies_on(std::size_t at, Index index);
@@ -49,7 +49,7 @@ class Reporter {
     void persisted(Token token, Index last);
 
   private:
-    void show_changes(const ww_status& status, Call::Part changes);
+    void show_changes(const ww_status& status, RecordedCall::Part changes);
     void show_log_up_to(const ww_status& status, Index index);
     Index first_hidden() const;
     void show_commit(const ww_status& status, Index relied_on);
@@ -62,7 +62,7 @@ class Reporter {
     bool may_have_passed_one_before(EntryId source, const ww_status& status) const;
 
     const Adapter& adapter_;
-    const Call& call_;
+    const RecordedCall& call_;
     const Disk& disk_;
     Observer& observer_;
     const StateMachine* machine_ = nullptr;

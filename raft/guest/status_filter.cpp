@@ -22,7 +22,7 @@ void StatusFilter::sends(const Outgoing& message) {
         last_leader_term_ = std::max(last_leader_term_, message.term);
 }
 
-void StatusFilter::filter(Call::Status& status, const ServerFacts& moment) {
+void StatusFilter::filter(RecordedCall::Status& status, const ServerFacts& moment) {
     const Term term{status.fields.term};
     const bool leads = status.fields.role == WW_LEADER;
     const bool is_idle = !moment.is_waiting && moment.now_us >= stall_end_us_;

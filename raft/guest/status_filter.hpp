@@ -37,7 +37,7 @@ class StatusFilter {
 
     void sends(const Outgoing& message);
     void stalls_until(std::int64_t end_us) { stall_end_us_ = std::max(stall_end_us_, end_us); }
-    void filter(Call::Status& status, const ServerFacts& moment);
+    void filter(RecordedCall::Status& status, const ServerFacts& moment);
 
   private:
     NodeId self_;

@@ -13,18 +13,18 @@ namespace {
 
 // Sets `precedes_save` in the call's messages since its previous blocking save. That save has
 // marked the earlier ones.
-void mark_sent_before_save(Call& call) {
+void mark_sent_before_save(RecordedCall& call) {
     for (auto earlier = call.actions.rbegin(); earlier != call.actions.rend(); ++earlier) {
-        const auto* saving = std::get_if<Call::Saving>(&*earlier);
+        const auto* saving = std::get_if<RecordedCall::Saving>(&*earlier);
         if (saving != nullptr && saving->blocks) return;
-        if (auto* sending = std::get_if<Call::Sending>(&*earlier))
+        if (auto* sending = std::get_if<RecordedCall::Sending>(&*earlier))
             sending->message.precedes_save = true;
     }
 }
 
 }  // namespace
 
-ww_save Store::checked(ww_save change) {
+ww_save SaveStore::checked(ww_save change) {
     CHECK(!context_.hides_log(), "a server with WW_HIDDEN_LOG only writes files");
     CHECK(is_possible({{change.term}, {change.voted_for}}),
           "there is no term {} with a vote for {}", change.term, change.voted_for);
@@ -62,24 +62,24 @@ void SimulatedStore::save(const ww_save& change) {
     const ww_save whole = checked(change);
     if (whole.snapshot.index != 0 || whole.compact_index != 0) applier().match_applied_entries();
     last_save_id_ = std::max(last_save_id_, whole.id);
-    Call& call = context().call;
+    RecordedCall& call = context().call;
     const std::size_t first_change = call.changes.size();
-    Call::Saving saving{context().disk.change(whole, call.bytes, call.changes),
-                        whole.id == 0 || context().adapter.needs(WW_NEEDS_BLOCKING_WRITES),
-                        {first_change, call.changes.size() - 1}};
+    RecordedCall::Saving saving{context().disk.change(whole, call.bytes, call.changes),
+                                whole.id == 0 || context().adapter.needs(WW_NEEDS_BLOCKING_WRITES),
+                                {first_change, call.changes.size() - 1}};
     saves_.push_back({saving.write.token, whole.id, context().disk.log().last().index});
     if (saving.blocks && !context().adapter.needs(WW_NEEDS_SAVES_FIRST))
         mark_sent_before_save(call);
     call.actions.emplace_back(std::move(saving));
 }
 
-void SimulatedStore::play(std::size_t position, const Call::Saving& saving) {
+void SimulatedStore::play(std::size_t position, const RecordedCall::Saving& saving) {
     context().reporter.saves(position, saving);
     context().disk.write(saving.write, context().call.bytes, *context().effects);
     if (saving.blocks) blocked_until_ = saving.write.token;
 }
 
-Store::Wakeup SimulatedStore::synced(const Synced& sync) {
+SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
     if (sync.outcome == SyncOutcome::failed) {
         context().effects->halted = true;
         return Wakeup::none;

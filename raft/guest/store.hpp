@@ -9,7 +9,7 @@
 namespace whitewater::raft::guest {
 
 // SimulatedStore and OwnStore implement this. Both keep Context::disk up to date for the checkers.
-class Store {
+class SaveStore {
   public:
     // Says what the end of a sync means for the server.
     enum class Wakeup : std::uint8_t {
@@ -19,8 +19,8 @@ class Store {
         file_synced,  // the server gets the event WW_FILE_SYNCED
     };
 
-    Store(Context& context, Applier& applier) : context_(context), applier_(applier) {}
-    virtual ~Store() = default;
+    SaveStore(Context& context, Applier& applier) : context_(context), applier_(applier) {}
+    virtual ~SaveStore() = default;
 
     // Adds what only this store knows to the argument of the adapter's start().
     virtual void describe(ww_start& /*start*/) {}
@@ -29,9 +29,9 @@ class Store {
     virtual void save(const ww_save& change) = 0;
 
     // Returns false if the adapter's recorded action must wait for the next batch of Effects.
-    virtual bool may_play(const Call::Action& /*action*/) const { return true; }
+    virtual bool may_play(const RecordedCall::Action& /*action*/) const { return true; }
     // Lets the action at this position of the call take effect.
-    virtual void play(std::size_t position, const Call::Saving& saving) = 0;
+    virtual void play(std::size_t position, const RecordedCall::Saving& saving) = 0;
     virtual Wakeup synced(const Synced& sync) = 0;
 
     // Returns true while the server waits for the disk, and can do nothing else.
@@ -64,15 +64,15 @@ class Store {
 };
 
 // Encodes each save into Whitewater's own files, which lose what was not synced.
-class SimulatedStore final : public Store {
+class SimulatedStore final : public SaveStore {
   public:
-    using Store::Store;
+    using SaveStore::SaveStore;
 
     // Reads the files that survived. Returns the reason if they are corrupt.
     std::optional<Corruption> recover(const DiskImage& image);
 
     void save(const ww_save& change) override;
-    void play(std::size_t position, const Call::Saving& saving) override;
+    void play(std::size_t position, const RecordedCall::Saving& saving) override;
     Wakeup synced(const Synced& sync) override;
     bool is_blocked() const override { return blocked_until_ > durable_; }
     bool is_writing() const override;

@@ -4,21 +4,24 @@
 #include <cstdint>
 #include <initializer_list>
 
+#include "raft/judge/compat/old_names.hpp"
+
 namespace whitewater::raft {
 
-enum class Fact : std::uint8_t;  // table.hpp lists them
+enum class FindingFact : std::uint8_t;  // table.hpp lists them
 
 // A set of facts, with one bit for each.
 class Facts {
   public:
     // A fact, and whether it is true in this case.
     struct Seen {
-        Fact fact;
+        FindingFact fact;
         bool holds = true;
     };
     constexpr Facts() = default;
-    constexpr Facts(Fact fact) : bits_(std::uint64_t{1} << static_cast<unsigned>(fact)) {}
-    // Makes the set of the facts that are true: {{Fact::term_is_over, s.led_in != s.term}, ...}.
+    constexpr Facts(FindingFact fact) : bits_(std::uint64_t{1} << static_cast<unsigned>(fact)) {}
+    // Makes the set of the facts that are true, as in
+    // {{FindingFact::term_is_over, s.led_in != s.term}, ...}.
     constexpr Facts(std::initializer_list<Seen> all) {
         for (const Seen each : all)
             if (each.holds) add(each.fact);

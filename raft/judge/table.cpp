@@ -20,7 +20,7 @@
 namespace whitewater::raft {
 namespace judge_rows {
 
-using enum Fact;
+using enum FindingFact;
 using enum Ruling;
 constexpr Facts always;
 

@@ -12,7 +12,7 @@ namespace whitewater::raft {
 
 // A circumstance of a finding. The checker only states it, and the table decides whether it makes
 // the finding harmless.
-enum class Fact : std::uint8_t {
+enum class FindingFact : std::uint8_t {
     // Elections
     never_restarted,     // the leader has run ever since it first won this term
     kept_its_term,       // the leader's disk has the term, its vote, and all entries that it sent
@@ -84,7 +84,7 @@ enum class Fact : std::uint8_t {
     replies_left_earlier,   // a quorum's messages arrived after the read, but were sent before it
     chosen_as_learner,      // its leader has handed over to it, and knew that it is a learner
 };
-static_assert(static_cast<int>(Fact::chosen_as_learner) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(FindingFact::chosen_as_learner) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -18,7 +18,7 @@ void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
     if (!has(committed_log)) return;
     const bool is_leader = s.role == Role::leader;
     if (is_leader && !committed_.holds(o.entry)) {
-        const Facts facts{{Fact::part_of_commit, o.detail == 1}};
+        const Facts facts{{FindingFact::part_of_commit, o.detail == 1}};
         commits_own_term_only(s, o.entry, facts);
         quorum_recount_of_acknowledgements(s, o.entry, facts);
         s.promised = std::max(s.promised, o.entry.index);
@@ -87,8 +87,8 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
     const Configuration& members = counted_by(s);
     const NodeSet holders = confirmed_copies(s, entry);
     if (is_majority(holders, members)) return;
-    facts.add({{Fact::declared_quorum, quorums_.is_declared_enough(holders, members)},
-               {Fact::members_in_flux,
+    facts.add({{FindingFact::declared_quorum, quorums_.is_declared_enough(holders, members)},
+               {FindingFact::members_in_flux,
                 members != configuration_of(s) || is_skipped(Check::latest_configuration)}});
     report_with(Check::quorum_recount, facts | facts_of_commit(s, entry), [&] {
         const bool is_for_change =
@@ -136,7 +136,7 @@ void Checkers::commits_own_term_only(const ObservedServer& s, EntryId entry, Fac
 void Checkers::leader_commits_first(const ObservedServer& s, EntryId entry) {
     count_comparison(Check::leader_commits_first);
     if (s.role == Role::leader) return;
-    const Facts facts{{Fact::made_the_entry, is_for_winner({entry.term, s.self})}};
+    const Facts facts{{FindingFact::made_the_entry, is_for_winner({entry.term, s.self})}};
     report_with(Check::leader_commits_first, facts | facts_of_commit(s, entry), [&] {
         const std::string committed = committed_.last().index == Index{}
                                           ? "anything"

@@ -7,8 +7,8 @@ namespace whitewater::raft {
 namespace {
 
 Facts facts_of_pending_change(const ObservedServer& s, const ConfigurationEntry& waiting) {
-    return {{Fact::same_voters, have_same_voters(s.configuration, waiting.configuration)},
-            {Fact::is_sole_voter, is_majority(NodeSet::of(s.self), waiting.configuration)}};
+    return {{FindingFact::same_voters, have_same_voters(s.configuration, waiting.configuration)},
+            {FindingFact::is_sole_voter, is_majority(NodeSet::of(s.self), waiting.configuration)}};
 }
 
 // The initial members need no commit, unless the log begins with an entry that holds them, as in
@@ -47,8 +47,9 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     const ConfigurationEntry& latest = configuration_at(s.log, s.log.last().index);
     const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
     if (!voters.contains(s.self) && !s.began_term_as_voter && knows_to_be_committed(s, latest)) {
-        const Facts facts{{Fact::refused_a_candidate, s.refused_in >= s.followed_in},
-                          {Fact::chosen_as_learner, s.chosen_as_learner_in >= s.followed_in}};
+        const Facts facts{
+            {FindingFact::refused_a_candidate, s.refused_in >= s.followed_in},
+            {FindingFact::chosen_as_learner, s.chosen_as_learner_in >= s.followed_in}};
         return report_with(Check::committed_configuration, facts, [&] {
             return details({"no_vote", {s.self}},
                            "{} began an election for term {}, although it has no vote in the "

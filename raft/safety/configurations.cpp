@@ -138,7 +138,7 @@ void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, Entr
     for (const ConfigurationEntry& each : configurations_without(entry))
         if (s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
             overlap = false;
-    const Facts facts{{Fact::majorities_overlap, overlap}};
+    const Facts facts{{FindingFact::majorities_overlap, overlap}};
     report_with(Check::one_change_at_a_time, facts, [&] {
         return details({"not_committed", {s.self}, {before}},
                        "{} began the configuration '{}' before the one in entry {} was committed.",
@@ -161,7 +161,7 @@ void Checkers::one_change_at_a_time_of_terms(const ObservedServer& s, EntryId en
     for (const ConfigurationEntry& each : configurations_without(entry))
         if (!s.log.holds(each.id) && !majorities_overlap(each.configuration, s.configuration))
             rival = each;
-    const Facts facts{{Fact::no_rival_change, !rival}};
+    const Facts facts{{FindingFact::no_rival_change, !rival}};
     report_with(Check::one_change_at_a_time, facts, [&] {
         const std::string danger =
             rival ? fmt::format(
@@ -197,9 +197,10 @@ void Checkers::latest_configuration(const ObservedServer& s, Facts facts) {
     const Configuration& latest = configuration_of(s);
     if (s.configuration == latest) return;
     if (uses_removed_configuration(s)) facts = {};
-    facts.add({{Fact::uses_saved_members, s.configuration == saved_by(s)},
-               {Fact::snapshot_not_restored, has({Evidence::states}) && s.applied < s.snapshot},
-               {Fact::same_voters, have_same_voters(s.configuration, latest)}});
+    facts.add(
+        {{FindingFact::uses_saved_members, s.configuration == saved_by(s)},
+         {FindingFact::snapshot_not_restored, has({Evidence::states}) && s.applied < s.snapshot},
+         {FindingFact::same_voters, have_same_voters(s.configuration, latest)}});
     report_with(Check::latest_configuration, facts, [&] {
         return details({"not_in_use", {s.self}},
                        "{} used the configuration '{}', but the latest one in its log and its "

@@ -72,13 +72,15 @@ void Checkers::election_safety(const ObservedServer& s) {
     const Election* other = election_in(s.term);
     if (other == nullptr) return;
     if (other->leader == s.self) {
-        if (s.led_in == s.term) return election_safety_of_restart(s, s.term, Fact::never_restarted);
-        if (traits().hides_log) return election_safety_of_restart(s, s.term, Fact::unverifiable);
+        if (s.led_in == s.term)
+            return election_safety_of_restart(s, s.term, FindingFact::never_restarted);
+        if (traits().hides_log)
+            return election_safety_of_restart(s, s.term, FindingFact::unverifiable);
         const bool is_alone = is_majority_for(s, NodeSet::of(s.self));
-        const Facts facts{{Fact::kept_its_term, has_kept_its_term(s)}};
+        const Facts facts{{FindingFact::kept_its_term, has_kept_its_term(s)}};
         if (is_alone) unproven_.push_back({s.self, s.term, true, facts});
-        return election_safety_of_restart(s, s.term,
-                                          facts | Facts{{Fact::leader_was_unheard, is_alone}});
+        return election_safety_of_restart(
+            s, s.term, facts | Facts{{FindingFact::leader_was_unheard, is_alone}});
     }
     report(Check::election_safety, [&] {
         const char* rival = server(other->leader).leads_in(s.term)
@@ -129,8 +131,8 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
         (is_majority_for(s, votes | self) || is_skipped(Check::quorum_recount));
     if (may_be_unproven && earlier == nullptr)
         unproven_.push_back({.leader = s.self, .term = s.term});
-    const Facts facts{{Fact::leader_was_unheard, may_be_unproven},
-                      {Fact::kept_its_term,
+    const Facts facts{{FindingFact::leader_was_unheard, may_be_unproven},
+                      {FindingFact::kept_its_term,
                        earlier != nullptr && earlier->leader == s.self && has_kept_its_term(s)}};
     report_with(Check::quorum_recount, facts, [&] {
         const Configuration& members = counted_by(s);
@@ -194,8 +196,8 @@ void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     const bool is_given = conflicts(s.vote_sent);
     if (!is_given && !conflicts(s.vote)) return;
     const NodeId first = is_given ? s.vote_sent.candidate : s.vote.candidate;
-    const Facts facts{{Fact::vote_was_unused, !is_given},
-                      {Fact::vote_is_for_winner, is_for_winner(vote)}};
+    const Facts facts{{FindingFact::vote_was_unused, !is_given},
+                      {FindingFact::vote_is_for_winner, is_for_winner(vote)}};
     report_with(Check::vote_once_per_term, facts, [&] {
         return details(
                    {"two_votes", {s.self, first, vote.candidate}},
@@ -211,8 +213,8 @@ void Checkers::keeps_saved_vote(const ObservedServer& s, CastVote written) {
     if (written.term != s.written_term || s.written_vote == nobody) return;
     count_comparison(Check::keeps_saved_vote);
     if (written.candidate == s.written_vote) return;
-    const Facts facts{{Fact::vote_was_unused, !s.has_given_vote_in(written.term)},
-                      {Fact::vote_is_for_winner, is_for_winner(written)}};
+    const Facts facts{{FindingFact::vote_was_unused, !s.has_given_vote_in(written.term)},
+                      {FindingFact::vote_is_for_winner, is_for_winner(written)}};
     report_with(Check::keeps_saved_vote, facts, [&] {
         return details({written.candidate == nobody ? "erased" : "changed", {s.self}},
                        "{} saved {} in term {}, although it had saved {} in that term.", s.self,
@@ -255,7 +257,7 @@ void Checkers::monotonic_term(const ObservedServer& s, Term term) {
         s.certain_term
             ? std::max({*s.certain_term, s.followed_in, s.vote_sent.term, s.requested_in})
             : s.disk.term();
-    const Facts facts{{Fact::term_was_unsaved, term >= std::min(saved, s.disk.term())}};
+    const Facts facts{{FindingFact::term_was_unsaved, term >= std::min(saved, s.disk.term())}};
     report_with(Check::monotonic_term, facts, [&] {
         return details({"decreased", {s.self}}, "{} went back from term {} to term {}.", s.self,
                        s.term, term)

@@ -47,7 +47,7 @@ void Checkers::exclusive_lease_of_holders(const ObservedServer& s) {
         count_comparison(Check::exclusive_lease);
         if (other.lease_end <= now_) continue;
         const bool is_one_behind = std::min(s.term, other.lease_term) < committed_in_.last().term;
-        const Facts facts{{Fact::no_commit_between, !is_one_behind}};
+        const Facts facts{{FindingFact::no_commit_between, !is_one_behind}};
         report_with(Check::exclusive_lease, facts,
                     [&] { return overlap("two_leases", s, "had a lease", other); });
     }

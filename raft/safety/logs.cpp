@@ -80,7 +80,7 @@ void Checkers::record_entry(const ObservedServer& s, EntryId entry, std::uint64_
                                !committed_.holds(entry) &&
                                (holders_of(entry) - NodeSet::of(s.self)).is_empty();
     if (!is_made_again) return log_matching(entry, reported, *known, {});
-    log_matching(entry, reported, *known, Fact::only_copy);
+    log_matching(entry, reported, *known, FindingFact::only_copy);
     entries_.replace(reported, entry.index);
     std::erase_if(configurations_, [entry](const auto& each) { return each.id == entry; });
 }
@@ -126,8 +126,8 @@ void Checkers::leader_append_only(const ObservedServer& s, Index index) {
     if (index > s.log.last().index) return;
     const EntryId first = entry_at(s.log, index);
     const bool is_open = !committed_.holds(first);
-    const Facts facts{{Fact::only_copy, is_open && holders_of(first) == NodeSet::of(s.self)},
-                      {Fact::term_is_over,
+    const Facts facts{{FindingFact::only_copy, is_open && holders_of(first) == NodeSet::of(s.self)},
+                      {FindingFact::term_is_over,
                        is_open && (s.led_in != s.term || is_lacked_by_later_leader(s, first))}};
     report_with(Check::leader_append_only, facts, [&] {
         return details({"removed_own_entries", {s.self}, {entry_at(s.log, index)}},
@@ -187,7 +187,7 @@ bool Checkers::contiguous_log(ObservedServer& s, EntryId entry) {
     if (std::exchange(s.beyond_gap, entry.index) != Index{}) return false;  // the same gap
     const Index missing = previous(entry.index);
     const bool may_be_covered = missing <= committed_.last().index || !has(committed_log);
-    const Facts facts{{Fact::committed, may_be_covered}};
+    const Facts facts{{FindingFact::committed, may_be_covered}};
     report_with(Check::contiguous_log, facts, [&] {
         return details({"gap", {s.self}, {entry}}, "{} appended entry {} to its log, which {}.",
                        s.self, entry, end_of(s.log))
@@ -222,7 +222,7 @@ void Checkers::removes_only_conflicts(ObservedServer& s, Index from) {
     if (is_lacked_by_later_leader(s, removed)) return;
     owe(s.owed_to_leader, s, {from, previous(TermRuns::first_difference(s.log, leader.log))},
         event_);
-    report_with(Check::removes_only_conflicts, Fact::only_in_memory, [&] {
+    report_with(Check::removes_only_conflicts, FindingFact::only_in_memory, [&] {
         return details(
             {"matching_entries", {s.self, leader.self}, {removed}},
             "{} removed {} from its log, although {}, leader of term {}, has entry {}, too.",
@@ -237,7 +237,7 @@ void Checkers::keeps_committed(ObservedServer& s, Index from) {
     if (from > s.commit) return;
     const Index agreed = previous(TermRuns::first_difference(s.log, committed_));
     owe(s.owed_as_committed, s, {from, std::min(s.commit, agreed)}, event_);
-    report_with(Check::keeps_committed, Fact::only_in_memory, [&] {
+    report_with(Check::keeps_committed, FindingFact::only_in_memory, [&] {
         return details({"removed", {s.self}, {entry_at(s.log, from)}},
                        "{} removed {} from its log, although it knew that the log was committed up "
                        "to index {}.",

@@ -52,7 +52,8 @@ void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
         if (leaders.index <= s.log.last().index) has_other = !s.log.holds(leaders);
         if (leaders.index <= s.disk.last()) has_other = !s.disk.holds(leaders);
         // A later leader may have replaced the entry that the fetch is about.
-        if (has_other && !facts_of_late_ack(s, o).has(Fact::replaced_by_later_leader)) return;
+        if (has_other && !facts_of_late_ack(s, o).has(FindingFact::replaced_by_later_leader))
+            return;
     }
     const bool is_durable = persisted_before_sent_of_ack(s, o);
     if (is_durable && s.disk.term() > o.term && s.disk.holds({o.term, o.entry.index}))
@@ -111,7 +112,7 @@ bool Checkers::persisted_before_sent_of_vote(const ObservedServer& s, const Obse
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() > vote.term) return true;
     if (s.disk.term() == vote.term && s.disk.vote() == vote.candidate) return true;
-    const Facts facts{{Fact::vote_is_for_winner,
+    const Facts facts{{FindingFact::vote_is_for_winner,
                        s.disk.term() == vote.term && is_for_winner({vote.term, s.disk.vote()})}};
     report_with(Check::persisted_before_sent, facts, [&] {
         return details({"vote", {s.self, vote.candidate}},
@@ -143,7 +144,8 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
     }
     if (is_term_durable && is_long_enough && agrees) return true;
     const bool is_old = is_long_enough && agrees && s.disk.log().term_at(match) < o.term;
-    const Facts facts = facts_of_late_ack(s, o) | Facts{{Fact::confirms_old_entries, is_old}};
+    const Facts facts =
+        facts_of_late_ack(s, o) | Facts{{FindingFact::confirms_old_entries, is_old}};
     report_with(Check::persisted_before_sent, facts, [&] {
         if (s.disk.term() > o.term && s.disk.last() >= match)
             return details({"acknowledgement", {s.self, o.peer}, {entry_at(s.log, match)}},
@@ -166,7 +168,8 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
                        s.self, o.peer, o.term, match, why)
             .with_danger(danger + std::string(remark_on(o)));
     });
-    return facts.has(Fact::saved_with_later_term) && facts.has(Fact::no_vote_for_worse_log);
+    return facts.has(FindingFact::saved_with_later_term) &&
+           facts.has(FindingFact::no_vote_for_worse_log);
 }
 
 // Says what became of the entries if the disk has a later term than their acknowledgement.
@@ -184,10 +187,11 @@ Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o)
     const bool was_sent = entries_.find(entry) != nullptr ||
                           (is_node(o.peer) && server(o.peer).sent_up_to >= entry.index);
     return {
-        {Fact::saved_with_later_term, is_saved && s.disk.last_on_entering_term() >= entry.index},
-        {Fact::replaced_by_later_leader,
+        {FindingFact::saved_with_later_term,
+         is_saved && s.disk.last_on_entering_term() >= entry.index},
+        {FindingFact::replaced_by_later_leader,
          !is_saved && was_sent && std::any_of(elections_.rbegin(), elections_.rend(), lacks_it)},
-        {Fact::no_vote_for_worse_log,
+        {FindingFact::no_vote_for_worse_log,
          std::none_of(s.supported.begin(), s.supported.end(), is_worse)}};
 }
 
@@ -205,7 +209,8 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() >= request.term) return true;
     const bool is_for_votes = request.kind == MessageKind::request_vote;
-    const Facts facts{{Fact::whole_log_is_saved, is_for_votes && s.disk.holds(s.log.last())}};
+    const Facts facts{
+        {FindingFact::whole_log_is_saved, is_for_votes && s.disk.holds(s.log.last())}};
     report_with(Check::persisted_before_sent, facts, [&] {
         const std::uint64_t term = request.term.value;
         const std::string to = name_of(request.to);
@@ -225,7 +230,7 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
                        s.disk.term())
             .with_danger(danger + std::string(request.precedes_save ? about_order : ""));
     });
-    return !facts.has(Fact::whole_log_is_saved);
+    return !facts.has(FindingFact::whole_log_is_saved);
 }
 
 // §3.5: matchIndex is the "highest log entry known to be replicated on server". The leader can know
@@ -237,9 +242,10 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
     if (match <= sent) return;
     const bool is_saved =
         match <= s.log.last().index && server(follower).disk.holds(entry_at(s.log, match));
-    const Facts facts{{Fact::follower_has_entries, is_saved},
-                      {Fact::committed, match <= committed_.last().index},
-                      {Fact::unverifiable, !has(committed_log | EvidenceSet{Evidence::disk})}};
+    const Facts facts{
+        {FindingFact::follower_has_entries, is_saved},
+        {FindingFact::committed, match <= committed_.last().index},
+        {FindingFact::unverifiable, !has(committed_log | EvidenceSet{Evidence::disk})}};
     report_with(Check::match_is_acknowledged, facts, [&] {
         return details({"too_high", {s.self, follower}, {entry_at(s.log, match)}},
                        "{}, leader of term {}, set its match index for {} to {}, but {} had "

@@ -17,7 +17,7 @@ void Checkers::persisting(ObservedServer& s, const Observation& o) {
 }
 
 void Checkers::persisted(ObservedServer& s, Token token) {
-    latest_configuration(s, Fact::config_only_lags);
+    latest_configuration(s, FindingFact::config_only_lags);
     s.disk.persisted(token);
     s.certain_term.reset();
     if (!unproven_.empty()) prove_election(s);
@@ -107,7 +107,7 @@ void Checkers::durable_state_recovered(const ObservedServer& s, CastVote vote) {
     if (s.disk.vote() == nobody || vote.term != s.disk.term()) return;
     count_comparison(Check::durable_state_recovered);
     if (vote.candidate == s.disk.vote()) return;
-    const Facts facts{{Fact::vote_was_unused, !s.has_given_vote_in(vote.term)}};
+    const Facts facts{{FindingFact::vote_was_unused, !s.has_given_vote_in(vote.term)}};
     report_with(Check::durable_state_recovered, facts, [&] {
         return details(
                    {"vote", {s.self}},
@@ -124,7 +124,7 @@ void Checkers::durable_state_recovered(const ObservedServer& s) {
     if (s.must_recover.index == Index{}) return;
     count_comparison(Check::durable_state_recovered);
     if (s.log.holds(s.must_recover)) return;
-    const Facts facts{{Fact::never_promised, s.log.holds(s.must_keep)}};
+    const Facts facts{{FindingFact::never_promised, s.log.holds(s.must_keep)}};
     report_with(Check::durable_state_recovered, facts, [&] {
         return details({"entries", {s.self}, {s.must_recover}},
                        "{} restarted without entry {}, which had been durable. Its log {}.", s.self,

@@ -61,7 +61,7 @@ const TermRuns& Checkers::log_up_to(EntryId last) const {
 
 void Checkers::restored(ObservedServer& s, const Observation& o) {
     if (o.entry.index < s.applied)
-        state_machine_safety_of_order(s, o.entry.index, Fact::restored_snapshot);
+        state_machine_safety_of_order(s, o.entry.index, FindingFact::restored_snapshot);
     apply_within_commit(s, o.entry.index);
     state_machine_safety_of_contents(s, o);
     s.applied = o.entry.index;

@@ -247,7 +247,8 @@ bool StepRunner::is_answered(const Answer& answer) {
         fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,
                     kv::describe(operation_kind(operation.kind), result),
                     to_text(cluster_.world().now()), active_faults_.clause(), describe(cluster_)));
-    if (failure_ && was_write_interrupted_) failure_->facts.add(raft::Fact::write_interrupted);
+    if (failure_ && was_write_interrupted_)
+        failure_->facts.add(raft::FindingFact::write_interrupted);
     return goes_on;
 }
 

@@ -64,7 +64,7 @@ void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<
 
 void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& list) {
     for (const std::string& word : known) {
-        const raft::JudgeRow& row = *row_for(word, raft::Fact::known);
+        const raft::JudgeRow& row = *row_for(word, raft::FindingFact::known);
         add_once(
             {std::string(row.exemption) + word, "the finding " + word, std::string(row.reason)},
             list);
@@ -73,7 +73,7 @@ void exempt_known(const std::set<std::string>& known, std::vector<Exemption>& li
 
 void exempt_consequence(const std::string& id, const std::string& word,
                         std::vector<Exemption>& list) {
-    const raft::JudgeRow& row = *row_for(id, raft::Fact::follows_from_known);
+    const raft::JudgeRow& row = *row_for(id, raft::FindingFact::follows_from_known);
     add_once({std::string(row.exemption) + id, id, fmt::format(fmt::runtime(row.reason), word), "",
               "known." + word},
              list);

@@ -315,9 +315,9 @@ class Run {
 
     void add_of_step(Finding finding, raft::Facts facts = {}) {
         if (finding.at == formed_at_ && steps_.has_failed_on_election())
-            facts.add(raft::Fact::elected_while_forming);
+            facts.add(raft::FindingFact::elected_while_forming);
         if (!features_.has_seen_stall() && fitted_.relies_on_undeclared_stall())
-            facts.add(raft::Fact::never_stalled);
+            facts.add(raft::FindingFact::never_stalled);
         finding.facts.add(facts | fitted_.differences(steps_.administrator(), cluster_));
         judge_.admit(std::move(finding), result_);
     }
@@ -341,7 +341,7 @@ class Run {
         for (Finding& finding : failed_checks(cluster_)) add(std::move(finding));
         add_history();
         for (const Finding& each : steps_.missed_qualities())
-            add_of_step(each, raft::Fact::quality);
+            add_of_step(each, raft::FindingFact::quality);
         if (result_.findings.empty() && !safety.findings().has({raft::Evidence::members}))
             add_of_step(make_finding(Verdict::expectation, "members.unknown",
                                      "no votes or copies were counted after the first change"));
@@ -407,7 +407,8 @@ class Run {
             list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
         if (scenario_.setup.raft.audit && !judge_.fails_on_advice())
             list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
-        if (const auto& step = steps_.first_skipped()) add_of_step(*step, raft::Fact::lenient);
+        if (const auto& step = steps_.first_skipped())
+            add_of_step(*step, raft::FindingFact::lenient);
         fitted_.exempt(steps_.administrator(), list);
         exempt_void(cluster_, list);
         result_.void_reason = void_reason(cluster_);

@@ -31,9 +31,9 @@ OwnDisk SimulatedMachine::own_disk() {
     World::State& s = *world_.state_;
     Host& host = s.host(id_);
     if (!host.files) {
-        using enum FileRecord::Model;
+        using enum FileSystemRecord::Model;
         host.files = std::make_shared<OwnFiles>(
-            OwnFiles{FileRecord(s.settings.disk.is_posix ? posix : journal)});
+            OwnFiles{FileSystemRecord(s.settings.disk.is_posix ? posix : journal)});
     }
     OwnDisk disk{&host.files->record.files(), 0, &host.files->memo};
     for (const DiskFault& each : host.disk_faults) {
@@ -47,7 +47,7 @@ OwnDisk SimulatedMachine::own_disk() {
 }
 
 void World::State::change_file(Host& host, const FileChange& change) {
-    FileRecord& files = host.files->record;
+    FileSystemRecord& files = host.files->record;
     const NodeId id = host.machine.id();
     const bool has_error = change.error != FileError::none;
     const std::string words = recorder.is_tracing() ? paths_of(change, files.files()) : "";
@@ -94,7 +94,7 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
 void World::State::end_file_sync(Host& host, const RunningSync& sync) {
     const bool has_failed = sync.own.error != FileError::none ||
                             (sync.ticket != 0 && fail(host, DiskFails::Operation::sync));
-    const FileRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};
+    const FileSystemRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};
     if (has_failed)
         host.files->record.fail_sync(covered);
     else

@@ -19,7 +19,7 @@ class Member final : private kv::ReplicaListener {
         // The event loop calls this soon after the replica has learned of another leader.
         std::function<void(NodeId leader)> leader_changed;
         // Called before the replica sends or answers anything that relies on this progress.
-        std::function<void(Progress)> promised;
+        std::function<void(AcknowledgedProgress)> promised;
     };
 
     Member(const Host& host, const Config& config, DataDirectory& directory, Handlers handlers);

@@ -44,7 +44,7 @@ Server::Server(EventLoop& loop, const Config& config, NodeId self, const Certifi
       gateway_(host_, config, directory_.manifest()),
       member_(host_, config, directory_,
               {[this](NodeId leader) { gateway_.follow(leader); },
-               [this](Progress promised) { network_.announce(promised); }}),
+               [this](AcknowledgedProgress promised) { network_.announce(promised); }}),
       etcd_(loop, config, member_, gateway_),
       // A request that is only a little too large gets etcd's own error, as it does there.
       service_{[this](const Call& call, const Respond& respond) { etcd_.serve(call, respond); },

@@ -10,8 +10,6 @@
 
 namespace whitewater::raft::guest {
 
-using Stage = Call::Saving::Stage;
-
 OwnStore::Copy::Copy(const ww_save& original) {
     write_save(original, bytes);
     lists = *read_save(bytes);
@@ -19,7 +17,7 @@ OwnStore::Copy::Copy(const ww_save& original) {
 }
 
 // Changes the disk that the checkers see, and returns their observations.
-Call::Part OwnStore::show(ww_save change) {
+RecordedCall::Part OwnStore::show(ww_save change) {
     Disk& disk = context().disk;
     if (change.term == 0) {
         change.term = disk.hard_state().term.value;
@@ -41,7 +39,7 @@ void OwnStore::intend(const ww_save& change) {
     const auto note = [this, intent] {
         intent->number = memory_.promises.intend(intent->change.save);
     };
-    if (change.first_index == 0) return defer(Stage::other, {}, note);
+    if (change.first_index == 0) return defer(SavingStage::other, {}, note);
 
     last_log_save_id_ = change.id;
     ww_save of_log = intent->change.save;
@@ -53,7 +51,7 @@ void OwnStore::intend(const ww_save& change) {
     intent->undo.emplace(undo.view());
 
     of_log.term = 0;
-    const Call::Part changes = show(of_log);
+    const RecordedCall::Part changes = show(of_log);
     std::vector<Observation>& seen = context().call.changes;
     for (std::size_t i = changes.begin; i <= changes.end; ++i) {
         seen[i].term = std::max(seen[i].term, Term{change.term});
@@ -61,7 +59,7 @@ void OwnStore::intend(const ww_save& change) {
             seen[i].kind != ObservationKind::snapshot_taken)
             intent->first_changed = seen[i].entry.index;
     }
-    defer(Stage::intent, changes, note);
+    defer(SavingStage::intent, changes, note);
 }
 
 // Returns the save, extended by the entries of earlier appends that failed but took effect. The
@@ -98,7 +96,7 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
         context().note(fmt::format("its store fails: {}", error));
         const auto note = [this, intent] { memory_.promises.give_up(intent->number); };
         return id == last_log_save_id_ ? promise(intent->undo->save, note)
-                                       : defer(Stage::other, {}, note);
+                                       : defer(SavingStage::other, {}, note);
     }
     if (change.entry_count > 0) refusals_ = {};
     // n3 takes a snapshot up to 9 while it installs one up to 20. A store that leaves the log alone
@@ -118,7 +116,7 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
 // Tells the checkers that a change is durable. If entry 8 is still being written, the log counts as
 // durable only up to 7.
 void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
-    const Call::Part changes = show(change);
+    const RecordedCall::Part changes = show(change);
     // This truncation can only undo a failed append. Setting `peer` to the server tells the
     // checkers so.
     Observation& first = context().call.changes[changes.begin];
@@ -132,11 +130,12 @@ void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
     Observation& persisting = context().call.changes[changes.end];
     persisting.entry = log.id_at(last);
     persisting.token = last_promise_ = {last_promise_.value + 1};
-    defer(Stage::promise, changes, [this, last, token = last_promise_, note = std::move(effect)] {
-        note();
-        durable_ = token;
-        context().reporter.persisted(token, last);
-    });
+    defer(SavingStage::promise, changes,
+          [this, last, token = last_promise_, note = std::move(effect)] {
+              note();
+              durable_ = token;
+              context().reporter.persisted(token, last);
+          });
 }
 
 void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* error) {
@@ -149,7 +148,7 @@ void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* er
     std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& each) {
         return found.exists() && Promises::value_of(entry_in(each->change.save, index)) == found;
     });
-    defer(Stage::other, {}, [this, index, found, reason] {
+    defer(SavingStage::other, {}, [this, index, found, reason] {
         const auto broken = memory_.promises.check_read(index, found);
         if (broken && reason.empty())
             context().fail("storage", "wrong_read",

@@ -11,8 +11,6 @@
 
 namespace whitewater::raft::guest {
 
-using Stage = Call::Saving::Stage;
-
 OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
     CHECK(disk.files != nullptr, "this machine can't keep a guest's own files");
     if (!disk.memo->has_value()) disk.memo->emplace<Memory>();
@@ -21,7 +19,7 @@ OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
 
 OwnStore::OwnStore(Context& context, Applier& applier,
                    std::shared_ptr<Folder> (*make_folder)(const sim::FileTree&))
-    : Store(context, applier),
+    : SaveStore(context, applier),
       memory_(memory_in(context.machine->own_disk())),
       has_recovered_(context.hides_log()) {
     if (const std::string path = memory_.folder ? memory_.folder->first_difference() : "";
@@ -56,23 +54,24 @@ void OwnStore::save(const ww_save& change) {
 
 // -- Order ----------------------------------------------------------------------------------------
 
-void OwnStore::defer(Stage stage, Call::Part changes, std::function<void()> effect) {
-    context().call.actions.emplace_back(Call::Saving{{}, false, changes, stage, deferred_.size()});
+void OwnStore::defer(SavingStage stage, RecordedCall::Part changes, std::function<void()> effect) {
+    context().call.actions.emplace_back(
+        RecordedCall::Saving{{}, false, changes, stage, deferred_.size()});
     deferred_.push_back(std::move(effect));
 }
 
 // Returns false if the action must wait until earlier file calls have reached the simulated disk.
 // If n1 writes entry 7 and reports it saved, a crash before that write must prevent the report,
 // too.
-bool OwnStore::may_play(const Call::Action& action) const {
+bool OwnStore::may_play(const RecordedCall::Action& action) const {
     if (context().failure) return false;
-    const auto* saving = std::get_if<Call::Saving>(&action);
-    return saving == nullptr || saving->stage == Stage::file ||
+    const auto* saving = std::get_if<RecordedCall::Saving>(&action);
+    return saving == nullptr || saving->stage == SavingStage::file ||
            context().effects->file_changes.empty();
 }
 
-void OwnStore::play(std::size_t position, const Call::Saving& saving) {
-    if (saving.stage == Stage::intent || saving.stage == Stage::promise)
+void OwnStore::play(std::size_t position, const RecordedCall::Saving& saving) {
+    if (saving.stage == SavingStage::intent || saving.stage == SavingStage::promise)
         context().reporter.saves(position, saving);
     deferred_[saving.effect]();
 }
@@ -98,13 +97,13 @@ void OwnStore::change_file(const ww_file_change& given) {
     if (given.error != 0) note_disk_error();
     if (context().call.leaves) return;
     if (change.is_sync() && change.ticket != 0) ++open_syncs_;
-    defer(Stage::file, {}, [this, made = std::move(change)]() mutable {
+    defer(SavingStage::file, {}, [this, made = std::move(change)]() mutable {
         awaits_sync_ = made.is_sync() && made.ticket == 0;
         context().effects->file_changes.push_back(std::move(made));
     });
 }
 
-Store::Wakeup OwnStore::synced(const Synced& sync) {
+SaveStore::Wakeup OwnStore::synced(const Synced& sync) {
     if (sync.token == Token{}) {
         awaits_sync_ = false;
         return Wakeup::unblocked;
@@ -130,7 +129,7 @@ void OwnStore::recovered(const ww_save& found) {
     context().disk.recover(found);
     context().observer.recovered(context().disk.hard_state(), context().disk.log());
     has_recovered_ = true;
-    defer(Stage::other, {},
+    defer(SavingStage::other, {},
           [this, copy = std::make_shared<Copy>(found)] { memory_.promises.recovered(copy->save); });
     if (found.snapshot.index != 0)
         applier().restore({found.snapshot.index}, view_of(found.snapshot.state));
@@ -164,7 +163,7 @@ void OwnStore::halt(const std::string& reason) {
                          "its store can't be opened, although its disk works");
     context().note("it halts: " + reason);
     context().call.leaves = context().stays_member = true;
-    defer(Stage::other, {}, [this, reason] {
+    defer(SavingStage::other, {}, [this, reason] {
         context().effects->notices.push_back({Notice::Kind::halt, reason});
     });
 }

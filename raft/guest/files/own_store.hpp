@@ -14,12 +14,14 @@
 
 namespace whitewater::raft::guest {
 
+using SavingStage = RecordedCall::Saving::Stage;
+
 // Has one function for each action of whitewater.h about files. Like all actions, they are recorded
 // during the call, and take effect in their order afterwards, unless a crash comes first.
 //
 // The checkers learn of entries with the intent, because a leader may send them while it writes.
 // They learn of everything else with the promise, and only that makes anything durable.
-class OwnStore final : public Store {
+class OwnStore final : public SaveStore {
   public:
     // Builds the folder. Throws ConsensusFailure if the previous one had an unreported change.
     OwnStore(Context& context, Applier& applier,
@@ -28,8 +30,8 @@ class OwnStore final : public Store {
     void describe(ww_start& start) override;
     void begin_call() override { deferred_.clear(); }
     void save(const ww_save& change) override;
-    bool may_play(const Call::Action& action) const override;
-    void play(std::size_t position, const Call::Saving& saving) override;
+    bool may_play(const RecordedCall::Action& action) const override;
+    void play(std::size_t position, const RecordedCall::Saving& saving) override;
     Wakeup synced(const Synced& sync) override;
     Token durable() const override { return durable_; }
     bool is_blocked() const override { return awaits_sync_; }
@@ -76,8 +78,8 @@ class OwnStore final : public Store {
     static Memory& memory_in(const OwnDisk& disk);
     // Records a storage action in the current call. `effect` runs later, after the call's earlier
     // actions have taken effect.
-    void defer(Call::Saving::Stage stage, Call::Part changes, std::function<void()> effect);
-    Call::Part show(ww_save change);
+    void defer(SavingStage stage, RecordedCall::Part changes, std::function<void()> effect);
+    RecordedCall::Part show(ww_save change);
     void promise(const ww_save& change, std::function<void()> effect);
     ListedSave with_failed_entries(const ww_save& change) const;
     void count_refusal(const std::string& error);

@@ -13,8 +13,8 @@ namespace whitewater::raft::guest {
 
 namespace {
 
-void record_output(Call& call, std::variant<OwnAnswer, SequenceItem> said) {
-    call.actions.emplace_back(Call::Applying{0, {}, {}, call.said.size()});
+void record_output(RecordedCall& call, std::variant<OwnAnswer, SequenceItem> said) {
+    call.actions.emplace_back(RecordedCall::Applying{0, {}, {}, call.said.size()});
     call.said.push_back(std::move(said));
 }
 

@@ -22,7 +22,8 @@ void Checkers::entries_from_winner(ObservedServer& s, const SentMessage& message
     if (election != nullptr && election->leader == s.self) return;
 
     const NodeSet votes = s.votes_in(message.term).sent | NodeSet::of(s.self);
-    const Facts facts{{Fact::had_the_votes, election == nullptr && is_majority_for(s, votes)}};
+    const Facts facts{
+        {FindingFact::had_the_votes, election == nullptr && is_majority_for(s, votes)}};
     report_with(Check::entries_from_winner, facts, [&] {
         const std::string outcome =
             election == nullptr ? "had not won it" : name_of(election->leader) + " had won it";

@@ -57,7 +57,7 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
     if (is_confirmed_by_messages(&Receipts::Latest::sent)) return;
 
     const bool has_heard = is_confirmed_by_messages(&Receipts::Latest::received);
-    report_with(Check::read_is_confirmed, {{Fact::replies_left_earlier, has_heard}}, [&] {
+    report_with(Check::read_is_confirmed, {{FindingFact::replies_left_earlier, has_heard}}, [&] {
         const NodeSet others = leaders - NodeSet::of(read.by);
         const bool is_own = server(read.by).role == Role::leader || others.is_empty();
         const ObservedServer& leader = server(is_own ? read.by : others.lowest());

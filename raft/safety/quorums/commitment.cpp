@@ -102,9 +102,9 @@ bool Checkers::is_committed(const ObservedServer& s, EntryId entry) const {
 Facts Checkers::facts_of_commit(const ObservedServer& s, EntryId entry) {
     discover_committed_changes(s, entry);
     if (!term_of_commit(s, entry)) return {};
-    return {{Fact::committed},
-            {Fact::first_entries, entry.index <= first_entries_.index},
-            {Fact::unverifiable, !has({Evidence::disk, Evidence::members})}};
+    return {{FindingFact::committed},
+            {FindingFact::first_entries, entry.index <= first_entries_.index},
+            {FindingFact::unverifiable, !has({Evidence::disk, Evidence::members})}};
 }
 
 void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {

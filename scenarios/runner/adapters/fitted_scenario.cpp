@@ -165,13 +165,14 @@ bool FittedScenario::note_steps(const std::set<Feature>& lacking) {
 raft::Facts FittedScenario::differences(const Administrator& administrator,
                                         const kv::Cluster& cluster) const {
     raft::Facts facts{
-        {raft::Fact::request_refused, !administrator.refusal_of_a_step().empty()},
-        {raft::Fact::transfer_outvoted, administrator.has_outvoted_transfer()},
-        {raft::Fact::setting_missed, has_missed_setting_ && !written_.setup.requirements},
-        {raft::Fact::members_unknown, !cluster.safety().findings().has({raft::Evidence::members})}};
+        {raft::FindingFact::request_refused, !administrator.refusal_of_a_step().empty()},
+        {raft::FindingFact::transfer_outvoted, administrator.has_outvoted_transfer()},
+        {raft::FindingFact::setting_missed, has_missed_setting_ && !written_.setup.requirements},
+        {raft::FindingFact::members_unknown,
+         !cluster.safety().findings().has({raft::Evidence::members})}};
     if (has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)}))
         for (const MessageKind kind : selected_kinds(scenario()))
-            if (!has_sent(cluster, kinds_of(kind))) facts.add(raft::Fact::kinds_unknown);
+            if (!has_sent(cluster, kinds_of(kind))) facts.add(raft::FindingFact::kinds_unknown);
     return facts;
 }
 

@@ -68,9 +68,9 @@ class EachMember final : public ServiceCheck {
                                      to_text(cluster_.world().now()), name_of(member), misses_,
                                      has_read_ ? "writes" : "reads", describe(cluster_)));
         finding.servers = {member};
-        finding.facts = {
-            {raft::Fact::leader_changed, cluster_.elections() != elections_},
-            {raft::Fact::members_changed, !cluster_.configuration().members().contains(member)}};
+        finding.facts = {{raft::FindingFact::leader_changed, cluster_.elections() != elections_},
+                         {raft::FindingFact::members_changed,
+                          !cluster_.configuration().members().contains(member)}};
         return finding;
     }
 

@@ -87,9 +87,9 @@ class EachVoter final : public ServiceCheck {
                         to_text(cluster_.world().now()), name_of(voter_), problem,
                         describe(cluster_)));
         made.servers = {voter_};
-        made.facts = {
-            {raft::Fact::needs_vote_of_leader, needs_vote_of_leader()},
-            {raft::Fact::members_changed, !cluster_.configuration().voters().contains(voter_)}};
+        made.facts = {{raft::FindingFact::needs_vote_of_leader, needs_vote_of_leader()},
+                      {raft::FindingFact::members_changed,
+                       !cluster_.configuration().voters().contains(voter_)}};
         return made;
     }
 

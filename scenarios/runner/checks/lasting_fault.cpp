@@ -140,7 +140,8 @@ class LastingFault final : public ServiceCheck {
                 probe_.has_written() ? "read" : "write", to_text(asked_since_),
                 to_text(cluster_.world().now()), fmt::join(faults_, " and "), list_of(healthy_),
                 describe(cluster_)));
-        finding.facts = {{raft::Fact::members_changed, !cluster_.membership().is_met_by(healthy_)}};
+        finding.facts = {
+            {raft::FindingFact::members_changed, !cluster_.membership().is_met_by(healthy_)}};
         for (const NodeId id : others_) finding.servers.push_back(id);
         return finding;
     }

@@ -130,9 +130,10 @@ NodeSet with_majorities(NodeSet core, NodeSet gone, const kv::Cluster& cluster, 
 
 raft::Facts facts_of_stall(const kv::Cluster& cluster) {
     const bool has_no_leader = cluster.leader_count() == 0;
-    return {{raft::Fact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
-            {raft::Fact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
-            {raft::Fact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)}};
+    return {
+        {raft::FindingFact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},
+        {raft::FindingFact::voters_in_use_lost_disks, !stranded_voters(cluster).is_empty()},
+        {raft::FindingFact::no_voter_can_win, has_no_leader && has_no_voter_that_can_win(cluster)}};
 }
 
 // NOLINTNEXTLINE(readability-function-size): programs call it with the first four
@@ -328,10 +329,10 @@ Finding LivenessPhase::failure() const {
         cluster_.elections() >= elections_before_ + 10 ||
         (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + 10);
     if (missing_members().is_empty())
-        finding.facts =
-            facts_of_stall(cluster_) | raft::Facts{{raft::Fact::members_unknown, needs_members},
-                                                   {raft::Fact::round_outlasts_timeout, is_slow_},
-                                                   {raft::Fact::many_elections, has_many_terms}};
+        finding.facts = facts_of_stall(cluster_) |
+                        raft::Facts{{raft::FindingFact::members_unknown, needs_members},
+                                    {raft::FindingFact::round_outlasts_timeout, is_slow_},
+                                    {raft::FindingFact::many_elections, has_many_terms}};
     return found_now(std::move(finding), cluster_.world());
 }
 

@@ -22,7 +22,7 @@ bool ends_the_run(const Finding& finding) {
     constexpr std::array<std::string_view, 5> judged_at_the_end = {
         "vacuity_check", "unobserved_violation", "determinism", "budget", "unused_feature"};
     const std::string_view check = raft::check_in(finding.id);
-    return !raft::check_named(check) && !finding.facts.has(raft::Fact::quality) &&
+    return !raft::check_named(check) && !finding.facts.has(raft::FindingFact::quality) &&
            std::count(judged_at_the_end.begin(), judged_at_the_end.end(), check) == 0;
 }
 
@@ -159,7 +159,7 @@ Judge judge_for(const RunOptions& options) {
 
 void Judge::admit(Finding finding, RunResult& result) const {
     using enum raft::Ruling;
-    if (!is_strict) finding.facts.add(raft::Fact::not_strict);
+    if (!is_strict) finding.facts.add(raft::FindingFact::not_strict);
     finding.sentence = in_terms_of(traits, std::move(finding.sentence));
     const raft::JudgeRow* row = row_for(finding.id, finding.facts, traits);
     if (row == nullptr) return result.findings.push_back(std::move(finding));

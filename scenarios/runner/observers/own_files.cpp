@@ -16,7 +16,7 @@ void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& 
             result.warnings.push_back(adapter_warning_prefix + each.text);
             continue;
         }
-        const raft::JudgeRow& row = *row_for("halt", raft::Fact::after_disk_error);
+        const raft::JudgeRow& row = *row_for("halt", raft::FindingFact::after_disk_error);
         result.exemptions.push_back({std::string(row.exemption),
                                      fmt::format("the halt with '{}'", each.text),
                                      std::string(row.reason)});
@@ -30,7 +30,7 @@ void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& 
             continue;
         }
         if (each.sentence.ends_with('.')) each.sentence.pop_back();
-        each.facts.add(raft::Fact::after_posix_loss);
+        each.facts.add(raft::FindingFact::after_posix_loss);
         judge.admit(std::move(each), result);
     }
     if (result.findings.empty() && cluster.failed_consensus())

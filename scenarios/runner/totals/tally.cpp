@@ -24,7 +24,7 @@ bool join(Group<Example>& group, const Example& example, RunId run) {
     return true;
 }
 
-void excuse(RunResult& result, raft::Fact fact) {
+void excuse(RunResult& result, raft::FindingFact fact) {
     const Finding& first = result.findings.front();
     const std::string id(row_for(first.id, fact)->exemption);
     result.exemptions.push_back({id, first.id, first.sentence});
@@ -146,12 +146,13 @@ void excuse_expected(const Scenario& scenario, RunResult& result) {
         return;
     const MustResult shown = judge_must(scenario, result);
     if (shown == MustResult::unexpected) return;
-    excuse(result, shown == MustResult::expected ? raft::Fact::expected : raft::Fact::alternative);
+    excuse(result, shown == MustResult::expected ? raft::FindingFact::expected
+                                                 : raft::FindingFact::alternative);
 }
 
 void excuse_vacuous(RunResult& result) {
     if (result.verdict == Verdict::vacuous && !was_ended_by_known(result))
-        excuse(result, raft::Fact::vacuous_in_search);
+        excuse(result, raft::FindingFact::vacuous_in_search);
 }
 
 }  // namespace whitewater::scenarios

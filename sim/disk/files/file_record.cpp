@@ -6,7 +6,8 @@
 
 namespace whitewater::sim {
 
-void FileRecord::change(const FileChange& change, Seq event, Time now, const std::string& words) {
+void FileSystemRecord::change(const FileChange& change, Seq event, Time now,
+                              const std::string& words) {
     limit_pending(event);
     if (change.is_of_name()) return add_name({event, change, words});
     if (cached_.find(change.file) == nullptr) return;
@@ -16,7 +17,7 @@ void FileRecord::change(const FileChange& change, Seq event, Time now, const std
 
 // Makes everything durable once too many changes are pending, as Linux does with dirty pages.
 // Otherwise, a store that never syncs would fill our memory.
-void FileRecord::limit_pending(Seq now) {
+void FileSystemRecord::limit_pending(Seq now) {
     constexpr std::uint64_t most_pending = 16'384;
     constexpr std::uint64_t count_every = 1'024;
     if (changes_since_count_ < count_every) return;
@@ -30,7 +31,7 @@ void FileRecord::limit_pending(Seq now) {
     for (auto& [number, inode] : inodes_) save_data(inode, now);
 }
 
-void FileRecord::add_name(Pending added) {
+void FileSystemRecord::add_name(Pending added) {
     using enum FileChange::Kind;
     FileChange& change = added.change;
     if (change.kind == create || change.kind == create_folder) durable_.add(change);
@@ -47,7 +48,7 @@ void FileRecord::add_name(Pending added) {
     ++changes_since_count_;
 }
 
-void FileRecord::add_resize(Pending added) {
+void FileSystemRecord::add_resize(Pending added) {
     const FileTree::File& file = *cached_.find(added.change.file);
     added.grows = added.change.offset > file.size;
     added.shrinks = added.change.offset < file.size;
@@ -61,7 +62,8 @@ void FileRecord::add_resize(Pending added) {
     ++changes_since_count_;
 }
 
-void FileRecord::add_write(const FileChange& write, Seq event, Time now, const std::string& words) {
+void FileSystemRecord::add_write(const FileChange& write, Seq event, Time now,
+                                 const std::string& words) {
     cached_.apply(write);
     Inode& inode = inodes_[write.file];
     // The resolution of file timestamps in Linux, with HZ=250.
@@ -83,14 +85,14 @@ void FileRecord::add_write(const FileChange& write, Seq event, Time now, const s
     }
 }
 
-bool FileRecord::is_overwrite(const Pending& write) const {
+bool FileSystemRecord::is_overwrite(const Pending& write) const {
     const FileTree::File& file = *durable_.find(write.change.file);
     return write.end <= file.size && file.blocks.contains(write.position());
 }
 
 // Returns the event up to which the sync must save the file system's journal; 0 if it needs none of
 // it.
-Seq FileRecord::journal_forced_by(const Sync& sync) const {
+Seq FileSystemRecord::journal_forced_by(const Sync& sync) const {
     const FileTree::File* file = durable_.find(sync.file);
     if (file == nullptr) return 0;
     const bool is_full = sync.kind == FileChange::Kind::sync || file->is_folder;
@@ -116,7 +118,7 @@ Seq FileRecord::journal_forced_by(const Sync& sync) const {
 
 // Returns the changes of names up to the event `forced` that POSIX doesn't promise to save. A sync
 // of the folder `synced` saves only the names in it, and the earlier changes on which those build.
-std::set<Seq> FileRecord::names_left_by_posix(FileNumber synced, Seq forced) const {
+std::set<Seq> FileSystemRecord::names_left_by_posix(FileNumber synced, Seq forced) const {
     std::set<Seq> left;
     RelatedNames saved;
     for (auto each = journal_.rbegin(); each != journal_.rend(); ++each) {
@@ -131,14 +133,14 @@ std::set<Seq> FileRecord::names_left_by_posix(FileNumber synced, Seq forced) con
     return left;
 }
 
-void FileRecord::end_sync(const Sync& sync) {
+void FileSystemRecord::end_sync(const Sync& sync) {
     const Seq forced = journal_forced_by(sync);
     save_journal(forced,
                  model_ == Model::posix ? names_left_by_posix(sync.file, forced) : std::set<Seq>{});
     if (inodes_.contains(sync.file)) save_data(inodes_.at(sync.file), sync.begun);
 }
 
-void FileRecord::fail_sync(const Sync& sync) {
+void FileSystemRecord::fail_sync(const Sync& sync) {
     if (!inodes_.contains(sync.file)) return;
     for (auto& [position, page] : inodes_.at(sync.file).pages)
         if (!page.writes.empty() && page.writes.back().event < sync.begun) page.has_failed = true;
@@ -146,7 +148,7 @@ void FileRecord::fail_sync(const Sync& sync) {
 
 // Makes the changes of names and sizes up to the event `last` durable. It saves no appended block,
 // because such a block enters the journal only when its data is written back.
-void FileRecord::save_journal(Seq last, const std::set<Seq>& except) {
+void FileSystemRecord::save_journal(Seq last, const std::set<Seq>& except) {
     for (Pending& each : journal_) {
         if (each.event > last) break;
         each.is_in_journal = true;
@@ -161,7 +163,7 @@ void FileRecord::save_journal(Seq last, const std::set<Seq>& except) {
     });
 }
 
-void FileRecord::save_data(Inode& inode, Seq before) {
+void FileSystemRecord::save_data(Inode& inode, Seq before) {
     for (auto& [position, page] : inode.pages) {
         if (page.has_failed) continue;
         auto each = page.writes.begin();
@@ -171,7 +173,7 @@ void FileRecord::save_data(Inode& inode, Seq before) {
     std::erase_if(inode.pages, [](const auto& page) { return page.second.writes.empty(); });
 }
 
-void FileRecord::save(const Pending& pending) {
+void FileSystemRecord::save(const Pending& pending) {
     const FileChange& change = pending.change;
     if (change.is_of_name()) return durable_.change_name(change);
     if (pending.is_write()) return durable_.put(change.file, pending.end, pending.block);
@@ -181,7 +183,7 @@ void FileRecord::save(const Pending& pending) {
 // Trims the pending writes to a size that has become durable. A program writes 100 bytes to `log`,
 // cuts it to 40, and syncs another file. That saves the new size, so bytes 40 to 99 can never come
 // back.
-void FileRecord::truncate_writes(const Pending& resize) {
+void FileSystemRecord::truncate_writes(const Pending& resize) {
     const std::uint64_t size = resize.change.offset;
     auto& pages = inodes_[resize.change.file].pages;
     for (auto page = pages.lower_bound(resize.position()); page != pages.end(); ++page) {
@@ -196,7 +198,7 @@ void FileRecord::truncate_writes(const Pending& resize) {
     }
 }
 
-void FileRecord::RelatedNames::add(const Pending& pending) {
+void FileSystemRecord::RelatedNames::add(const Pending& pending) {
     const FileChange& change = pending.change;
     files_.insert(change.file);
     names_.emplace(change.name.folder, change.name.text);
@@ -205,7 +207,7 @@ void FileRecord::RelatedNames::add(const Pending& pending) {
         names_.emplace(change.new_name.folder, change.new_name.text);
 }
 
-bool FileRecord::RelatedNames::includes(const Pending& pending) const {
+bool FileSystemRecord::RelatedNames::includes(const Pending& pending) const {
     const FileChange& change = pending.change;
     return files_.contains(change.file) || files_.contains(pending.replaced) ||
            names_.contains({change.name.folder, change.name.text}) ||

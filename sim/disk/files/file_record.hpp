@@ -42,11 +42,11 @@ enum class PowerLossEffect : std::uint8_t {
 };
 
 // One machine's file system: the page cache, the durable state, and the changes between them.
-class FileRecord {
+class FileSystemRecord {
   public:
     // Which losses are possible: those of ext4 and XFS, or all that POSIX allows.
     enum class Model : std::uint8_t { journal, posix };
-    explicit FileRecord(Model model) : model_(model) {}
+    explicit FileSystemRecord(Model model) : model_(model) {}
 
     // Returns the files as a program reads them.
     const FileTree& files() const { return cached_; }
@@ -148,7 +148,7 @@ class FileRecord {
 
 // The disk of a machine whose Raft uses its own storage code.
 struct OwnFiles {
-    FileRecord record;
+    FileSystemRecord record;
     FileTree at_start{};  // the files as the program found them at its latest start
     std::any memo{};      // the harness's data, which is wiped and backed up with the disk
 };

@@ -10,12 +10,12 @@
 namespace whitewater::sim {
 
 // Decides about the pending changes, oldest first, and saves what survives.
-class FileRecord::PowerLoss {
+class FileSystemRecord::PowerLoss {
   public:
     // Draws how much of the journal and of the data survives, for `all` pending changes. Most bugs
     // need an extreme, such as the whole journal without any data. Independent draws for each
     // change would rarely give one.
-    PowerLoss(FileRecord& record, const CrashDraw& draw, std::uint64_t all)
+    PowerLoss(FileSystemRecord& record, const CrashDraw& draw, std::uint64_t all)
         : record_(record), draw_(draw) {
         const std::uint64_t some = uniform(draw.key.with("journal"), 0, all);
         if (draw.style == CrashStyle::losing) return;
@@ -132,7 +132,7 @@ class FileRecord::PowerLoss {
         return has_old ? PowerLossEffect::torn : PowerLossEffect::kept;
     }
 
-    FileRecord& record_;
+    FileSystemRecord& record_;
     CrashDraw draw_;
     std::uint64_t draws_ = 0;
     std::uint64_t decided_ = 0;
@@ -146,7 +146,7 @@ class FileRecord::PowerLoss {
     RelatedNames lost_names_;
 };
 
-std::vector<FileRecord::Loss> FileRecord::lose_power(const CrashDraw& draw) {
+std::vector<FileSystemRecord::Loss> FileSystemRecord::lose_power(const CrashDraw& draw) {
     CHECK(draw.sector_size > 0 && FileTree::block_size % draw.sector_size == 0,
           "a block must consist of whole sectors");
     std::vector<Pending> all = std::exchange(journal_, {});

@@ -1,4 +1,4 @@
-// Random programs run on a FileRecord, and on a naive reference that keeps every version.
+// Random programs run on a FileSystemRecord, and on a naive reference that keeps every version.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -10,7 +10,7 @@
 namespace whitewater::sim::file_laws_test {
 namespace {
 
-using Model = FileRecord::Model;
+using Model = FileSystemRecord::Model;
 using Paths = std::map<std::string, FileNumber>;
 
 template <class T>

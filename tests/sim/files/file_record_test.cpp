@@ -9,10 +9,10 @@ namespace {
 
 using enum CrashStyle;
 using States = FileStates;
-constexpr auto posix = FileRecord::Model::posix;
+constexpr auto posix = FileSystemRecord::Model::posix;
 
 // Starts with the durable file `a`, whose number is 2.
-FileSteps with_old(int size, const std::string& steps, FileRecord::Model model = {}) {
+FileSteps with_old(int size, const std::string& steps, FileSystemRecord::Model model = {}) {
     return FileSteps(fmt::format("create a; write a 0 {} o; settle; {}", size, steps), model);
 }
 
@@ -189,9 +189,9 @@ States reports(const FileSteps& steps) {
     constexpr std::array fates = {"lost", "torn", "zeroed", "sync_failed", "posix"};
     States all;
     for (std::uint64_t seed = 1; seed <= 500; ++seed) {
-        FileRecord record = steps.record();
+        FileSystemRecord record = steps.record();
         std::string text;
-        for (const FileRecord::Loss& each : record.lose_power({Key(seed), any}))
+        for (const FileSystemRecord::Loss& each : record.lose_power({Key(seed), any}))
             text +=
                 fmt::format(", {} {}", each.event, fates.at(static_cast<std::size_t>(each.fate)));
         all.insert(describe_files(record.files()) + text);
@@ -236,7 +236,7 @@ TEST(FileWriteBack, IgnoresTheDataOfFailedSyncs) {
 }
 
 TEST(FileMemory, IsFreedAlthoughSomeNameIsAlwaysPending) {
-    for (const auto model : {FileRecord::Model::journal, posix}) {
+    for (const auto model : {FileSystemRecord::Model::journal, posix}) {
         FileSteps steps("mkdir d", model);
         for (int i = 0; i < 20; ++i) {
             steps.take(i % 2 == 0 ? "create a; write a 0 1 n" : "create a; write a 0 1 n; fsync a");

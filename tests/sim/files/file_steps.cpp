@@ -76,7 +76,7 @@ std::string describe_files(const FileTree& files) {
     return text.empty() ? "nothing" : text.substr(1);
 }
 
-FileSteps::FileSteps(const std::string& steps, FileRecord::Model model) : record_(model) {
+FileSteps::FileSteps(const std::string& steps, FileSystemRecord::Model model) : record_(model) {
     take(steps);
 }
 
@@ -106,7 +106,7 @@ void FileSteps::take_one(const std::string& step) {
 }
 
 FileTree FileSteps::after(const CrashDraw& draw) const {
-    FileRecord copy = record_;
+    FileSystemRecord copy = record_;
     copy.lose_power(draw);
     return copy.files();
 }

@@ -1,4 +1,4 @@
-// Drives a FileRecord with steps in the notation of kernel_cases.txt.
+// Drives a FileSystemRecord with steps in the notation of kernel_cases.txt.
 #pragma once
 
 #include <set>
@@ -22,10 +22,10 @@ std::string describe_files(const FileTree& files);
 class FileSteps {
   public:
     explicit FileSteps(const std::string& steps,
-                       FileRecord::Model model = FileRecord::Model::journal);
+                       FileSystemRecord::Model model = FileSystemRecord::Model::journal);
     void take(const std::string& steps);
 
-    const FileRecord& record() const { return record_; }
+    const FileSystemRecord& record() const { return record_; }
     const FileTree& files() const { return record_.files(); }
     // These cut the power of copies.
     FileTree after(const CrashDraw& draw) const;
@@ -35,10 +35,10 @@ class FileSteps {
   private:
     void take_one(const std::string& step);
 
-    FileRecord record_;
+    FileSystemRecord record_;
     Seq event_ = 0;
     Time now_{};
-    std::vector<FileRecord::Sync> syncs_;
+    std::vector<FileSystemRecord::Sync> syncs_;
 };
 
 }  // namespace whitewater::sim

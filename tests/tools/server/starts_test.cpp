@@ -16,7 +16,7 @@ namespace {
 
 // One start of a server, which has recovered this much.
 struct Program {
-    explicit Program(const ScratchFolder& folder, Progress recovered = {})
+    explicit Program(const ScratchFolder& folder, AcknowledgedProgress recovered = {})
         : directory(folder.path(), 7, node(1)), starts(directory) {
         starts.begin(recovered);
     }
@@ -26,14 +26,15 @@ struct Program {
 };
 
 // Returns the start as a peer has last seen it.
-Start run_until(const ScratchFolder& folder, Progress promised) {
+Start run_until(const ScratchFolder& folder, AcknowledgedProgress promised) {
     Program program(folder);
     program.starts.advance(promised);
     return program.starts.own().back();
 }
 
 TEST(Starts, AcceptTheSameLogALongerOneOrAShorterOneOfALaterTerm) {
-    for (const Progress recovered : {Progress{3, 10}, Progress{3, 11}, Progress{4, 2}}) {
+    for (const AcknowledgedProgress recovered :
+         {AcknowledgedProgress{3, 10}, AcknowledgedProgress{3, 11}, AcknowledgedProgress{4, 2}}) {
         const ScratchFolder folder;
         const Start known = run_until(folder, {3, 10});
         EXPECT_NO_THROW(Program(folder, recovered).starts.verify(known));
@@ -41,7 +42,8 @@ TEST(Starts, AcceptTheSameLogALongerOneOrAShorterOneOfALaterTerm) {
 }
 
 TEST(Starts, RefuseAShorterLogEvenAfterItHasCaughtUpAndFromThenOn) {
-    for (const Progress recovered : {Progress{3, 9}, Progress{2, 50}}) {
+    for (const AcknowledgedProgress recovered :
+         {AcknowledgedProgress{3, 9}, AcknowledgedProgress{2, 50}}) {
         const ScratchFolder folder;
         const Start known = run_until(folder, {3, 10});
         Program(folder, recovered).starts.advance({5, 100});

@@ -30,7 +30,7 @@ sim::Trace trace_in(std::string_view file) {
     return std::move(trace.value());
 }
 
-Answer answer_of(const std::function<Parts()>& work) {
+PartTable answer_of(const std::function<Parts()>& work) {
     static Parts parts;
     static std::vector<std::uintptr_t> table;
     parts.clear();

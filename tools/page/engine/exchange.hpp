@@ -17,7 +17,7 @@
 namespace whitewater::live {
 
 using Parts = std::vector<std::string>;
-using Answer = const std::uintptr_t*;
+using PartTable = const std::uintptr_t*;
 
 std::string_view request();
 
@@ -25,6 +25,6 @@ std::string_view request();
 sim::Trace trace_in(std::string_view file);
 
 // Returns the parts that `work` makes, or the message of its exception.
-Answer answer_of(const std::function<Parts()>& work);
+PartTable answer_of(const std::function<Parts()>& work);
 
 }  // namespace whitewater::live

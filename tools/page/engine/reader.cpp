@@ -80,7 +80,7 @@ const sim::Trace& read_next_part() {
 }  // namespace
 
 // Begins to read the binary trace in the request, and answers with its header.
-extern "C" Answer whitewater_read() {
+extern "C" PartTable whitewater_read() {
     return answer_of([]() -> Parts {
         // For any other input, trace_in() throws an error that says what the file is.
         if (!sim::is_binary_trace(as_bytes(request()))) trace_in(request());
@@ -94,7 +94,7 @@ extern "C" Answer whitewater_read() {
 
 // Answers with the columns of the events and facts of a part, in the order of trace.ts. The answer
 // is empty after the last part. REQUIRES: the calls have the numbers 0, 1, 2, and so on.
-extern "C" Answer whitewater_part(std::size_t number) {
+extern "C" PartTable whitewater_part(std::size_t number) {
     return answer_of([&] {
         Parts parts;
         if (number > 0) {
@@ -127,7 +127,7 @@ extern "C" Answer whitewater_part(std::size_t number) {
 
 // Answers with the columns of the details, of the texts, and of the wide numbers.
 // REQUIRES: all parts are read.
-extern "C" Answer whitewater_rest() {
+extern "C" PartTable whitewater_rest() {
     return answer_of([] {
         Parts parts;
         const sim::Trace& trace = current->parts->so_far().trace;
@@ -147,7 +147,7 @@ extern "C" Answer whitewater_rest() {
 // Answers with the sentence for an event, followed by the lines that another Raft logged there. The
 // module doesn't keep the events that it has read, so the request holds the event's fields, as
 // doubles.
-extern "C" Answer whitewater_describe(std::size_t seq) {
+extern "C" PartTable whitewater_describe(std::size_t seq) {
     return answer_of([&] {
         std::array<double, 11> row{};
         request().copy(reinterpret_cast<char*>(row.data()), sizeof row);
@@ -172,7 +172,7 @@ extern "C" Answer whitewater_describe(std::size_t seq) {
 // Answers as `whitewater show --why` does: with the number of omitted faults, and then the event
 // and the sentence of each reason. The request is a trace, or empty for that of the last call. This
 // needs all events in memory, so the page asks a worker's instance, in which no trace is open.
-extern "C" Answer whitewater_why(std::size_t seq) {
+extern "C" PartTable whitewater_why(std::size_t seq) {
     static sim::Trace trace;
     return answer_of([&] {
         if (!request().empty()) trace = trace_in(request());
@@ -190,7 +190,7 @@ extern "C" Answer whitewater_why(std::size_t seq) {
 
 // Answers with what `whitewater trace --all --to FORMAT` writes, in pieces. The request is the
 // format.
-extern "C" Answer whitewater_export() {
+extern "C" PartTable whitewater_export() {
     return answer_of([] {
         const sim::Trace trace = trace_in(current->file);
         Parts pieces;

@@ -55,7 +55,7 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
 // Runs a scenario up to `until` microseconds, or until it is over if that is negative. The request
 // is the name of its file, a zero byte, and its text. Answers with a JSON list of its mistakes. If
 // it has none, the report, the fingerprint, and the binary trace follow.
-extern "C" Answer whitewater_run(std::uint64_t seed, std::int64_t until, int explain) {
+extern "C" PartTable whitewater_run(std::uint64_t seed, std::int64_t until, int explain) {
     return answer_of([&]() -> Parts {
         const std::string file(request().substr(0, request().find('\0')));
         const auto scenario = scenarios::parse(request().substr(file.size() + 1), file);
@@ -71,7 +71,7 @@ extern "C" Answer whitewater_run(std::uint64_t seed, std::int64_t until, int exp
 }
 
 // Answers as whitewater_run() does, but only up to the report. The request is a binary trace.
-extern "C" Answer whitewater_judge() {
+extern "C" PartTable whitewater_judge() {
     return answer_of([]() -> Parts {
         const sim::Trace trace = trace_in(request());
         const auto judged = tools::judge(trace, "trace", tools::ExplainMode::with_explanation);

@@ -85,14 +85,14 @@ Starts::Starts(DataDirectory& directory)
     if (known.number != 0) throw refusal(known);
 }
 
-void Starts::begin(Progress recovered) {
+void Starts::begin(AcknowledgedProgress recovered) {
     if (!own_.empty()) own_.back().progress = recovered;
     if (own_.size() == max_kept) own_.erase(own_.begin());
     own_.push_back({directory_.manifest().starts, random_number()});
     directory_.replace("starts", encode(own_));
 }
 
-bool Starts::advance(Progress promised) {
+bool Starts::advance(AcknowledgedProgress promised) {
     if (promised <= own_.back().progress) return false;
     own_.back().progress = promised;
     return true;

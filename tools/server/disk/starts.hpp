@@ -18,10 +18,10 @@ namespace whitewater::server {
 // The term and the last index that a server has acknowledged. From then on, its disk must have a
 // later term, or this term and a log up to this index. No crash breaks that promise, because only
 // the leader of a later term can remove acknowledged entries.
-struct Progress {
+struct AcknowledgedProgress {
     std::uint64_t term = 0;
     std::uint64_t index = 0;
-    friend auto operator<=>(const Progress&, const Progress&) = default;
+    friend auto operator<=>(const AcknowledgedProgress&, const AcknowledgedProgress&) = default;
 };
 
 // One start of a server's program.
@@ -33,7 +33,7 @@ struct Start {
     std::uint64_t token = 0;
     // The most that the server has acknowledged during this start. The next start replaces it by
     // the term and the index that it has recovered from the disk.
-    Progress progress{};
+    AcknowledgedProgress progress{};
     friend bool operator==(const Start&, const Start&) = default;
 };
 
@@ -57,10 +57,10 @@ class Starts {
     explicit Starts(DataDirectory& directory);
 
     // Adds the current start, and blocks until that is durable.
-    void begin(Progress recovered);
+    void begin(AcknowledgedProgress recovered);
     // Raises the progress of the current start. Returns false if it was that high already.
     // REQUIRES: begin() was called.
-    bool advance(Progress promised);
+    bool advance(AcknowledgedProgress promised);
     std::span<const Start> own() const { return own_; }  // the oldest first
 
     // Compares the starts that a peer reports with its latest known one. Returns false if that one

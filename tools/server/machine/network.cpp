@@ -77,7 +77,7 @@ Network::Network(EventLoop& loop, DataDirectory& directory, Settings settings)
 
 Network::~Network() = default;
 
-void Network::start(Progress recovered) {
+void Network::start(AcknowledgedProgress recovered) {
     starts_.begin(recovered);
     for (const NodeId peer : settings_.config.members() - NodeSet::of(self())) {
         links_[peer] = std::make_unique<Link>(*this, peer);
@@ -108,7 +108,7 @@ void Network::dial(NodeId peer) {
 
 // Progress travels with the next message. A packet to each peer for each write would cost more than
 // the write's own packets, so those leave at most once in each pause.
-void Network::announce(Progress promised) {
+void Network::announce(AcknowledgedProgress promised) {
     if (!starts_.advance(promised)) return;
     if (steady_now() >= next_broadcast_) return broadcast_progress();
     broadcast_.set(next_broadcast_);

@@ -25,9 +25,9 @@ class Network {
 
     // Keeps a connection to each other server from now on. If one of them knows this server with
     // other or later data, the event loop ends with a Refusal. Call it before the loop runs.
-    void start(Progress recovered);
+    void start(AcknowledgedProgress recovered);
     // Tells the other servers soon, and ahead of all later messages to them.
-    void announce(Progress promised);
+    void announce(AcknowledgedProgress promised);
     // Sends a copy. It is lost if there is no connection, or if too much is waiting already.
     void send(const Envelope& envelope, ByteView bytes);
     // From now on, loses all messages from and to these servers.

@@ -115,7 +115,7 @@ struct TrappedCall {
 
 // The kernel's own forms of sigset_t and sigaction.
 using SignalMask = std::uint64_t;
-struct SignalAction {
+struct KernelSignalAction {
     void* handler;
     unsigned long flags;
     void* restorer;
@@ -183,7 +183,7 @@ std::optional<long> error_for(const TrappedCall& call) {
 // Makes the call for the adapter, and returns its result as the kernel would.
 long pass_on(const TrappedCall& call) {
     long second = call.argument(1);
-    SignalAction action{};
+    KernelSignalAction action{};
     if (call.number == SYS_rt_sigaction && second != 0) {
         if (call.argument(0) == SIGSYS) return 0;  // a library may want all signals for its log
         std::memcpy(&action, reinterpret_cast<const void*>(second), sizeof action);

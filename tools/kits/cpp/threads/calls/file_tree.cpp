@@ -50,7 +50,7 @@ void hide(const std::string& path) {
 
 // Returns the error with which nothing can be put at this path, or 0.
 long check_parent(const std::string& path) {
-    const Entry parent = look_up(parent_of(path));
+    const PathEntry parent = look_up(parent_of(path));
     if (parent.error != 0) return parent.error;
     return parent.is_folder() ? 0 : -ENOTDIR;
 }
@@ -160,7 +160,7 @@ std::string absolute_path(const std::string& folder, std::string_view path) {
     return result;
 }
 
-Entry look_up(const std::string& path, int flags) {
+PathEntry look_up(const std::string& path, int flags) {
     for (std::string part = path; part != "/"; part = parent_of(part)) {
         const auto change = changed_paths().find(part);
         if (change == changed_paths().end()) continue;
@@ -169,7 +169,7 @@ Entry look_up(const std::string& path, int flags) {
         if (part == path) return {0, own->status(), own};
         return {S_ISDIR(own->status().st_mode) ? -ENOENT : -ENOTDIR, {}, nullptr};
     }
-    Entry real;
+    PathEntry real;
     real.error = call_kernel(
         {SYS_newfstatat, {AT_FDCWD, as_argument(path.c_str()), as_argument(&real.status), flags}});
     return real;
@@ -186,7 +186,7 @@ std::map<std::string, unsigned char> names_in(const std::string& folder) {
     return names;
 }
 
-Entry make_entry(const std::string& path, mode_t mode) {
+PathEntry make_entry(const std::string& path, mode_t mode) {
     constexpr mode_t usual_umask = S_IWGRP | S_IWOTH;
     if (look_up(path, AT_SYMLINK_NOFOLLOW).error == 0) return {-EEXIST, {}, nullptr};
     if (const long error = check_parent(path)) return {error, {}, nullptr};
@@ -197,8 +197,8 @@ Entry make_entry(const std::string& path, mode_t mode) {
     return look_up(path);
 }
 
-Entry make_writable(const std::string& path) {
-    Entry found = look_up(path);
+PathEntry make_writable(const std::string& path) {
+    PathEntry found = look_up(path);
     if (found.own || !are_files_in_memory()) return found;
     if (!S_ISREG(found.status.st_mode)) refuse_call("to change the real folder or device " + path);
     const auto copy = std::make_shared<OwnEntry>(path, found.status.st_mode);
@@ -211,7 +211,7 @@ long remove_entry(const std::string& path, mode_t type) {
     if (!are_files_in_memory())
         return call_kernel({type == S_IFDIR ? SYS_rmdir : SYS_unlink, {as_argument(path.c_str())}});
     constexpr std::size_t dots = 2;
-    const Entry found = look_up(path, AT_SYMLINK_NOFOLLOW);
+    const PathEntry found = look_up(path, AT_SYMLINK_NOFOLLOW);
     if (found.error != 0) return found.error;
     if (found.is_folder() && type != S_IFDIR) return -EISDIR;
     if (!found.is_folder() && type == S_IFDIR) return -ENOTDIR;
@@ -227,7 +227,7 @@ long rename_entry(const std::string& from, const std::string& to) {
     if (const long error = check_parent(to)) return error;
     if (from == to) return 0;
     if (to.rfind(prefix_below(from), 0) == 0) return -EINVAL;
-    const Entry moved = make_writable(from);
+    const PathEntry moved = make_writable(from);
     if (moved.error != 0) return moved.error;
     const long removal = remove_entry(to, moved.status.st_mode & S_IFMT);
     if (removal != 0 && removal != -ENOENT) return removal;

@@ -42,7 +42,7 @@ class OwnEntry {
     KernelDescriptor memory_;
 };
 
-struct Entry {
+struct PathEntry {
     long error = 0;  // such as -ENOENT
     struct stat status {};
     std::shared_ptr<OwnEntry> own;  // null for a real one
@@ -54,17 +54,17 @@ struct Entry {
 std::string absolute_path(const std::string& folder, std::string_view path);
 
 // `flags` may be AT_SYMLINK_NOFOLLOW.
-Entry look_up(const std::string& path, int flags = 0);
+PathEntry look_up(const std::string& path, int flags = 0);
 
 // Returns the names in a folder, each with its type, such as DT_REG.
 std::map<std::string, unsigned char> names_in(const std::string& folder);
 
 // Makes an empty file or folder.
-Entry make_entry(const std::string& path, mode_t mode);
+PathEntry make_entry(const std::string& path, mode_t mode);
 
 // Returns the file that takes the server's writes: its copy in memory, or the real one.
 // REQUIRES: the file exists.
-Entry make_writable(const std::string& path);
+PathEntry make_writable(const std::string& path);
 
 // `type` is S_IFDIR to remove an empty folder, and S_IFREG for anything else.
 long remove_entry(const std::string& path, mode_t type);

@@ -18,7 +18,7 @@ namespace {
 // An open file or folder. It answers fsync and flock.
 class OpenEntry : public Descriptor {
   public:
-    OpenEntry(std::string path, Entry entry, int open_flags);
+    OpenEntry(std::string path, PathEntry entry, int open_flags);
     ~OpenEntry() override;
 
     std::uint32_t readiness() const override;
@@ -35,7 +35,7 @@ class OpenEntry : public Descriptor {
     bool is_locked_against(int mode) const;
 
     std::string first_path_;
-    Entry entry_;
+    PathEntry entry_;
     int lock_mode_ = LOCK_UN;
 };
 
@@ -45,7 +45,7 @@ std::vector<const OpenEntry*>& lock_holders() {
     return *holders;
 }
 
-OpenEntry::OpenEntry(std::string path, Entry entry, int open_flags)
+OpenEntry::OpenEntry(std::string path, PathEntry entry, int open_flags)
     : first_path_(std::move(path)), entry_(std::move(entry)) {
     flags = open_flags & (O_ACCMODE | O_APPEND);
     type = entry_.status.st_mode & S_IFMT;
@@ -157,7 +157,7 @@ class OpenFile final : public OpenEntry {
 
 class OpenFolder final : public OpenEntry {
   public:
-    OpenFolder(const std::string& first_path, const Entry& entry, int open_flags)
+    OpenFolder(const std::string& first_path, const PathEntry& entry, int open_flags)
         : OpenEntry(first_path, entry, open_flags) {
         if (!are_files_in_memory())
             real_.emplace(call_kernel({SYS_open, {as_argument(first_path.c_str()), O_PATH}}));
@@ -204,7 +204,7 @@ class OpenFolder final : public OpenEntry {
             if (!fits && filled == 0) return -EINVAL;
             if (!fits) break;
             dirent64 record{};
-            const Entry entry = look_up(absolute_path(path(), name), AT_SYMLINK_NOFOLLOW);
+            const PathEntry entry = look_up(absolute_path(path(), name), AT_SYMLINK_NOFOLLOW);
             record.d_ino = entry.status.st_ino;
             record.d_off = position_ + 1;
             record.d_reclen = static_cast<unsigned short>(size);
@@ -223,7 +223,7 @@ class OpenFolder final : public OpenEntry {
 
 }  // namespace
 
-long open_entry(const std::string& path, const Entry& entry, int flags) {
+long open_entry(const std::string& path, const PathEntry& entry, int flags) {
     if (entry.is_folder()) return install(std::make_shared<OpenFolder>(path, entry, flags), flags);
     const auto file = std::make_shared<OpenFile>(path, entry, flags);
     if (const long error = file->open_in_kernel(flags)) return error;

@@ -6,7 +6,7 @@
 namespace ww::threads {
 
 // Opens what lies at a path, and returns its number or an error. REQUIRES: the entry exists.
-long open_entry(const std::string& path, const Entry& entry, int flags);
+long open_entry(const std::string& path, const PathEntry& entry, int flags);
 
 // Writes the path of an open folder. Returns an error for another number, or 0.
 long find_open_folder(int number, std::string& path);

@@ -82,7 +82,7 @@ bool is_writing(int flags) {
 }
 
 // Returns the error with which an existing file can't be opened in this way, or 0.
-long check_open(const Entry& entry, int flags) {
+long check_open(const PathEntry& entry, int flags) {
     const mode_t mode = entry.status.st_mode;
     if ((flags & O_CREAT) != 0 && (flags & O_EXCL) != 0) return -EEXIST;
     if (S_ISLNK(mode)) return -ELOOP;
@@ -101,7 +101,7 @@ long open_path(const SystemCall& call) {
     // The C library's tmpfile() then makes a file with a name, and removes that.
     if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;
     if (const std::optional<long> result = open_special(path, flags)) return *result;
-    Entry entry = look_up(path, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
+    PathEntry entry = look_up(path, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
     if (entry.error == -ENOENT && (flags & O_CREAT) != 0)
         entry = make_entry(path, S_IFREG | (call.integer(3) & ALLPERMS));
     else if (entry.error == 0)
@@ -119,7 +119,7 @@ long describe_path(const SystemCall& call) {
         return describe_descriptor({call.number, {call.arguments[0], call.arguments[2]}});
     const auto [error, path] = path_in(call);
     if (error != 0) return error;
-    const Entry entry = look_up(path, flags & AT_SYMLINK_NOFOLLOW);
+    const PathEntry entry = look_up(path, flags & AT_SYMLINK_NOFOLLOW);
     if (entry.error == 0) *call.pointer<struct stat>(2) = entry.status;
     return entry.error;
 }
@@ -127,7 +127,7 @@ long describe_path(const SystemCall& call) {
 long check_access(const SystemCall& call) {
     const auto [error, path] = path_in(call);
     if (error != 0) return error;
-    const Entry entry = look_up(path);
+    const PathEntry entry = look_up(path);
     if (entry.error != 0) return entry.error;
     int wanted = call.integer(2);
     if (are_files_in_memory()) wanted &= ~W_OK;  // the server can write its own copy of anything
@@ -139,7 +139,7 @@ long check_access(const SystemCall& call) {
 long read_link(const SystemCall& call) {
     const auto [error, path] = path_in(call);
     if (error != 0) return error;
-    const Entry entry = look_up(path, AT_SYMLINK_NOFOLLOW);
+    const PathEntry entry = look_up(path, AT_SYMLINK_NOFOLLOW);
     if (entry.error != 0) return entry.error;
     if (entry.own) return -EINVAL;
     return call_kernel(
