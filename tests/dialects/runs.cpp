@@ -77,7 +77,7 @@ RunResult DutySums::run(const Scenario& scenario) {
     options.consensus = meter.watching(options.consensus);
     RunResult result = run_here(scenario, options);
     if (scenario.source.is_random) excuse_vacuous(result);
-    const scenarios::Counts counts = meter.counts();
+    const scenarios::BudgetCounts counts = meter.counts();
     for (std::size_t i = scenarios::budgets.size(); i < counts.size(); ++i) {
         if (sums_[i].add(counts[i])) worst_seeds_[i] = result.seed;
     }
@@ -90,7 +90,7 @@ std::vector<std::string> DutySums::alarms() const {
         if (const scenarios::Budget& budget = scenarios::all_budgets()[i]; sums_[i].is_over(budget))
             lines.push_back(fmt::format("budget.{}  seed {}, {} at {}: {}\n", budget.name,
                                         worst_seeds_[i], name_of(sums_[i].worst.server),
-                                        to_text(sums_[i].worst.at),
+                                        to_text(sums_[i].worst.first_bad_time),
                                         to_text(sums_[i].total, budget)));
     return lines;
 }

@@ -17,33 +17,32 @@ namespace whitewater::scenarios {
 
 namespace {
 
-using Text = std::string_view;
-using Lines =
-    std::span<const Text>;  // the rest of the text; a reader tries to match at its first line
+// The lines from some point to the end of the text. A parser tries to match at the first one.
+using RemainingLines = std::span<const std::string_view>;
 
-Text trimmed(Text text) {
+std::string_view trimmed(std::string_view text) {
     text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
     return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
 }
 
-bool has(Text text, Text part) {
-    return text.find(part) != Text::npos;
+bool has(std::string_view text, std::string_view part) {
+    return text.find(part) != std::string_view::npos;
 }
 
 // These return the text before or after the first `mark`, or the whole text if it has no `mark`.
-Text before(Text text, Text mark) {
+std::string_view before(std::string_view text, std::string_view mark) {
     return text.substr(0, text.find(mark));
 }
-Text after(Text text, Text mark) {
+std::string_view after(std::string_view text, std::string_view mark) {
     return has(text, mark) ? text.substr(text.find(mark) + mark.size()) : text;
 }
 
-bool is_indented(Text line) {
+bool is_indented(std::string_view line) {
     return line.starts_with(' ') || line.starts_with('\t');
 }
 
 // Returns the number of lines up to the last one that contains one of `marks`, or 1.
-std::size_t lines_through(Lines lines, std::initializer_list<Text> marks) {
+std::size_t lines_through(RemainingLines lines, std::initializer_list<std::string_view> marks) {
     std::size_t count = lines.size();
     while (count > 1 && !has_any(lines[count - 1], marks)) --count;
     return count;
@@ -51,8 +50,8 @@ std::size_t lines_through(Lines lines, std::initializer_list<Text> marks) {
 
 // Returns a report for a place such as "src/log.rs:10:5". It names only the file, so the crash
 // keeps its ID if a line is inserted above that place.
-CrashReport crash_in_file(std::string reason, Text place) {
-    const Text folder = place.substr(0, place.rfind('/'));
+CrashReport crash_in_file(std::string reason, std::string_view place) {
+    const std::string_view folder = place.substr(0, place.rfind('/'));
     place.remove_prefix(place.rfind('/') + 1);
     const std::string file(before(place, ":"));
     // Each folder of a Rust crate may have a mod.rs.
@@ -63,7 +62,7 @@ CrashReport crash_in_file(std::string reason, Text place) {
 }
 
 // Returns the functions of the goroutine whose heading is the first line.
-std::vector<std::string> go_frames(Lines lines) {
+std::vector<std::string> go_frames(RemainingLines lines) {
     std::vector<std::string> frames;
     for (std::size_t i = 1; i < lines.size() && !lines[i].empty(); ++i) {
         // The frames above only re-raise the panic.
@@ -74,11 +73,11 @@ std::vector<std::string> go_frames(Lines lines) {
 }
 
 std::string old_go_place(const std::vector<std::string>& frames) {
-    for (const Text call : frames) {
+    for (const std::string_view call : frames) {
         if (starts_with_any(call, {"runtime", "log."}) ||
             has_any(call, {"panic", "Panic", "Fatal", "assert", "/zap"}))
             continue;
-        const Text named = before(call, ".func");
+        const std::string_view named = before(call, ".func");
         if (!named.ends_with('.')) return std::string(named.substr(named.rfind('.') + 1));
     }
     return {};
@@ -86,7 +85,7 @@ std::string old_go_place(const std::vector<std::string>& frames) {
 
 // Parses a Go panic. Its message extends to the first goroutine, and each function in the stack is
 // followed by a line with its file.
-std::optional<CrashReport> go_panic(Lines lines) {
+std::optional<CrashReport> go_panic(RemainingLines lines) {
     if (!starts_with_any(lines[0], {"panic: ", "fatal error: "})) return std::nullopt;
     std::size_t i = 0;
     while (i < lines.size() && !lines[i].starts_with("goroutine ")) ++i;
@@ -104,17 +103,17 @@ std::optional<CrashReport> go_panic(Lines lines) {
 // Parses a Rust panic. The message is in quotes before Rust 1.73, and on the next line since then.
 // A panic that can't unwind causes a second one in panicking.rs, which is skipped. The backtrace is
 // ignored, or the ID would depend on RUST_BACKTRACE.
-std::optional<CrashReport> rust_panic(Lines lines) {
+std::optional<CrashReport> rust_panic(RemainingLines lines) {
     if (!lines[0].starts_with("thread '")) return std::nullopt;
     if (has(lines[0], "has overflowed its stack")) return CrashReport{"stack overflow"};
     if (!has(lines[0], " panicked at ") || has(lines[0], "/panicking.rs")) return std::nullopt;
-    const Text rest = after(lines[0], " panicked at ");
+    const std::string_view rest = after(lines[0], " panicked at ");
     const bool is_quoted = rest.starts_with('\'');
     CrashReport crash{fmt::format("panic: {}", is_quoted ? rest.substr(1, rest.rfind("', ") - 1)
                                                : lines.size() > 1 ? lines[1]
                                                                   : "")};
     const auto end = std::find_if(lines.begin(), lines.end(),
-                                  [](Text line) { return has(line, "', ") && has(line, ".rs:"); });
+                                  [](std::string_view line) { return has(line, "', ") && has(line, ".rs:"); });
     if (!is_quoted)
         crash = crash_in_file(crash.reason, rest);
     else if (end != lines.end())
@@ -126,7 +125,7 @@ std::optional<CrashReport> rust_panic(Lines lines) {
     return crash;
 }
 
-std::optional<CrashReport> python_traceback(Lines lines) {
+std::optional<CrashReport> python_traceback(RemainingLines lines) {
     if (!lines[0].ends_with("Traceback (most recent call last):")) return std::nullopt;
     CrashReport crash{};
     for (std::size_t i = 1; i < lines.size(); ++i) {
@@ -146,19 +145,19 @@ std::optional<CrashReport> python_traceback(Lines lines) {
 
 // Parses an exception of Java or JavaScript, whose frames begin with "at ". The last "Caused by" is
 // the root cause.
-std::optional<CrashReport> thrown_error(Lines lines) {
-    const auto is_frame = [](Text line) {
+std::optional<CrashReport> thrown_error(RemainingLines lines) {
+    const auto is_frame = [](std::string_view line) {
         return is_indented(line) && trimmed(line).starts_with("at ");
     };
     if (is_indented(lines[0]) || lines.size() < 2 || !is_frame(lines[1])) return std::nullopt;
-    Text reason = after(lines[0], "Caused by: ");
+    std::string_view reason = after(lines[0], "Caused by: ");
     if (reason.starts_with("Exception in thread ")) reason = after(reason, "\" ");
     reason.remove_prefix(before(reason, ":").rfind('.') + 1);  // drops the package name
     CrashReport crash{std::string(reason)};
     std::vector<std::string> frames;
     for (std::size_t i = 1; i < lines.size() && is_frame(lines[i]); ++i) {
         if (has_any(lines[i], {"at java.", "at jdk.", "at sun.", "node:"})) continue;
-        const Text call = trimmed(before(after(lines[i], "at "), "("));
+        const std::string_view call = trimmed(before(after(lines[i], "at "), "("));
         if (crash.old_place.name.empty()) crash.old_place.name = call.substr(call.rfind('.') + 1);
         if (has(lines[i], "(")) frames.emplace_back(call);  // "at /raft.js:7:1" names no function
     }
@@ -167,14 +166,14 @@ std::optional<CrashReport> thrown_error(Lines lines) {
 }
 
 // Parses a failed assert() of glibc: "a.out: log.c:7: append: Assertion `n > 0' failed."
-std::optional<CrashReport> c_assertion(Lines lines) {
+std::optional<CrashReport> c_assertion(RemainingLines lines) {
     if (!has(lines[0], ": Assertion ") || !has(lines[0], "' failed")) return std::nullopt;
-    const Text condition = before(after(lines[0], ": Assertion "), "' failed").substr(1);
+    const std::string_view condition = before(after(lines[0], ": Assertion "), "' failed").substr(1);
     return CrashReport{fmt::format("assertion `{}` failed", condition),
                        {function_in(before(lines[0], ": Assertion ")), std::string(condition)}};
 }
 
-std::optional<CrashReport> cpp_exception(Lines lines) {
+std::optional<CrashReport> cpp_exception(RemainingLines lines) {
     if (has(lines[0], "uncaught exception of type "))  // libc++
         return CrashReport{std::string(after(lines[0], "uncaught exception of type "))};
     if (!lines[0].starts_with("terminate called after throwing")) return std::nullopt;
@@ -185,19 +184,19 @@ std::optional<CrashReport> cpp_exception(Lines lines) {
     return crash;
 }
 
-std::optional<CrashReport> sanitizer_report(Lines lines) {
-    if (const Text place = before(lines[0], ": runtime error: ");
+std::optional<CrashReport> sanitizer_report(RemainingLines lines) {
+    if (const std::string_view place = before(lines[0], ": runtime error: ");
         place != lines[0] && has(place, ":") && !has(place, " "))
         return crash_in_file(std::string(after(lines[0], ": runtime error: ")), place);
     if (!has(lines[0], "Sanitizer: ") || !has_any(lines[0], {"ERROR: ", "WARNING: "}))
         return std::nullopt;
     CrashReport crash{std::string(before(before(after(lines[0], "Sanitizer: "), " on "), " ("))};
     crash.length = lines_through(lines, {"Sanitizer", "==ABORTING"});
-    for (const Text line : lines) {
+    for (const std::string_view line : lines) {
         if (!trimmed(line).starts_with('#') || !has(line, " in ") ||
             has_any(line, {" in __", " in std::", "sanitizer", "libasan", "libc.so", "/sysdeps/"}))
             continue;
-        const Text frame = after(line, " in ");
+        const std::string_view frame = after(line, " in ");
         const std::string function = function_in(frame.substr(0, frame.rfind(' ')));
         if (crash.old_place.name.empty()) crash.old_place.name = function;
         if (crash.place.name.empty() && !is_helper(function)) crash.place.name = function;
@@ -206,7 +205,7 @@ std::optional<CrashReport> sanitizer_report(Lines lines) {
 }
 
 // Returns the last crash report in `lines`, and drops all lines up to its end.
-std::optional<CrashReport> take_last_crash(Lines& lines) {
+std::optional<CrashReport> take_last_crash(RemainingLines& lines) {
     for (std::size_t i = lines.size(); i-- > 0;)
         for (const auto read : {go_panic, rust_panic, python_traceback, thrown_error, c_assertion,
                                 cpp_exception, sanitizer_report})
@@ -219,7 +218,7 @@ std::optional<CrashReport> take_last_crash(Lines& lines) {
 }
 
 // Returns true for a frame, and for what a runtime or a launcher adds once the program has failed.
-bool may_follow_crash(Text line) {
+bool may_follow_crash(std::string_view line) {
     return trimmed(line).empty() || is_indented(line) || line == "}" ||
            has_any(line, {" Aborted  ", ": note: ", "==ABORTING"}) ||
            starts_with_any(line, {"exit status ", "signal: ", "Aborted", "Illegal instruction",
@@ -230,14 +229,14 @@ bool may_follow_crash(Text line) {
 }  // namespace
 
 std::optional<CrashReport> crash_in(std::string_view text) {
-    const std::vector<Text> lines = lines_of(text);
-    Lines rest = lines;
+    const std::vector<std::string_view> lines = lines_of(text);
+    RemainingLines rest = lines;
     return take_last_crash(rest);
 }
 
 std::optional<CrashReport> crash_at_end_of(std::string_view text) {
-    const std::vector<Text> lines = lines_of(text);
-    Lines rest = lines;
+    const std::vector<std::string_view> lines = lines_of(text);
+    RemainingLines rest = lines;
     std::optional<CrashReport> crash = take_last_crash(rest);
     // An exception that escaped from Java's main() is the crash, whatever shutdown hooks print
     // after it.
@@ -246,9 +245,9 @@ std::optional<CrashReport> crash_at_end_of(std::string_view text) {
 }
 
 std::string_view last_own_line_in(std::string_view text) {
-    const Text last = last_line_of(text);
+    const std::string_view last = last_line_of(text);
     if (!starts_with_any(last, {"exit status ", "Aborted"})) return last;
-    const Text own = last_line_of(text.substr(0, text.rfind(last)));
+    const std::string_view own = last_line_of(text.substr(0, text.rfind(last)));
     return own.empty() ? last : own;
 }
 
@@ -258,19 +257,19 @@ std::string_view last_line_of(std::string_view text) {
 }
 
 std::string function_in(std::string_view signature) {
-    constexpr Text anonymous = "(anonymous namespace)";
+    constexpr std::string_view anonymous = "(anonymous namespace)";
     while (before(signature, "(").size() == signature.find(anonymous))
         signature = after(signature, anonymous);
-    Text name = before(signature, "(");
+    std::string_view name = before(signature, "(");
     if (name.ends_with('>')) name = before(name, "<");
     return std::string(name.substr(name.find_last_of(": *&") + 1));
 }
 
 std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error) {
     constexpr std::size_t widest = 200;
-    const std::vector<Text> lines = lines_of(standard_error);
+    const std::vector<std::string_view> lines = lines_of(standard_error);
     if (lines.empty()) return {};
-    const std::initializer_list<Text> endings = {"exit",    "crash",     "assertion", "hang",
+    const std::initializer_list<std::string_view> endings = {"exit",    "crash",     "assertion", "hang",
                                                  "failure", "exception", "adapter"};
     // Quote the last lines only if the program ended the run. Other findings may lie long before
     // them.
@@ -284,7 +283,7 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
     if (count < lines.size())
         text = fmt::format("  standard error has {} line{}, which --json and --trace keep{}\n",
                            lines.size(), lines.size() == 1 ? "" : "s", count > 0 ? ":" : "");
-    for (const Text line : Lines(lines).subspan(first, count))
+    for (const std::string_view line : RemainingLines(lines).subspan(first, count))
         text += fmt::format("  | {}{}\n", printable_lines(utf8_prefix(line, widest)),
                             line.size() > widest ? "..." : "");
     return text;

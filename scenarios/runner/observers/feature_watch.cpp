@@ -13,9 +13,9 @@ namespace whitewater::scenarios {
 
 using raft::ObservationKind;
 
-class FeatureWatch::Server final : public raft::Consensus {
+class FeatureWatch::ReportingServer final : public raft::Consensus {
   public:
-    Server(FeatureWatch& watch, raft::Settings settings, std::unique_ptr<raft::Consensus> inner)
+    ReportingServer(FeatureWatch& watch, raft::Settings settings, std::unique_ptr<raft::Consensus> inner)
         : watch_(watch), settings_(std::move(settings)), inner_(std::move(inner)) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
@@ -209,7 +209,7 @@ FeatureWatch::FeatureWatch(const GuestRaft* guest) {
 
 kv::ConsensusFactory FeatureWatch::watching(kv::ConsensusFactory factory) {
     return [this, create = std::move(factory)](const raft::Settings& settings) {
-        return std::make_unique<Server>(*this, settings, create(settings));
+        return std::make_unique<ReportingServer>(*this, settings, create(settings));
     };
 }
 

@@ -79,7 +79,7 @@ class FeatureWatch {
     bool has_seen_stall() const { return has_seen_stall_; }
 
   private:
-    class Server;
+    class ReportingServer;
     // The index of each feature in `watched_features`.
     enum Row : std::uint8_t { reads, leases, snapshots, members, learners, joint, transfers };
     using Features = std::bitset<watched_features.size()>;

@@ -16,9 +16,10 @@ std::span<const Budget> all_budgets();
 struct Count {
     Cost cost;
     NodeId server{};  // where the first bad case occurred; nobody: unknown
-    Time at{};
+    Time first_bad_time{};
 };
-using Counts = std::vector<Count>;  // in the order of all_budgets(); empty: not measured
+// The counts of one run, in the order of all_budgets(). Empty if the run wasn't measured.
+using BudgetCounts = std::vector<Count>;
 
 // The sum of one budget over many runs. Their order doesn't matter.
 struct BudgetSum {

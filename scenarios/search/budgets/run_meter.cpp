@@ -53,7 +53,7 @@ class RunMeter::Duties {
         const duties::Trigger what = std::exchange(last_trigger_, duties::Trigger::nothing);
         advance_to(last_.time);
         if (!is_node(last_.node)) return model.follow_others(last_, details);
-        const duties::Event event = model.read(what, last_, details);
+        const duties::TrackedEvent event = model.read(what, last_, details);
         for (const auto watch : duties::watchers) watch(model, event);
         model.follow(event);
     }
@@ -140,8 +140,8 @@ void RunMeter::on_details(sim::Details details) {
     duties_->finish(details);
 }
 
-Counts RunMeter::counts() const {
-    Counts all;
+BudgetCounts RunMeter::counts() const {
+    BudgetCounts all;
     for (const Cost& cost : costs_.costs()) all.push_back({cost});
     for (const Count& count : duties_->model.counts())
         all.push_back(duties_->model.is_reported(raft::Evidence::roles) ? count : Count{});

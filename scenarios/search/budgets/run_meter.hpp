@@ -2,7 +2,7 @@
 //
 //     RunMeter meter(scenario.setup, {});
 //     run(scenario, {.recording = &meter, .consensus = meter.watching(kv::our_raft)});
-//     const Counts counts = meter.counts();
+//     const BudgetCounts counts = meter.counts();
 #pragma once
 
 #include <memory>
@@ -32,7 +32,7 @@ class RunMeter final : public sim::Sink {
 
     // Returns the count of each budget. A budget that doesn't fit the Raft's design has no cases,
     // and exemptions() names it.
-    Counts counts() const;
+    BudgetCounts counts() const;
     std::vector<Exemption> exemptions() const;
 
   private:

@@ -18,7 +18,8 @@ struct Neglect {
     void (*misreads)(raft::Settings&) = [](raft::Settings&) {};
 };
 
-Counts counts_of(const Scenario& scenario, const Neglect& neglect, std::set<Feature> lacking = {}) {
+BudgetCounts counts_of(const Scenario& scenario, const Neglect& neglect,
+                       std::set<Feature> lacking = {}) {
     RunMeter meter(scenario.setup, std::move(lacking));
     RunOptions options;
     options.seed = scenario.setup.seed;
@@ -184,7 +185,7 @@ TEST(Duties, LetALeaderLeaveItsOwnRemovalToASuccessor) {
 
 TEST(Duties, AreDoneByOurRaftUnderRandomFaults) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-        const Counts counts = counts_of(random_scenario(seed, {}), {});
+        const BudgetCounts counts = counts_of(random_scenario(seed, {}), {});
         for (std::size_t i = budgets.size(); i < counts.size(); ++i)
             EXPECT_TRUE(counts[i].cost.needless == 0 || all_budgets()[i].percent > 0)
                 << all_budgets()[i].name << ", seed " << seed;

@@ -43,8 +43,8 @@ ScenarioAnswer simulate_with_features(const Scenario& scenario, ScenarioTask tas
     FeatureUseSink features(nullptr);
     task.options.recording = &features;
     ScenarioAnswer answer = simulate(scenario, task, assignment);
-    answer.trace =
-        serialized(features.worked(), std::vector<scenarios::Exemption>(), scenarios::Counts());
+    answer.trace = serialized(features.worked(), std::vector<scenarios::Exemption>(),
+                              scenarios::BudgetCounts());
     return answer;
 }
 
@@ -238,7 +238,7 @@ RunRecord Runs::record_of(const RunId& run, const ScenarioAnswer& answer) const 
         options_.guest != nullptr && !result.excused.empty() && !has_excused_harm(result);
     if ((result.verdict == Verdict::passed || record.passes_if_ignored) &&
         (result.known.empty() || has_only_hazards))
-        record.counts = read_value<scenarios::Counts>(reader);
+        record.counts = read_value<scenarios::BudgetCounts>(reader);
     return record;
 }
 

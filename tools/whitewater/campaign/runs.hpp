@@ -20,7 +20,7 @@ struct RunRecord {
     // checks, and the figures that a Tally adds up are saved.
     scenarios::RunResult result;
     Words faults;  // the kinds of faults that took effect
-    scenarios::Counts counts;
+    scenarios::BudgetCounts counts;
     bool ended_search_early =
         false;  // --fail-fast ended the search here, for far too much wasted work
     bool has_feature_sample = false;  // this run of our own Raft noted which features worked

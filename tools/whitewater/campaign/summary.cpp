@@ -92,10 +92,10 @@ scenarios::Judge Summary::judge() const {
 scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
     const scenarios::Budget& budget = all_budgets()[row];
     const BudgetTotals& sum = budgets_[row];
-    const std::string place =
-        sum.worst.server == nobody
-            ? ""
-            : fmt::format(", first on {} at {}", name_of(sum.worst.server), to_text(sum.worst.at));
+    const std::string place = sum.worst.server == nobody
+                                  ? ""
+                                  : fmt::format(", first on {} at {}", name_of(sum.worst.server),
+                                                to_text(sum.worst.first_bad_time));
     return make_finding(Verdict::expectation, fmt::format("budget.{}", budget.name),
                         fmt::format("{}. The worst run is {}{}; --print shows its scenario.",
                                     to_text(sum.total, budget), run_name(sum.worst_run), place),

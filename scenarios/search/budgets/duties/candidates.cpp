@@ -6,11 +6,11 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 // Returns true if the server's election may be its response to a TimeoutNow.
-bool may_follow_timeout_now(const Server& s) {
+bool may_follow_timeout_now(const TrackedServer& s) {
     return s.candidacy.timeout_now_term != 0 && s.candidacy.timeout_now_term >= s.term_before;
 }
 
-void on_timeout(Model& at, Server& s) {
+void on_timeout(Model& at, TrackedServer& s) {
     Candidacy& own = s.candidacy;
     at.count("late_elections", s);
     if (!may_follow_timeout_now(s))
@@ -31,10 +31,10 @@ void on_timeout(Model& at, Server& s) {
     ++own.attempts;
 }
 
-void on_own_vote(Model& at, const Event& event) {
-    Server& s = event.server;
+void on_own_vote(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     Candidacy& own = s.candidacy;
-    const Message* cause = s.cause_of(event.record);
+    const TrackedMessage* cause = s.cause_of(event.record);
     if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == s.term_before)
         own.transfer_term = s.term;
     // In one step, n1 may apply the change that makes it the only voter, and win its pre-vote.
@@ -47,10 +47,10 @@ void on_own_vote(Model& at, const Event& event) {
     own.possible_supporters = own.supporters = NodeSet::of(s.id);
 }
 
-void on_vote_granted(Model& at, const Event& event) {
-    Server& s = event.server;
+void on_vote_granted(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     Candidacy& own = s.candidacy;
-    const Message& m = *event.message;
+    const TrackedMessage& m = *event.message;
     const bool is_pre_vote = m.kind == MessageKind::pre_vote_reply;
     if (s.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
     if (m.term != s.term + (is_pre_vote ? 1 : 0) || m.sent <= own.began) return;
@@ -64,17 +64,17 @@ void on_vote_granted(Model& at, const Event& event) {
         at.expect_in_role("ignored_votes", s, at.immediate_limit, [] { return false; });
 }
 
-void on_message_to_candidate(Model& at, const Event& event) {
-    Server& s = event.server;
+void on_message_to_candidate(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     Candidacy& own = s.candidacy;
-    const Message& m = *event.message;
+    const TrackedMessage& m = *event.message;
     const bool is_unknown = m.kind == MessageKind::other;
     if (m.kind == MessageKind::timeout_now || (is_unknown && at.has(Feature::transfers)))
         own.timeout_now_term = std::max({own.timeout_now_term, m.term, m.term == 0 ? s.term : 0});
-    if (is_unknown || (m.kind == MessageKind::pre_vote_reply && m.answer != Message::Answer::no))
+    if (is_unknown || (m.kind == MessageKind::pre_vote_reply && m.answer != TrackedMessage::Answer::no))
         own.possible_supporters.insert(event.record.peer);
     if (!event.can_handle_now) return;
-    if (m.answers_vote() && m.answer == Message::Answer::yes) on_vote_granted(at, event);
+    if (m.answers_vote() && m.answer == TrackedMessage::Answer::yes) on_vote_granted(at, event);
     // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
     const bool is_only_successor =
         at[event.record.peer].leading.got_timeout_now == NodeSet::of(s.id);
@@ -86,8 +86,8 @@ void on_message_to_candidate(Model& at, const Event& event) {
 
 }  // namespace
 
-void watch_candidates(Model& at, const Event& event) {
-    Server& s = event.server;
+void watch_candidates(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.is(Trigger::changes_role) || event.is(Trigger::changes_term))
         if (!s.leads()) look_at_election_timer(at, s);
     if (event.is(Trigger::gets)) return on_message_to_candidate(at, event);

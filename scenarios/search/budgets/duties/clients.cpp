@@ -11,7 +11,7 @@ auto is_answered_predicate(const Model& at, NodeId client) {
 
 // Returns true if the leader has a lease, or has enough recent replies to claim one. The round of
 // heartbeats that a follower has answered may have begun a heartbeat interval before that message.
-bool could_hold_lease(const Model& at, const Server& s) {
+bool could_hold_lease(const Model& at, const TrackedServer& s) {
     if (s.leading.lease_end > at.now() + at.immediate_limit && s.clock.changed < s.role_began)
         return true;
     if (s.leading.asked_to_transfer != long_ago || s.members.voters().size() < 2) return false;
@@ -24,14 +24,14 @@ bool could_hold_lease(const Model& at, const Server& s) {
            at.now() - began < length * 3 / 4;
 }
 
-Time last_member_added(const Server& s) {
+Time last_member_added(const TrackedServer& s) {
     Time last = long_ago;
     for (const Peer& peer : s.leading.peers) last = std::max(last, peer.added);
     return last;
 }
 
-void on_read(Model& at, const Event& event) {
-    Server& s = event.server;
+void on_read(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     LeaderState& leading = s.leading;
     const NodeId client = event.record.peer;
     const bool is_ready = event.can_handle_now && s.is_settled() && at.has(Feature::majorities);
@@ -51,7 +51,7 @@ void on_read(Model& at, const Event& event) {
         {client, event.record.op, at.now(), is_first ? at.now() : at.now() + at.heartbeat_limit});
 }
 
-void on_confirmation(Model& at, Server& s) {
+void on_confirmation(Model& at, TrackedServer& s) {
     LeaderState::Read& read = s.leading.reads.front();
     if (!s.is_settled() || !at.has(Feature::majorities) || !at.is_unblocked(s) ||
         s.of_quorum(&Peer::answered_send_time, at.now()) < read.round)
@@ -62,8 +62,8 @@ void on_confirmation(Model& at, Server& s) {
     read.round = Time::never();
 }
 
-void on_read_at_follower(Model& at, Server& s) {
-    const Server& leader = at[s.heard_from];
+void on_read_at_follower(Model& at, TrackedServer& s) {
+    const TrackedServer& leader = at[s.heard_from];
     if (!at.raft.follower_reads || !at.has(Feature::follower_reads)) return;
     // n1 gets the first heartbeat of n3 and then a read, and handles both in one batch. It then
     // changes its term or its leader, but it has not lost the leader that it asks.
@@ -79,8 +79,8 @@ void on_read_at_follower(Model& at, Server& s) {
                       });
 }
 
-void on_request(Model& at, const Event& event) {
-    Server& s = event.server;
+void on_request(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     s.last_received = nullptr;
     s.received_seq = event.can_handle_now ? at.seq() : 0;
     s.received_from = event.record.peer;
@@ -107,14 +107,14 @@ void on_request(Model& at, const Event& event) {
 
 // Returns true if the leader surely has room for another request. Only our Raft obeys
 // `uncommitted`. A guest may have any limit, so it must have nothing pending.
-bool has_room(const Model& at, const Server& s) {
+bool has_room(const Model& at, const TrackedServer& s) {
     if (at.has(Feature::own_raft)) return s.last() - s.committed < at.raft.uncommitted;
     return s.last() == s.committed && s.leading.reads.empty();
 }
 
-void on_answer_to_client(Model& at, const Event& event) {
-    Server& s = event.server;
-    if (event.message->answer == Message::Answer::yes) s.last_client_success = at.seq();
+void on_answer_to_client(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
+    if (event.message->answer == TrackedMessage::Answer::yes) s.last_client_success = at.seq();
     std::erase(s.readers, event.record.peer);
     std::vector<LeaderState::Read>& reads = s.leading.reads;
     const auto read = std::find_if(reads.begin(), reads.end(),
@@ -123,14 +123,14 @@ void on_answer_to_client(Model& at, const Event& event) {
         // A leader that answers a read in the same step must have a lease, so its status must
         // report one.
         if (event.record.cause == s.received_seq && event.record.peer == s.received_from &&
-            event.message->answer == Message::Answer::yes && at.raft.reads == ReadMethod::lease &&
+            event.message->answer == TrackedMessage::Answer::yes && at.raft.reads == ReadMethod::lease &&
             s.members.voters().size() > 1 &&
             s.of_quorum(&Peer::last_any_message, at.now()) < at.now() - at.immediate_limit)
             at.count("wrong_status", s, {s.leading.lease_end == Time{}});
         reads.erase(read);
         s.leading.last_open_read = std::max(s.leading.last_open_read, at.now());
     }
-    if (event.message->answer != Message::Answer::no || event.record.cause != s.received_seq ||
+    if (event.message->answer != TrackedMessage::Answer::no || event.record.cause != s.received_seq ||
         event.record.peer != s.received_from || s.highest_term_heard > s.term)
         return;
     if (!s.leads()) {
@@ -144,8 +144,8 @@ void on_answer_to_client(Model& at, const Event& event) {
 
 // Expects a follower to answer or refuse its pending reads when it loses its leader. Once the
 // leader may have sent a read index, the reads only wait for the follower's log, and are exempt.
-void watch_readers(Model& at, const Event& event) {
-    Server& s = event.server;
+void watch_readers(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.gets_unknown_message()) s.readers.clear();
     const bool has_other_leader = event.is(Trigger::changes_role) && event.record.peer != s.leader;
     if (!has_other_leader && !event.is(Trigger::changes_term)) return;
@@ -159,8 +159,8 @@ void watch_readers(Model& at, const Event& event) {
 
 }  // namespace
 
-void watch_clients(Model& at, const Event& event) {
-    Server& s = event.server;
+void watch_clients(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.is(Trigger::gets_request)) return on_request(at, event);
     if (event.is(Trigger::answers_client)) return on_answer_to_client(at, event);
     if (!s.readers.empty()) watch_readers(at, event);

@@ -5,7 +5,7 @@
 
 namespace whitewater::scenarios::duties {
 
-Time Clock::true_time(LocalTime reading) const {
+Time TrackedClock::true_time(LocalTime reading) const {
     const std::int64_t rate = Ratio::one + drift_ppm;
     if (rate <= 0) return changed;
     const std::int64_t passed = reading.us - (changed + offset).us - (drift_ppm == 0 ? 0 : 2);
@@ -13,22 +13,22 @@ Time Clock::true_time(LocalTime reading) const {
 }
 
 // Subtracts a heartbeat, because a Raft that counts ticks may time out one tick early.
-bool Model::is_within_timeout(const Server& s, Time since) const {
+bool Model::is_within_timeout(const TrackedServer& s, Time since) const {
     return s.clock.is_accurate() && s.clock.last_ran_fast < since &&
            now_ - since < raft.election.min * 97 / 100 - raft.heartbeat;
 }
 
-Duration Model::time_since(const Server& s, Time since) const {
+Duration Model::time_since(const TrackedServer& s, Time since) const {
     if (!s.is_up || s.is_paused || !s.clock.is_accurate()) return {};
     return (now_ - std::max(since, s.disturbed_until)) * 97 / 100;
 }
 
-Duration Model::free_time_since(const Server& s, Time since) const {
+Duration Model::free_time_since(const TrackedServer& s, Time since) const {
     return s.syncs > 0 ? Duration{} : time_since(s, std::max(since, s.synced));
 }
 
-bool Model::is_link_steady(const Server& s, NodeId other) const {
-    const Server& peer = servers_[other.value];
+bool Model::is_link_steady(const TrackedServer& s, NodeId other) const {
+    const TrackedServer& peer = servers_[other.value];
     const Time trouble =
         std::max({s.links[other.value].last_loss_or_delay,
                   peer.links[s.id.value].last_loss_or_delay, s.restarted, peer.restarted});
@@ -39,13 +39,13 @@ bool Model::is_link_steady(const Server& s, NodeId other) const {
 }
 
 // Allows two election timeouts, because a leader should abort a transfer after about one (§3.10).
-bool Model::may_be_transferring(const Server& s) const {
+bool Model::may_be_transferring(const TrackedServer& s) const {
     const Time asked = s.leading.asked_to_transfer;
     return asked != long_ago && time_since(s, std::max(asked, s.slow_sync_ended)) <
                                     raft.election.max * 2 + heartbeat_limit;
 }
 
-void Model::count(Duty duty, const Server& s, DutyCase one) {
+void Model::count(Duty duty, const TrackedServer& s, DutyCase one) {
     count_at(duty, s.id, now_, one);
 }
 
@@ -55,7 +55,7 @@ void Model::count_at(Duty duty, NodeId server, Time time, DutyCase one) {
     if (one.is_bad && sum.cost.needless++ == 0) sum = {sum.cost, server, time};
 }
 
-void Model::expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done) {
+void Model::expect(Duty duty, const TrackedServer& s, Duration within, std::function<bool()> is_done) {
     new_expectations_.push_back({duty, &s, now_, within, std::move(is_done)});
 }
 
@@ -69,7 +69,7 @@ void Model::advance_to(Time time) {
 }
 
 void Model::judge(Expectation& open) {
-    const Server& s = *open.server;
+    const TrackedServer& s = *open.server;
     if (s.disturbed_until >= open.began || !s.is_up || s.is_paused || !s.clock.is_accurate())
         return;
     const Time due = (s.syncs > 0 ? now_ : std::max(open.began, s.synced)) + open.within;

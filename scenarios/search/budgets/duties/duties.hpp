@@ -16,25 +16,25 @@
 namespace whitewater::scenarios::duties {
 
 // Each of these checks one area of a server's behavior. It sees an event before the model does.
-void watch_labels(Model& at, const Event& event);
-void watch_candidates(Model& at, const Event& event);
-void watch_voters(Model& at, const Event& event);
-void watch_followers(Model& at, const Event& event);
-void watch_snapshots(Model& at, const Event& event);
-void watch_leaders(Model& at, const Event& event);
-void watch_requests(Model& at, const Event& event);
-void watch_clients(Model& at, const Event& event);
+void watch_labels(Model& at, const TrackedEvent& event);
+void watch_candidates(Model& at, const TrackedEvent& event);
+void watch_voters(Model& at, const TrackedEvent& event);
+void watch_followers(Model& at, const TrackedEvent& event);
+void watch_snapshots(Model& at, const TrackedEvent& event);
+void watch_leaders(Model& at, const TrackedEvent& event);
+void watch_requests(Model& at, const TrackedEvent& event);
+void watch_clients(Model& at, const TrackedEvent& event);
 // All watchers, in the order of their calls. watch_leaders() updates each Peer, and later ones rely
 // on that.
 inline constexpr std::array watchers = {watch_labels,    watch_candidates, watch_voters,
                                         watch_followers, watch_snapshots,  watch_leaders,
                                         watch_requests,  watch_clients};
 
-void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request);
-void on_asked_to_transfer(Model& at, Server& s, NodeId to);
+void on_asked_to_change(Model& at, TrackedServer& s, const raft::ChangeMembers& request);
+void on_asked_to_transfer(Model& at, TrackedServer& s, NodeId to);
 // Checks the actions that are due by time alone, such as heartbeats. Call it about once per
 // heartbeat.
-void look_at_timers(Model& at, Server& s);
-void look_at_election_timer(Model& at, Server& s);
+void look_at_timers(Model& at, TrackedServer& s);
+void look_at_election_timer(Model& at, TrackedServer& s);
 
 }  // namespace whitewater::scenarios::duties

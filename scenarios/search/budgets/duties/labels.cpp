@@ -5,14 +5,14 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-bool contradicts_log(const Server& s, Number index, Number term) {
+bool contradicts_log(const TrackedServer& s, std::uint64_t index, std::uint64_t term) {
     return s.term_at(index) != 0 && s.term_at(index) != term;
 }
 
 // Returns true if the fields that the adapter reports for a message contradict its sender's state.
 // It accepts doubtful cases, because a message may leave before that state is saved, or long after
 // it has changed.
-bool is_mislabeled(const Server& s, const Message& m) {
+bool is_mislabeled(const TrackedServer& s, const TrackedMessage& m) {
     if (m.replicates()) {
         if (!s.leads() || m.term != s.term || !m.has_details) return false;
         if (m.index > m.prev && contradicts_log(s, m.index, m.last_term)) return true;
@@ -25,18 +25,18 @@ bool is_mislabeled(const Server& s, const Message& m) {
         return m.has_details && s.role == Role::candidate && m.term == s.term &&
                (m.index != s.last() || contradicts_log(s, m.index, m.last_term));
     if (m.request == nullptr || m.term == 0) return false;
-    const Message& request = *m.request;
+    const TrackedMessage& request = *m.request;
     if (m.kind == MessageKind::install_snapshot_reply && m.has_details && request.has_details)
         return m.offset != request.offset || m.end > request.size;
-    if (m.answer != Message::Answer::yes || m.kind == MessageKind::pre_vote_reply) return false;
+    if (m.answer != TrackedMessage::Answer::yes || m.kind == MessageKind::pre_vote_reply) return false;
     return m.index > std::max(s.last(), request.index) ||
 
            (request.prev > s.last() && m.index >= request.prev);
 }
 
-void expect_status_after_message(Model& at, const Event& event) {
-    Server& s = event.server;
-    const Message& m = *event.message;
+void expect_status_after_message(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     const NodeId from = event.record.peer;
     if (m.replicates() && m.term >= s.term && s.leader != from)
         at.expect("wrong_status", s, at.immediate_limit, [&s, &m, from] {
@@ -45,7 +45,7 @@ void expect_status_after_message(Model& at, const Event& event) {
                 s.role == Role::learner || (s.role == Role::follower && !is_learner);
             return s.term > m.term || (follows && s.leader == from);
         });
-    if (!s.leads() || !m.answers_leader() || m.answer != Message::Answer::yes) return;
+    if (!s.leads() || !m.answers_leader() || m.answer != TrackedMessage::Answer::yes) return;
     const Peer& peer = s.peer(from);
     if (m.term == s.term && s.term_at(m.index) == s.term && s.term_at(peer.max_match) != s.term &&
         peer.max_match < m.index && !peer.was_member_before && s.members.voters().contains(from) &&
@@ -54,7 +54,7 @@ void expect_status_after_message(Model& at, const Event& event) {
                           [&peer, &m] { return peer.reported_match >= m.index; });
 }
 
-void expect_role(Model& at, const Server& s, const Message& sent) {
+void expect_role(Model& at, const TrackedServer& s, const TrackedMessage& sent) {
     const bool stands = s.role == Role::pre_candidate || s.role == Role::candidate;
     const bool is_new =
         sent.kind == MessageKind::pre_vote ||
@@ -70,8 +70,8 @@ void expect_role(Model& at, const Server& s, const Message& sent) {
 
 }  // namespace
 
-void watch_labels(Model& at, const Event& event) {
-    const Server& s = event.server;
+void watch_labels(Model& at, const TrackedEvent& event) {
+    const TrackedServer& s = event.server;
     if (event.is(Trigger::sends)) {
         if (event.message->has_details)
             at.count("wrong_labels", s, {is_mislabeled(s, *event.message)});

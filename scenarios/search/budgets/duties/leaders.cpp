@@ -7,7 +7,7 @@ namespace {
 
 // Expects the leader to send more entries at once if the follower lacks some and its window has
 // room. `last` is the last index of the leader's log.
-void expect_entries(Model& at, Server& s, const Peer& peer, Number last) {
+void expect_entries(Model& at, TrackedServer& s, const Peer& peer, std::uint64_t last) {
     if (!peer.is_replicating || peer.match != peer.max_match) return;
     if (std::max(peer.sent, peer.match) >= last || !at.is_within_timeout(s, peer.last_reply))
         return;
@@ -21,7 +21,7 @@ void expect_entries(Model& at, Server& s, const Peer& peer, Number last) {
         });
 }
 
-void on_acknowledgement(Model& at, Server& s, Peer& peer) {
+void on_acknowledgement(Model& at, TrackedServer& s, Peer& peer) {
     expect_entries(at, s, peer, s.last());
     if (!at.has(Feature::majorities) || !at.is_reported(raft::Evidence::commits)) return;
     if (peer.match <= s.committed || s.members_index < s.last_change) return;
@@ -35,33 +35,33 @@ void on_acknowledgement(Model& at, Server& s, Peer& peer) {
                           [&s, index = peer.match] { return s.committed >= index; });
 }
 
-void on_answer_to_leader(Model& at, const Event& event, Peer& peer) {
-    Server& s = event.server;
-    const Message& m = *event.message;
+void on_answer_to_leader(Model& at, const TrackedEvent& event, Peer& peer) {
+    TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     peer.previous_any_message = peer.last_any_message;
     peer.last_any_message = at.now();
     const bool is_unknown = m.kind == MessageKind::other || m.term == 0;
     if (!is_unknown && (!m.answers_leader() || m.term != s.term)) return;
     if (m.kind != MessageKind::install_snapshot_reply) peer.resends = {long_ago, long_ago};
-    const Number before = peer.max_match;
-    if (m.answer == Message::Answer::yes) peer.max_match = std::max(before, m.index);
-    if (is_unknown || (m.answer == Message::Answer::untold && !m.has_details))
+    const std::uint64_t before = peer.max_match;
+    if (m.answer == TrackedMessage::Answer::yes) peer.max_match = std::max(before, m.index);
+    if (is_unknown || (m.answer == TrackedMessage::Answer::untold && !m.has_details))
         peer.max_match = std::max(before, at[event.record.peer].last());
-    std::erase_if(peer.in_flight, [&peer](Number last) { return last <= peer.max_match; });
+    std::erase_if(peer.in_flight, [&peer](std::uint64_t last) { return last <= peer.max_match; });
     // When a bare heartbeat is answered, a leader may send one more append beyond its window, in
     // case that the earlier ones were lost.
     if (m.index == 0) peer.may_seem_lost = true;
-    if (m.answer == Message::Answer::no) peer.is_replicating = false;
+    if (m.answer == TrackedMessage::Answer::no) peer.is_replicating = false;
     if (!event.is_intact || is_unknown || peer.was_member_before) return;
     // A follower rejects an append of an earlier term with the current term, so the reply's term
     // doesn't prove that it answers this leader's request.
     const bool is_current = m.request != nullptr && m.request->term == s.term;
-    if (m.answer == Message::Answer::no && !is_current) return;
+    if (m.answer == TrackedMessage::Answer::no && !is_current) return;
     if (!at.is_within_timeout(s, peer.last_reply))
         peer.match = 0;  // the leader may have forgotten it
     peer.last_reply = at.now();
     if (is_current) peer.answered_send_time = std::max(peer.answered_send_time, m.request->sent);
-    if (m.answer == Message::Answer::yes) {
+    if (m.answer == TrackedMessage::Answer::yes) {
         peer.match = std::max(peer.match, m.index);
         if (m.index == s.last() && event.can_handle_now) peer.caught_up = at.now();
         if (m.index <= before) return;
@@ -69,19 +69,19 @@ void on_answer_to_leader(Model& at, const Event& event, Peer& peer) {
         peer.is_replicating = true;
         peer.is_awaited = !at.is_link_steady(s, event.record.peer);
         on_acknowledgement(at, s, peer);
-    } else if (m.answer == Message::Answer::no && event.can_handle_now && !peer.gets_snapshot &&
+    } else if (m.answer == TrackedMessage::Answer::no && event.can_handle_now && !peer.gets_snapshot &&
                m.request->prev == peer.prev && peer.prev > peer.max_match) {
         at.expect_in_role("late_repairs", s, at.immediate_limit,
                           [&peer, seq = at.seq()] { return peer.last_backtrack > seq; });
     }
 }
 
-void on_retransmission(Model& at, const Event& event, Peer& peer) {
-    const Server& s = event.server;
-    const Message& m = *event.message;
-    const Message* cause =
+void on_retransmission(Model& at, const TrackedEvent& event, Peer& peer) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
+    const TrackedMessage* cause =
         s.received_from == event.record.peer ? s.cause_of(event.record) : nullptr;
-    const bool is_repair = cause != nullptr && cause->answer == Message::Answer::no &&
+    const bool is_repair = cause != nullptr && cause->answer == TrackedMessage::Answer::no &&
                            cause->request != nullptr && cause->request->prev != 0;
     if (is_repair && cause->last_common_index != 0 && m.prev < cause->request->prev) {
         at.count("slow_repairs", s, {m.prev > std::max(cause->highest_retry_prev, peer.max_match)});
@@ -108,24 +108,24 @@ void on_retransmission(Model& at, const Event& event, Peer& peer) {
     // leader made them.
     if (s.synced < at.now()) peer.resends = {peer.resends[1], at.now()};
     peer.in_flight.clear();
-    if (cause == nullptr || cause->answer != Message::Answer::yes) peer.is_replicating = false;
+    if (cause == nullptr || cause->answer != TrackedMessage::Answer::yes) peer.is_replicating = false;
 }
 
-void count_limits(Model& at, const Server& s, Peer& peer, const Message& m) {
+void count_limits(Model& at, const TrackedServer& s, Peer& peer, const TrackedMessage& m) {
     if (peer.in_flight.size() <= 1 && s.synced < at.now()) peer.may_seem_lost = false;
     if (peer.in_flight.size() >= at.raft.inflight && !peer.may_seem_lost &&
         at.has(Feature::inflight))
         at.count("ignored_inflight", s, {peer.in_flight.size() > at.raft.inflight});
-    const Number backlog = std::max(s.last(), m.index) - m.prev;
+    const std::uint64_t backlog = std::max(s.last(), m.index) - m.prev;
     if (backlog < 2 || !at.has(Feature::batch)) return;
     if (backlog > at.raft.batch) at.count("ignored_batch", s, {m.index - m.prev > at.raft.batch});
     if (backlog >= 4 && at.raft.batch > 1 && m.bytes < 4096)
         at.count("small_batches", s, {m.index - m.prev == 1});
 }
 
-void on_append_sent(Model& at, const Event& event, Peer& peer) {
-    const Server& s = event.server;
-    const Message& m = *event.message;
+void on_append_sent(Model& at, const TrackedEvent& event, Peer& peer) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     if (m.index == 0 && m.has_details) return;  // a bare heartbeat
     peer.gets_snapshot = false;
     if (m.index != 0) peer.is_awaited = true;
@@ -149,7 +149,7 @@ void on_append_sent(Model& at, const Event& event, Peer& peer) {
     peer.prev = m.prev;
 }
 
-void on_elected(Model& at, const Server& s) {
+void on_elected(Model& at, const TrackedServer& s) {
     at.count("hasty_step_downs", s);
     if (at.raft.check_quorum) at.count("late_step_downs", s);
     if (s.members_index < s.last_change) return;
@@ -161,7 +161,7 @@ void on_elected(Model& at, const Server& s) {
 }
 
 // Checks that a leader had a reason to step down (§6.2), and that a removed one calls a successor.
-void on_step_down(Model& at, const Server& s) {
+void on_step_down(Model& at, const TrackedServer& s) {
     if (!s.is_voter() && s.is_settled() && s.highest_term_heard <= s.leading.term &&
         at.has(Feature::transfers) &&
         at.is_within_timeout(s, s.of_quorum(&Peer::last_reply, at.now())) &&
@@ -181,8 +181,8 @@ void on_step_down(Model& at, const Server& s) {
 
 }  // namespace
 
-void watch_leaders(Model& at, const Event& event) {
-    Server& s = event.server;
+void watch_leaders(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.is(Trigger::changes_role) && s.leads() != (Role{event.record.label} == Role::leader))
         return s.leads() ? on_step_down(at, s) : on_elected(at, s);
     if (!s.leads()) return;
@@ -193,7 +193,7 @@ void watch_leaders(Model& at, const Event& event) {
     if (!event.is(Trigger::gets) && !event.is(Trigger::sends)) return;
     if (!s.others().contains(event.record.peer)) return;
     Peer& peer = s.peer(event.record.peer);
-    const Message& m = *event.message;
+    const TrackedMessage& m = *event.message;
     if (event.is(Trigger::gets)) return on_answer_to_leader(at, event, peer);
     if (m.kind == MessageKind::append_entries) return on_append_sent(at, event, peer);
     if (m.kind != MessageKind::install_snapshot && m.kind != MessageKind::other) return;

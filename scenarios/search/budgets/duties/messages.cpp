@@ -7,14 +7,14 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-void read_detail(const sim::Detail& detail, Message& m) {
+void read_detail(const sim::Detail& detail, TrackedMessage& m) {
     using Key = kv::TraceDetail;
     using enum kv::MessageOutcome;
     const auto key = static_cast<Key>(detail.key);
     if (key == Key::outcome) {
         const auto said = static_cast<kv::MessageOutcome>(detail.value);
         const bool is_no = said == refused || said == rejected || said == busy;
-        m.answer = is_no ? Message::Answer::no : Message::Answer::yes;
+        m.answer = is_no ? TrackedMessage::Answer::no : TrackedMessage::Answer::yes;
     }
     if (key == Key::prev_index) m.prev = detail.value;
     if (key == Key::prev_term) m.prev_term = detail.value;
@@ -30,9 +30,9 @@ void read_detail(const sim::Detail& detail, Message& m) {
 
 }  // namespace
 
-Event Model::read(Trigger what, const sim::Record& record, sim::Details details) {
+TrackedEvent Model::read(Trigger what, const sim::Record& record, sim::Details details) {
     seq_ = record.seq;
-    Event event{what, record, (*this)[record.node]};
+    TrackedEvent event{what, record, (*this)[record.node]};
     if (what == Trigger::sends || what == Trigger::answers_client) read_sent(event, details);
     if (what == Trigger::gets) read_delivered(event);
     if (what == Trigger::gets_request) event.can_handle_now = is_unblocked(event.server);
@@ -44,10 +44,10 @@ Event Model::read(Trigger what, const sim::Record& record, sim::Details details)
     return event;
 }
 
-void Model::read_sent(Event& event, sim::Details details) {
+void Model::read_sent(TrackedEvent& event, sim::Details details) {
     const sim::Record& record = event.record;
-    const Server& s = event.server;
-    Message& m = event.is(Trigger::sends) ? messages_.emplace_back() : to_client_ = {};
+    const TrackedServer& s = event.server;
+    TrackedMessage& m = event.is(Trigger::sends) ? messages_.emplace_back() : to_client_ = {};
     event.message = &m;
     m.seq = seq_;
     m.sent = now_;
@@ -73,21 +73,21 @@ void Model::read_sent(Event& event, sim::Details details) {
     if (m.sent == long_ago)
         event.what = Trigger::nothing;  // the transport resent it, not the server
     m.is_for_transfer = m.kind == MessageKind::request_vote && m.term == s.candidacy.transfer_term;
-    const Message* cause = s.cause_of(record);
+    const TrackedMessage* cause = s.cause_of(record);
     if (cause == nullptr || s.received_from != record.peer) return;
     if (s.links[record.peer.value].unanswered == 1 &&
         (cause->replicates() ? m.answers_leader() : cause->asks_for_vote() && m.answers_vote()))
         m.request = cause;
 }
 
-void Model::read_delivered(Event& event) {
+void Model::read_delivered(TrackedEvent& event) {
     const sim::Record& record = event.record;
     event.message = record.msg < by_seq_.size() ? by_seq_[record.msg] : nullptr;
     if (event.message == nullptr) {
         event.what = Trigger::nothing;
         return;
     }
-    const Message& m = *event.message;
+    const TrackedMessage& m = *event.message;
     Link& link = event.server.links[record.peer.value];
     const bool may_have_timed_out = uses_rpcs() && now_ - m.sent > raft.election.min / 2;
     if (m.previous != link.newest_received || may_have_timed_out) link.last_loss_or_delay = now_;
@@ -100,8 +100,8 @@ void Model::read_delivered(Event& event) {
 
 // Updates the link for a sent message. If its kind, term, or answer is unknown, it counts as
 // whatever reply we expect of the server, so that we never blame it wrongly.
-void Model::follow_sent(const Event& event) {
-    const Message& m = *event.message;
+void Model::follow_sent(const TrackedEvent& event) {
+    const TrackedMessage& m = *event.message;
     Link& link = event.server.links[event.record.peer.value];
     event.server.sent = link.sent = seq_;
     link.sent_at = now_;
@@ -115,20 +115,20 @@ void Model::follow_sent(const Event& event) {
             m.request != nullptr && m.request->term == m.term ? now_ : event.server.heard_leader;
     if (!is_reply && m.kind != MessageKind::other) return;
     link.answered = seq_;
-    if (m.answer != Message::Answer::no) link.last_grant_or_ack = seq_;
-    if (m.answers_vote() && m.answer != Message::Answer::no) event.server.quiet_since = now_;
+    if (m.answer != TrackedMessage::Answer::no) link.last_grant_or_ack = seq_;
+    if (m.answers_vote() && m.answer != TrackedMessage::Answer::no) event.server.quiet_since = now_;
     if (m.answers_vote()) return;
-    const Number term = is_reply && m.term != 0 ? m.term : event.server.term;
+    const std::uint64_t term = is_reply && m.term != 0 ? m.term : event.server.term;
     if (term > link.term) link.acknowledged = 0;
     link.term = std::max(link.term, term);
-    if (m.answer == Message::Answer::no) return;
+    if (m.answer == TrackedMessage::Answer::no) return;
     link.acknowledged = std::max(link.acknowledged,
                                  m.index == 0 || answers_several ? event.server.last() : m.index);
 }
 
-void Model::follow_delivered(const Event& event) {
-    const Message& m = *event.message;
-    Server& s = event.server;
+void Model::follow_delivered(const TrackedEvent& event) {
+    const TrackedMessage& m = *event.message;
+    TrackedServer& s = event.server;
     Link& link = s.links[event.record.peer.value];
     link.newest_received = std::max(link.newest_received, m.seq);
     if (m.replicates() || m.asks_for_vote()) ++link.unanswered;
@@ -137,7 +137,7 @@ void Model::follow_delivered(const Event& event) {
     s.received_from = event.record.peer;
     if (m.kind != MessageKind::pre_vote && m.kind != MessageKind::pre_vote_reply)
         s.highest_term_heard = std::max(s.highest_term_heard, m.term);
-    if (m.term == 0 || m.answer == Message::Answer::no)
+    if (m.term == 0 || m.answer == TrackedMessage::Answer::no)
         s.highest_term_heard = std::max(s.highest_term_heard, (*this)[s.received_from].term);
     if (m.answers_vote() || m.answers_leader()) return;
     // A request for a vote must not restart the election timer. We allow it only if the candidate

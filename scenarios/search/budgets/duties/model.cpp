@@ -87,7 +87,7 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
         disturb_slow_servers();
     }
     if (row.course == FaultRow::Course::loses_disk || row.verb == "restore")
-        for (Server& s : servers_) s.download = {};
+        for (TrackedServer& s : servers_) s.download = {};
 }
 
 // Marks servers with a slow state machine as disturbed, so nothing is expected of them. With `apply
@@ -95,7 +95,7 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
 // send heartbeats. An entry that begins to wait now is delayed even after the fault ends.
 void Model::disturb_slow_servers() {
     if (slow_applying_.empty()) return;
-    for (Server& s : servers_) {
+    for (TrackedServer& s : servers_) {
         Time applied = now_;
         for (const auto& [ordinal, fault] : slow_applying_)
             if (fault.servers.contains(s.id)) applied = applied + fault.by;
@@ -103,8 +103,8 @@ void Model::disturb_slow_servers() {
     }
 }
 
-void Model::follow(const Event& event) {
-    Server& s = event.server;
+void Model::follow(const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.is(Trigger::nothing)) return;
     if (event.is(Trigger::sends)) return follow_sent(event);
     if (event.is(Trigger::gets)) return follow_delivered(event);
@@ -114,7 +114,7 @@ void Model::follow(const Event& event) {
     follow_log(event.record, s);
 }
 
-void Model::follow_machine(const sim::Record& record, Server& s) {
+void Model::follow_machine(const sim::Record& record, TrackedServer& s) {
     if (record.kind == Kind::send || record.kind == Kind::deliver) return;
     if (record.kind == Kind::disk_write) {
         s.is_dirty.at(record.label) = true;
@@ -150,7 +150,7 @@ void Model::follow_machine(const sim::Record& record, Server& s) {
                is_set_back ? s.clock.last_ran_fast : now_};
 }
 
-void Model::add_peers(Server& s, NodeSet added) const {
+void Model::add_peers(TrackedServer& s, NodeSet added) const {
     for (const NodeId id : added) {
         Peer& peer = s.peer(id) = {};
         peer.added = now_;
@@ -159,7 +159,7 @@ void Model::add_peers(Server& s, NodeSet added) const {
     }
 }
 
-void Model::follow_state(const Event& event, Server& s) {
+void Model::follow_state(const TrackedEvent& event, TrackedServer& s) {
     const sim::Record& record = event.record;
     const auto kind = static_cast<TraceKind>(record.kind);
     if (kind == TraceKind::recovered) {
@@ -205,9 +205,9 @@ void Model::follow_state(const Event& event, Server& s) {
             std::max(s.disturbed_until, now_ + Duration{static_cast<std::int64_t>(record.a)});
 }
 
-void Model::follow_log(const sim::Record& record, Server& s) {
+void Model::follow_log(const sim::Record& record, TrackedServer& s) {
     const auto kind = static_cast<TraceKind>(record.kind);
-    const Number index = record.a;
+    const std::uint64_t index = record.a;
     if (kind == TraceKind::committed) {
         if (std::exchange(s.committed_at, now_) < now_) s.committed_before = s.committed;
         s.committed = index;

@@ -36,11 +36,11 @@ enum class Trigger : std::uint8_t {
 Trigger trigger_of(const sim::Record& record);
 
 // One event of the trace, prepared for the checks of a server's behavior.
-struct Event {
+struct TrackedEvent {
     Trigger what;
     const sim::Record& record;
-    Server& server;
-    Message* message = nullptr;
+    TrackedServer& server;
+    TrackedMessage* message = nullptr;
     bool is_intact = false;       // the message is neither damaged, nor a copy, nor overtaken
     bool can_handle_now = false;  // it is intact, and no save or stall can be blocking the server
     raft::Configuration members{};
@@ -65,13 +65,13 @@ class Model {
     // For each event, call advance_to() first. Then call read() and follow() if the event is at a
     // server, or follow_others() if it isn't.
     void advance_to(Time time);
-    Event read(Trigger what, const sim::Record& record, sim::Details details);
-    void follow(const Event& event);
+    TrackedEvent read(Trigger what, const sim::Record& record, sim::Details details);
+    void follow(const TrackedEvent& event);
     void follow_others(const sim::Record& record, sim::Details details);
 
     Time now() const { return now_; }
     sim::Seq seq() const { return seq_; }
-    Server& operator[](NodeId id) { return servers_[id.value]; }
+    TrackedServer& operator[](NodeId id) { return servers_[id.value]; }
     bool has(Feature feature) const { return !lacking_.contains(feature); }
     bool is_reported(raft::Evidence what) const {
         return !unreported_[static_cast<std::size_t>(what)];
@@ -86,31 +86,31 @@ class Model {
     bool is_snapshot_wanted() const { return snapshot_wanted_; }
 
     // Returns true if no election timeout that began at `since` can have passed for the server.
-    bool is_within_timeout(const Server& s, Time since) const;
+    bool is_within_timeout(const TrackedServer& s, Time since) const;
     // Returns how long the server has certainly run undisturbed since `since`, by its own clock.
-    Duration time_since(const Server& s, Time since) const;
+    Duration time_since(const TrackedServer& s, Time since) const;
     // Like time_since(), but counts only from the server's last sync, which may have blocked it.
-    Duration free_time_since(const Server& s, Time since) const;
+    Duration free_time_since(const TrackedServer& s, Time since) const;
     // Returns true if no sync, stall, or other fault can be blocking the server now.
-    bool is_unblocked(const Server& s) const { return s.syncs == 0 && s.disturbed_until <= now_; }
+    bool is_unblocked(const TrackedServer& s) const { return s.syncs == 0 && s.disturbed_until <= now_; }
     // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
     // until it has reconnected.
-    bool is_link_steady(const Server& s, NodeId other) const;
+    bool is_link_steady(const TrackedServer& s, NodeId other) const;
     // Returns true if the Raft has threads, and so sends its requests as RPCs. Those time out, and
     // may queue behind each other.
     bool uses_rpcs() const { return uses_rpcs_; }
     // Returns true if a transfer may be keeping the leader from other work.
-    bool may_be_transferring(const Server& s) const;
+    bool may_be_transferring(const TrackedServer& s) const;
 
     // Counts one occasion for the expected behavior `duty`: as met, unless `one` says otherwise.
-    void count(Duty duty, const Server& s, DutyCase one = {});
+    void count(Duty duty, const TrackedServer& s, DutyCase one = {});
     // Expects `is_done` to become true before the server has been unblocked for `within`, and
     // counts a good or a bad case. If a fault disturbs the server before then, it counts nothing.
-    void expect(Duty duty, const Server& s, Duration within, std::function<bool()> is_done);
+    void expect(Duty duty, const TrackedServer& s, Duration within, std::function<bool()> is_done);
     // Like expect(), but a change of the server's role, term, or configuration also meets the
     // expectation.
     template <class Test>
-    void expect_in_role(Duty duty, const Server& s, Duration within, Test is_done) {
+    void expect_in_role(Duty duty, const TrackedServer& s, Duration within, Test is_done) {
         expect(duty, s, within,
                [&s, seq = seq_, is_done] { return s.last_state_change > seq || is_done(); });
     }
@@ -128,7 +128,7 @@ class Model {
   private:
     struct Expectation {
         Duty duty;
-        const Server* server;
+        const TrackedServer* server;
         Time began;
         Duration within;
         std::function<bool()> is_done;
@@ -142,14 +142,14 @@ class Model {
     void disturb_slow_servers();
     void judge(Expectation& open);
     void count_at(Duty duty, NodeId server, Time time, DutyCase one);
-    void read_sent(Event& event, sim::Details details);
-    void read_delivered(Event& event);
-    void follow_sent(const Event& event);
-    void follow_delivered(const Event& event);
-    void follow_machine(const sim::Record& record, Server& s);
-    void follow_state(const Event& event, Server& s);
-    void follow_log(const sim::Record& record, Server& s);
-    void add_peers(Server& s, NodeSet added) const;
+    void read_sent(TrackedEvent& event, sim::Details details);
+    void read_delivered(TrackedEvent& event);
+    void follow_sent(const TrackedEvent& event);
+    void follow_delivered(const TrackedEvent& event);
+    void follow_machine(const sim::Record& record, TrackedServer& s);
+    void follow_state(const TrackedEvent& event, TrackedServer& s);
+    void follow_log(const sim::Record& record, TrackedServer& s);
+    void add_peers(TrackedServer& s, NodeSet added) const;
 
     bool is_faultless_;
     bool has_seen_fetch_ = false;
@@ -159,10 +159,10 @@ class Model {
     std::bitset<raft::evidence_count> unreported_;
     Time now_;
     sim::Seq seq_ = 0;
-    std::vector<Server> servers_;
-    std::deque<Message> messages_;
-    std::vector<Message*> by_seq_;
-    Message to_client_;
+    std::vector<TrackedServer> servers_;
+    std::deque<TrackedMessage> messages_;
+    std::vector<TrackedMessage*> by_seq_;
+    TrackedMessage to_client_;
     std::set<std::uint64_t> damage_faults_;  // the ordinals of the `damage` faults in force
     std::map<std::uint64_t, SlowApplying> slow_applying_;  // by the number of the fault
     bool snapshot_wanted_ = false;                         // the administrator has asked for one

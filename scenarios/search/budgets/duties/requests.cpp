@@ -5,17 +5,17 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-bool is_transferring(const Model& at, const Server& s) {
+bool is_transferring(const Model& at, const TrackedServer& s) {
     const Time began = s.leading.transfer_began;
     return at.is_within_timeout(s, began) && std::max(s.disturbed_until, s.members_began) < began;
 }
 
-void expect_no_entry(Model& at, const Server& s) {
+void expect_no_entry(Model& at, const TrackedServer& s) {
     at.expect("busy_transfers", s, {},
               [&s, last = s.last()] { return s.last() == last || !s.leads(); });
 }
 
-void expect_handover(Model& at, Server& s) {
+void expect_handover(Model& at, TrackedServer& s) {
     const Peer& successor = s.peer(s.leading.successor);
     if (successor.match != s.last() || !at.is_within_timeout(s, successor.last_reply)) return;
     at.expect_in_role("late_transfers", s, at.immediate_limit,
@@ -26,7 +26,7 @@ void expect_handover(Model& at, Server& s) {
 
 // Checks that TimeoutNow goes to a suitable server. A leader that is being removed may hand over
 // without a request, but then to the voter with the longest log.
-void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
+void on_timeout_now_sent(Model& at, TrackedServer& s, NodeId to) {
     if (s.leading.peers.empty() || s.leading.term != s.term) return;
     s.leading.got_timeout_now.insert(to);
     const Peer& successor = s.peer(to);
@@ -37,7 +37,7 @@ void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
         // The leader began this transfer itself.
         if (!s.leading.transfer_targets.contains(to)) s.leading.asked_to_transfer = at.now();
     } else if (!s.is_voter() && !s.leading.transfer_targets.contains(to) && s.synced < at.now()) {
-        Number best = 0;
+        std::uint64_t best = 0;
         for (const NodeId id : s.members.voters())
             if (at.is_within_timeout(s, s.peer(id).last_reply))
                 best = std::max(best, s.peer(id).match);
@@ -46,7 +46,7 @@ void on_timeout_now_sent(Model& at, Server& s, NodeId to) {
 }
 
 // Checks that a new voter had caught up recently when it got its vote (§4.2.1).
-void on_promotion(Model& at, Server& s, const Peer& peer) {
+void on_promotion(Model& at, TrackedServer& s, const Peer& peer) {
     Time caught_up = peer.last_any_message;
     if (peer.max_match < s.last()) caught_up = std::min(caught_up, s.log[peer.max_match].appended);
     // A Raft may use a configuration long after it has appended it.
@@ -56,8 +56,8 @@ void on_promotion(Model& at, Server& s, const Peer& peer) {
               at.now() - decided + at.raft.election.max * 2});
 }
 
-void on_members_changed(Model& at, const Event& event) {
-    Server& s = event.server;
+void on_members_changed(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.record.term != s.term || s.last_change == 0) return;
     const NodeSet before = s.members.voters();
     const NodeSet after = event.members.new_voters();
@@ -73,7 +73,7 @@ void on_members_changed(Model& at, const Event& event) {
 
 }  // namespace
 
-void on_asked_to_transfer(Model& at, Server& s, NodeId to) {
+void on_asked_to_transfer(Model& at, TrackedServer& s, NodeId to) {
     if (!s.leads()) return;
     const bool is_unblocked = !at.may_be_transferring(s) && at.is_unblocked(s) && s.is_settled();
     s.leading.asked_to_transfer = at.now();
@@ -86,7 +86,7 @@ void on_asked_to_transfer(Model& at, Server& s, NodeId to) {
     expect_handover(at, s);
 }
 
-void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request) {
+void on_asked_to_change(Model& at, TrackedServer& s, const raft::ChangeMembers& request) {
     if (!s.leads()) return;
     s.leading.change.reset();
     if (is_transferring(at, s) && at.is_unblocked(s)) expect_no_entry(at, s);
@@ -105,8 +105,8 @@ void on_asked_to_change(Model& at, Server& s, const raft::ChangeMembers& request
                       [&s, change = s.last_change] { return s.last_change != change; });
 }
 
-void watch_requests(Model& at, const Event& event) {
-    Server& s = event.server;
+void watch_requests(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     const NodeId peer = event.record.peer;
     if (event.is(Trigger::sends)) {
         const MessageKind kind = event.message->kind;

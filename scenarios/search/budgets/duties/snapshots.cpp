@@ -6,23 +6,23 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 // A library that decides itself when to take a snapshot may wait for this many entries.
-constexpr Number max_snapshot_threshold = 100;
+constexpr std::uint64_t max_snapshot_threshold = 100;
 // The bytes that a message may need besides its chunk.
-constexpr Number chunk_overhead_bytes = 1024;
+constexpr std::uint64_t chunk_overhead_bytes = 1024;
 // A leader need not keep more entries than this for a follower that gets a snapshot.
-constexpr Number short_backlog = 1000;
+constexpr std::uint64_t short_backlog = 1000;
 
-bool is_same_snapshot(const Message* a, const Message& b) {
+bool is_same_snapshot(const TrackedMessage* a, const TrackedMessage& b) {
     return a != nullptr && a->term == b.term && a->index == b.index && a->size == b.size;
 }
 
-void on_snapshot_taken(Model& at, const Event& event) {
-    Server& s = event.server;
-    const Number index = event.record.a;
-    const Number every =
+void on_snapshot_taken(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
+    const std::uint64_t index = event.record.a;
+    const std::uint64_t every =
         at.raft.snapshot_every == 0 ? max_snapshot_threshold : at.raft.snapshot_every;
     // A new member may need a snapshot that names it.
-    const Number least = at.is_snapshot_wanted() || s.last_change > s.snapshot
+    const std::uint64_t least = at.is_snapshot_wanted() || s.last_change > s.snapshot
                              ? 1
                              : (std::min(every, max_snapshot_threshold) + 1) / 2;
     // A Raft may count the entries that it has committed. If its state machine is slow, the
@@ -31,7 +31,7 @@ void on_snapshot_taken(Model& at, const Event& event) {
     at.count("early_snapshots", s, {is_early});
     s.snapshot = index;
     s.snapshot_step = event.record.cause;
-    Number unneeded = index - std::min(index, at.raft.keep);
+    std::uint64_t unneeded = index - std::min(index, at.raft.keep);
     for (const NodeId id : s.leads() ? s.others() : NodeSet()) {
         Peer& peer = s.peer(id);
         if (!at.is_within_timeout(s, peer.last_reply) || s.disturbed_until >= peer.last_reply)
@@ -43,9 +43,9 @@ void on_snapshot_taken(Model& at, const Event& event) {
     s.compacted = std::max(s.compacted, unneeded);
 }
 
-void on_transfer_begun(Model& at, const Event& event, Peer& peer) {
-    const Server& s = event.server;
-    const Message& m = *event.message;
+void on_transfer_begun(Model& at, const TrackedEvent& event, Peer& peer) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     if (at.has(Feature::keep)) {
         at.count("uncompacted_logs", s);
         at.count("ignored_keep", s,
@@ -62,9 +62,9 @@ void on_transfer_begun(Model& at, const Event& event, Peer& peer) {
     peer.snapshot_abandoned = false;
 }
 
-void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
-    const Server& s = event.server;
-    const Message& m = *event.message;
+void on_chunk_sent(Model& at, const TrackedEvent& event, Peer& peer) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     if (at.has(Feature::chunk))
         at.count(
             "ignored_chunk", s,
@@ -86,8 +86,8 @@ void on_chunk_sent(Model& at, const Event& event, Peer& peer) {
     peer.gets_snapshot = true;
 }
 
-void on_chunk_answered(Model& at, const Event& event, const Peer& peer) {
-    const Message& m = *event.message;
+void on_chunk_answered(Model& at, const TrackedEvent& event, const Peer& peer) {
+    const TrackedMessage& m = *event.message;
     if (!peer.gets_snapshot || peer.was_member_before || m.request != peer.chunk) return;
     if (m.end == peer.chunk->offset || m.end >= peer.chunk->size || m.term != peer.chunk->term ||
         peer.max_match >= peer.chunk->index)
@@ -100,9 +100,9 @@ void on_chunk_answered(Model& at, const Event& event, const Peer& peer) {
 
 // Checks a follower's reply to a chunk. It may keep chunks only in memory, and lose them in a
 // restart. But if it has synced them, it should resume the download.
-void on_chunk_reply_sent(Model& at, const Event& event) {
-    Server& s = event.server;
-    const Message& m = *event.message;
+void on_chunk_reply_sent(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     Download& own = s.download;
     if (own.chunk == nullptr || !m.has_details || m.term != own.chunk->term ||
         event.record.cause != s.received_seq || m.offset != own.chunk->offset) {
@@ -122,8 +122,8 @@ void on_chunk_reply_sent(Model& at, const Event& event) {
     own.has_restarted = false;
 }
 
-void watch_transfer(Model& at, const Event& event, Peer& peer) {
-    const Message& m = *event.message;
+void watch_transfer(Model& at, const TrackedEvent& event, Peer& peer) {
+    const TrackedMessage& m = *event.message;
     if (event.is(Trigger::gets)) {
         if (event.can_handle_now && m.kind == MessageKind::install_snapshot_reply && m.has_details)
             on_chunk_answered(at, event, peer);
@@ -135,8 +135,8 @@ void watch_transfer(Model& at, const Event& event, Peer& peer) {
     }
 }
 
-void expect_snapshot(Model& at, const Server& s, Number committed) {
-    const Number due = s.saved_snapshot + at.raft.snapshot_every + max_snapshot_threshold;
+void expect_snapshot(Model& at, const TrackedServer& s, std::uint64_t committed) {
+    const std::uint64_t due = s.saved_snapshot + at.raft.snapshot_every + max_snapshot_threshold;
     if (at.raft.snapshot_every == 0 || committed <= due || !at.has(Feature::snapshots)) return;
     at.expect("late_snapshots", s, at.heartbeat_limit,
               [&s, saved = s.saved_snapshot] { return s.saved_snapshot > saved; });
@@ -144,8 +144,8 @@ void expect_snapshot(Model& at, const Server& s, Number committed) {
 
 }  // namespace
 
-void watch_snapshots(Model& at, const Event& event) {
-    Server& s = event.server;
+void watch_snapshots(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
     if (event.is(Trigger::takes_snapshot)) return on_snapshot_taken(at, event);
     if (event.is(Trigger::commits)) return expect_snapshot(at, s, event.record.a);
     if (event.is(Trigger::saves) && event.record.cause == s.snapshot_step &&
@@ -154,7 +154,7 @@ void watch_snapshots(Model& at, const Event& event) {
         at.count("late_snapshots", s);
     }
     if (!event.is(Trigger::sends) && !event.is(Trigger::gets)) return;
-    const Message& m = *event.message;
+    const TrackedMessage& m = *event.message;
     if (s.leads() && m.term == s.term && s.others().contains(event.record.peer))
         watch_transfer(at, event, s.peer(event.record.peer));
     if (event.is(Trigger::sends) && m.kind == MessageKind::install_snapshot_reply)

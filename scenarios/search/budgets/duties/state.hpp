@@ -13,21 +13,20 @@ namespace whitewater::scenarios::duties {
 
 using raft::MessageKind;
 using raft::Role;
-using Number = std::uint64_t;  // a term, an index, or an offset
 
 inline constexpr Time long_ago{-(std::int64_t{1} << 60)};
 
-struct Message {
+struct TrackedMessage {
     enum class Answer : std::uint8_t { untold, yes, no };
 
     sim::Seq seq = 0;
     sim::Seq previous = 0;  // the previous message on the same link
     Time sent;              // long_ago: it is a retransmission
-    Number term = 0;
-    Number senders_term = 0;
-    Number index = 0;
-    Number bytes = 0;
-    const Message* request = nullptr;  // the request that it answers, if that is certain
+    std::uint64_t term = 0;
+    std::uint64_t senders_term = 0;
+    std::uint64_t index = 0;
+    std::uint64_t bytes = 0;
+    const TrackedMessage* request = nullptr;  // the request that it answers, if that is certain
     MessageKind kind{};
     Answer answer{};
     bool may_be_damaged = false;
@@ -35,17 +34,17 @@ struct Message {
     bool is_for_transfer = false;  // a vote request after TimeoutNow
     // The fields that the adapter reports about the message. Each is 0 if it isn't reported.
     NodeId leader;
-    Number last_term = 0;
-    Number prev = 0;
-    Number prev_term = 0;
-    Number commit = 0;
-    Number offset = 0;
-    Number end = 0;
-    Number size = 0;
+    std::uint64_t last_term = 0;
+    std::uint64_t prev = 0;
+    std::uint64_t prev_term = 0;
+    std::uint64_t commit = 0;
+    std::uint64_t offset = 0;
+    std::uint64_t end = 0;
+    std::uint64_t size = 0;
     // For a rejection: the last index at which both logs match, and the highest `prev` that the
     // leader should retry after skipping the follower's gap or conflicting term.
-    Number last_common_index = 0;
-    Number highest_retry_prev = 0;
+    std::uint64_t last_common_index = 0;
+    std::uint64_t highest_retry_prev = 0;
 
     bool asks_for_vote() const {
         return kind == MessageKind::request_vote || kind == MessageKind::pre_vote;
@@ -68,11 +67,11 @@ struct Link {
     sim::Seq sent = 0;
     sim::Seq answered = 0;               // the server's last message that may be a reply
     sim::Seq last_grant_or_ack = 0;      // its last message that may grant a vote or accept entries
-    Number term = 0;                     // the highest term in its replies
-    Number acknowledged = 0;             // the highest index that it has acknowledged in that term
+    std::uint64_t term = 0;                     // the highest term in its replies
+    std::uint64_t acknowledged = 0;             // the highest index that it has acknowledged in that term
     sim::Seq newest_received = 0;        // the newest message that it has received
     Time last_loss_or_delay = long_ago;  // when a message to it was last lost, reordered, or late
-    Number term_as_leader = 0;           // the term of its last message as a leader
+    std::uint64_t term_as_leader = 0;           // the term of its last message as a leader
     int unanswered = 0;                  // requests since its last reply
 };
 
@@ -89,16 +88,16 @@ struct Peer {
     Time caught_up = long_ago;
     Time answered_send_time = long_ago;  // the send time of the newest request that it has answered
     // The highest and the lowest match index that the leader can have, and the one in its status.
-    Number max_match = 0;
-    Number match = 0;
-    Number reported_match = 0;
+    std::uint64_t max_match = 0;
+    std::uint64_t match = 0;
+    std::uint64_t reported_match = 0;
     sim::Seq match_rose_at = 0;  // the event that last raised `max_match` and `match`
     bool is_replicating =
         false;  // no append was rejected or resent since the match index last rose
 
-    Number prev = 0;                // the prevLogIndex of the last append
-    Number sent = 0;                // the last entry of the last append that had any
-    std::vector<Number> in_flight;  // the last index of each unanswered append
+    std::uint64_t prev = 0;                // the prevLogIndex of the last append
+    std::uint64_t sent = 0;                // the last entry of the last append that had any
+    std::vector<std::uint64_t> in_flight;  // the last index of each unanswered append
     bool may_seem_lost = false;     // the leader may consider the unanswered appends lost
     std::array<Time, 2> resends{long_ago, long_ago};  // the last two unanswered retransmissions
     bool is_awaited = false;  // a leader that doesn't pipeline may be waiting for its answer
@@ -106,7 +105,7 @@ struct Peer {
     // The last message with which the leader retried from an earlier entry, or sent a snapshot.
     sim::Seq last_backtrack = 0;
 
-    const Message* chunk = nullptr;  // the last chunk of a snapshot that it was sent
+    const TrackedMessage* chunk = nullptr;  // the last chunk of a snapshot that it was sent
     // The peer was silent when the leader took a snapshot after its last chunk.
     bool snapshot_abandoned = false;
     bool gets_snapshot = false;
@@ -124,7 +123,7 @@ struct LeaderState {
         Time round;  // when its round of heartbeats must have begun; never(): already checked
     };
 
-    Number term = 0;
+    std::uint64_t term = 0;
     std::vector<Peer> peers;  // by NodeId
     NodeSet ever_members;
     std::vector<Read> reads;  // the reads that it hasn't answered yet
@@ -154,21 +153,21 @@ struct Candidacy {
     bool is_pre_vote = false;
     NodeSet possible_supporters;  // the servers that may have granted it a pre-vote
     NodeSet supporters;
-    Number timeout_now_term = 0;  // the term of the last TimeoutNow
-    Number transfer_term = 0;
+    std::uint64_t timeout_now_term = 0;  // the term of the last TimeoutNow
+    std::uint64_t transfer_term = 0;
     bool may_block_candidate =
         false;  // it was asked for a vote by a candidate whose log may be worse
 };
 
 // The part of a snapshot that a follower has received.
 struct Download {
-    const Message* chunk = nullptr;  // the last one that arrived
-    Number end = 0;                  // the bytes that it has, by its last reply; 0: unknown
+    const TrackedMessage* chunk = nullptr;  // the last one that arrived
+    std::uint64_t end = 0;                  // the bytes that it has, by its last reply; 0: unknown
     bool is_written = false;         // the follower wrote to its disk when it reached `end`
     bool has_restarted = false;
 };
 
-struct Clock {
+struct TrackedClock {
     Time changed;
     Duration offset;
     std::int64_t drift_ppm = 0;
@@ -185,30 +184,30 @@ struct VolatileState {
     Role role{};
     Time role_began;
     bool was_candidate = false;  // its status has ever shown an election
-    Number term = 0;
+    std::uint64_t term = 0;
     // The previous term; it may be far lower if terms also encode a candidate.
-    Number term_before = 0;
-    Number term_at_start = 0;
+    std::uint64_t term_before = 0;
+    std::uint64_t term_at_start = 0;
     NodeId vote;
     NodeId leader;
     raft::Configuration members;
-    Number members_index = 0;
-    Number last_change = 0;  // the last entry that holds a configuration
+    std::uint64_t members_index = 0;
+    std::uint64_t last_change = 0;  // the last entry that holds a configuration
     Time members_began;
 
     struct Entry {
-        Number term = 0;  // 0: it came in a snapshot
+        std::uint64_t term = 0;  // 0: it came in a snapshot
         Time appended;
     };
     std::vector<Entry> log;
-    Number committed = 0;
-    Number committed_before = 0;  // the commit index before the instant `committed_at`
+    std::uint64_t committed = 0;
+    std::uint64_t committed_before = 0;  // the commit index before the instant `committed_at`
     Time committed_at;
 
-    Number snapshot = 0;
-    Number installed_snapshot = 0;  // the index of the last snapshot that replaced its log
-    Number compacted = 0;           // it had no reason to keep the entries up to here
-    Number saved_snapshot = 0;
+    std::uint64_t snapshot = 0;
+    std::uint64_t installed_snapshot = 0;  // the index of the last snapshot that replaced its log
+    std::uint64_t compacted = 0;           // it had no reason to keep the entries up to here
+    std::uint64_t saved_snapshot = 0;
     sim::Seq snapshot_step = 0;
 
     int syncs = 0;  // the number of disk syncs in progress
@@ -224,8 +223,8 @@ struct VolatileState {
     NodeId heard_from;  // the leader that it has heard in this term
     Time may_have_heard_leader;
     Time quiet_since;  // nothing can have restarted its election timer since then
-    Number highest_term_heard = 0;
-    const Message* last_received = nullptr;  // the last message, if it could handle that at once
+    std::uint64_t highest_term_heard = 0;
+    const TrackedMessage* last_received = nullptr;  // the last message, if it could handle that at once
     sim::Seq received_seq = 0;
     NodeId received_from;
     std::vector<NodeId> readers;  // clients whose reads wait for an answer of its leader
@@ -233,9 +232,9 @@ struct VolatileState {
     LeaderState leading;
 };
 
-struct Server : VolatileState {
+struct TrackedServer : VolatileState {
     NodeId id;
-    Clock clock;
+    TrackedClock clock;
     Time disturbed_until;  // the end of the last start, pause, stall, slow apply, or clock change
     Time restarted = long_ago;
     bool is_paused = false;
@@ -249,9 +248,9 @@ struct Server : VolatileState {
     bool leads() const { return role == Role::leader; }
     bool is_voter() const { return members.voters().contains(id); }
     NodeSet others() const { return members.members() - NodeSet::of(id); }
-    Number last() const { return log.size(); }
+    std::uint64_t last() const { return log.size(); }
     // Returns the term of the entry at `index`, or 0 if it is unknown.
-    Number term_at(Number index) const { return index - 1 < last() ? log[index - 1].term : 0; }
+    std::uint64_t term_at(std::uint64_t index) const { return index - 1 < last() ? log[index - 1].term : 0; }
     bool has_own_commit() const { return term_at(committed) == term; }
     // Returns true if it has committed an entry of its term, and no change of members is pending.
     bool is_settled() const {
@@ -259,7 +258,7 @@ struct Server : VolatileState {
     }
     Peer& peer(NodeId other) { return leading.peers[other.value]; }
     // Returns the message that led to this event, or null.
-    const Message* cause_of(const sim::Record& event) const {
+    const TrackedMessage* cause_of(const sim::Record& event) const {
         return event.cause == received_seq ? last_received : nullptr;
     }
     // Returns the highest value of `field` that a quorum has reached, with `own` for the leader

@@ -5,7 +5,7 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-void look_at_quorum(Model& at, Server& s) {
+void look_at_quorum(Model& at, TrackedServer& s) {
     if (!at.raft.check_quorum || s.leading.is_stale || !at.has(Feature::majorities)) return;
     const Time last_reply = std::max({s.of_quorum(&Peer::last_any_message, at.now()), s.role_began,
                                       s.members_began, s.slow_sync_ended});
@@ -19,7 +19,7 @@ void look_at_quorum(Model& at, Server& s) {
 // Counts a late election if the server has been quiet for longer than its longest timeout. Only its
 // first two attempts count, because it may back off. Some libraries ignore our maximum, and use
 // twice the minimum.
-void look_at_election_timer(Model& at, Server& s) {
+void look_at_election_timer(Model& at, TrackedServer& s) {
     const int attempts = s.candidacy.attempts;
     if (!s.is_voter() || s.is_replacement || attempts > 1 || s.members_index < s.last_change)
         return;
@@ -30,7 +30,7 @@ void look_at_election_timer(Model& at, Server& s) {
     s.quiet_since = at.now();
 }
 
-void look_at_timers(Model& at, Server& s) {
+void look_at_timers(Model& at, TrackedServer& s) {
     if (!s.leads()) return look_at_election_timer(at, s);
     look_at_quorum(at, s);
     if (s.is_settled() && (s.members.is_joint() || !s.is_voter()))

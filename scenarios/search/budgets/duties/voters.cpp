@@ -8,15 +8,15 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 // Returns whether the candidate's log is worse than the voter's, or nullopt if that is unknown.
-std::optional<bool> is_behind(const Message& request, const Server& voter) {
+std::optional<bool> is_behind(const TrackedMessage& request, const TrackedServer& voter) {
     if (!request.has_details) return std::nullopt;
     return std::pair(request.last_term, request.index) <
            std::pair(voter.term_at(voter.last()), voter.last());
 }
 
-void on_vote_request(Model& at, const Event& event) {
-    Server& s = event.server;
-    const Message& m = *event.message;
+void on_vote_request(Model& at, const TrackedEvent& event) {
+    TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     const NodeId candidate = event.record.peer;
     const bool may_be_behind = is_behind(m, s).value_or(true);
     if (may_be_behind || !at.is_unblocked(s)) s.candidacy.may_block_candidate = true;
@@ -55,9 +55,9 @@ void on_vote_request(Model& at, const Event& event) {
 
 // Checks that a voter refuses a pre-vote if it has a leader, or the candidate can't win (§9.6). It
 // may grant one if the candidate's log has a later term, which proves that leader outdated.
-void on_pre_vote_reply(Model& at, const Event& event) {
-    const Server& s = event.server;
-    const Message& request = *event.message->request;
+void on_pre_vote_reply(Model& at, const TrackedEvent& event) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage& request = *event.message->request;
     const bool follows = s.heard_from != nobody && s.heard_from != event.record.peer &&
                          s.leader == s.heard_from && at.is_within_timeout(s, s.heard_leader);
     const bool has_leader = (follows || s.leads()) && request.term > s.term &&
@@ -65,14 +65,14 @@ void on_pre_vote_reply(Model& at, const Event& event) {
     const bool is_hopeless =
         (request.term != 0 && request.term < s.term) || is_behind(request, s).value_or(false);
     if (has_leader || is_hopeless)
-        at.count("lax_pre_votes", s, {event.message->answer == Message::Answer::yes});
+        at.count("lax_pre_votes", s, {event.message->answer == TrackedMessage::Answer::yes});
 }
 
 // Checks that a server tells a stale leader its term, and adopts a newer term (§3.3). It may ignore
 // the term in a reply that it no longer waits for.
-void on_other_term(Model& at, const Event& event) {
-    const Server& s = event.server;
-    const Message& m = *event.message;
+void on_other_term(Model& at, const TrackedEvent& event) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage& m = *event.message;
     if (!s.members.members().contains(event.record.peer)) return;
     const Link& link = s.links[event.record.peer.value];
     if (m.term < s.term && m.replicates())
@@ -80,7 +80,7 @@ void on_other_term(Model& at, const Event& event) {
             return link.answered > seq && link.term > m.term;
         });
     const bool stands = s.role == Role::candidate || s.role == Role::pre_candidate;
-    const bool is_awaited = m.answers_vote() ? stands && m.answer == Message::Answer::no
+    const bool is_awaited = m.answers_vote() ? stands && m.answer == TrackedMessage::Answer::no
                                              : m.answers_leader() && s.leads();
     // The refusal of a pre-vote may repeat the term that was asked about.
     const bool is_echo = m.kind == MessageKind::pre_vote_reply && m.term != m.senders_term;
@@ -93,9 +93,9 @@ void on_other_term(Model& at, const Event& event) {
 
 }  // namespace
 
-void watch_voters(Model& at, const Event& event) {
-    const Server& s = event.server;
-    const Message* m = event.message;
+void watch_voters(Model& at, const TrackedEvent& event) {
+    const TrackedServer& s = event.server;
+    const TrackedMessage* m = event.message;
     if (event.is(Trigger::gets)) {
         if (m->asks_for_vote()) on_vote_request(at, event);
         if (event.can_handle_now && m->term != s.term) on_other_term(at, event);
@@ -103,7 +103,7 @@ void watch_voters(Model& at, const Event& event) {
         if (m->kind == MessageKind::pre_vote_reply && m->request != nullptr)
             on_pre_vote_reply(at, event);
     } else if (event.is(Trigger::changes_term)) {
-        const Message* cause = s.cause_of(event.record);
+        const TrackedMessage* cause = s.cause_of(event.record);
         // If n1 is in term 5 and says so in its request, n2 only catches up by entering term 5.
         if (cause != nullptr && cause->kind == MessageKind::pre_vote &&
             cause->term > cause->senders_term && cause->term == event.record.term &&

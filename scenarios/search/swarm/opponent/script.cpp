@@ -9,7 +9,7 @@
 namespace whitewater::scenarios {
 
 ExpectedCluster::ExpectedCluster(const Setup& setup) {
-    for (Server& server : servers) server.voters = NodeSet::first(setup.nodes);
+    for (ExpectedServer& server : servers) server.voters = NodeSet::first(setup.nodes);
 }
 
 NodeSet ExpectedCluster::supporters_of(NodeId candidate) const {
@@ -20,8 +20,8 @@ NodeSet ExpectedCluster::supporters_of(NodeId candidate) const {
 }
 
 void ExpectedCluster::replicate(NodeSet to) {
-    Server model = (*this)[leader];
-    for (const Server& server : servers) model.log = std::max(model.log, server.log + 1);
+    ExpectedServer model = (*this)[leader];
+    for (const ExpectedServer& server : servers) model.log = std::max(model.log, server.log + 1);
     for (const NodeId id : to | NodeSet::of(leader)) (*this)[id] = model;
 }
 

@@ -17,7 +17,7 @@ namespace whitewater::scenarios {
 
 // The state that the opponent expects the cluster to be in after the steps so far.
 struct ExpectedCluster {
-    struct Server {
+    struct ExpectedServer {
         std::uint64_t log = 0;  // a higher number is a more up-to-date log
         NodeSet voters;         // of the configuration that it uses
     };
@@ -25,8 +25,8 @@ struct ExpectedCluster {
     // Creates the position of a fresh cluster.
     explicit ExpectedCluster(const Setup& setup);
 
-    Server& operator[](NodeId id) { return servers[id.value]; }
-    const Server& operator[](NodeId id) const { return servers[id.value]; }
+    ExpectedServer& operator[](NodeId id) { return servers[id.value]; }
+    const ExpectedServer& operator[](NodeId id) const { return servers[id.value]; }
     NodeSet followers_of(NodeId id) const { return (*this)[id].voters - NodeSet::of(id); }
     // Returns the voters whose logs let them vote for the candidate (§3.6.1).
     NodeSet supporters_of(NodeId candidate) const;
@@ -34,7 +34,7 @@ struct ExpectedCluster {
     // Notes that the leader appends something, and that these servers get its whole log.
     void replicate(NodeSet to);
 
-    std::array<Server, max_nodes + 1> servers{};
+    std::array<ExpectedServer, max_nodes + 1> servers{};
     NodeId leader = node(1);
     NodeId previous = node(1);  // the leader before it
 };

@@ -28,7 +28,7 @@ Duration duration_in(const Json& json) {
 
 // Writes "costs". Each kind of wasted work, such as needless elections, has a list: its needless
 // cases, all its cases, and optionally the server and the time of the first needless one.
-void write_counts(const scenarios::Counts& counts, Json& json) {
+void write_counts(const scenarios::BudgetCounts& counts, Json& json) {
     if (!counts.empty()) json["costs"] = Json::object();
     for (std::size_t i = 0; i < counts.size(); ++i) {
         const auto& [cost, server, at] = counts[i];
@@ -39,8 +39,8 @@ void write_counts(const scenarios::Counts& counts, Json& json) {
     }
 }
 
-scenarios::Counts counts_in(const Json& json) {
-    scenarios::Counts counts;
+scenarios::BudgetCounts counts_in(const Json& json) {
+    scenarios::BudgetCounts counts;
     for (const scenarios::Budget& budget : all_budgets()) {
         scenarios::Count& count = counts.emplace_back();
         const auto saved = json.find(std::string(budget.name));
@@ -50,7 +50,7 @@ scenarios::Counts counts_in(const Json& json) {
         const std::uint64_t server = count_in(saved->at(2));
         if (server > max_nodes) throw std::invalid_argument("there is no such server");
         count.server = node(static_cast<std::uint32_t>(server));
-        count.at = Time{} + duration_in(saved->at(3));
+        count.first_bad_time = Time{} + duration_in(saved->at(3));
     }
     return counts;
 }
