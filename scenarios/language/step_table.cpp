@@ -108,13 +108,15 @@ std::optional<NodeSet> literal_nodes(const Selector& who) {
     return nodes;
 }
 
-// Follows the members from step to step, for as long as they are the same in every run. After that,
-// the Administrator refuses a change that the Raft doesn't allow.
+// Follows the members from step to step, for as long as they are the same in every run. Once they
+// depend on the run, only the runner's Administrator can refuse a change that the Raft doesn't
+// allow.
 class MemberFollower {
   public:
     explicit MemberFollower(const Setup& setup) : voters_(NodeSet::first(setup.nodes)) {}
 
-    // Appends the rows that the step has because of the steps before it.
+    // Appends the rows that the step has because of the steps before it, such as "add after a wipe"
+    // or "one voter". Some Rafts don't support those cases. Call it for each step in order.
     void add_rows(const Step& step, StepRows& rows) {
         if (const auto* fault = std::get_if<FaultStep>(&step.action))
             if (const auto* on = std::get_if<OnMachines>(&fault->fault);
@@ -138,6 +140,8 @@ class MemberFollower {
   private:
     using Kind = Administration::Kind;
 
+    // Applies a change of members to the known voters, and appends a row for each special case that
+    // it causes: a voter becomes a learner, a removed server returns, or few voters remain.
     void change(Kind kind, NodeSet who, NodeSet learners, StepRows& rows) {
         const NodeSet new_learners = kind == Kind::add_learner ? who : learners;
         if (!(new_learners & voters_).is_empty()) rows.push_back(&step_row("demotion"));

@@ -26,7 +26,8 @@ raft::Settings raft_settings(const Setup& setup) {
     raft.check_quorum = as_switch(setup.raft.check_quorum);
     raft.audit = as_switch(setup.raft.audit);
     raft.reads = read_mode(setup.raft.reads);
-    raft.follower_reads = as_switch(setup.raft.follower_reads && setup.raft.reads != ReadMethod::log);
+    raft.follower_reads =
+        as_switch(setup.raft.follower_reads && setup.raft.reads != ReadMethod::log);
     raft.batch = static_cast<std::uint32_t>(setup.raft.batch);
     raft.inflight = static_cast<std::uint32_t>(setup.raft.inflight);
     raft.snapshot_every = setup.raft.snapshot_every;

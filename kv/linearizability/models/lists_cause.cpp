@@ -48,49 +48,59 @@ class ListAnomalyFinder {
     explicit ListAnomalyFinder(const Log& log) : log_(log) {
         for (const Logged& txn : log.operations) {
             if (is_answered(txn)) answered_.push_back(&txn);
-            for (ListOperation each{&txn}; each.index < txn.argument.items.size(); ++each.index) {
-                if (is_write(each.part())) lists_[each.key()].is_overwritten = true;
-                if (is_append(each.part()))
-                    lists_[each.key()].appends[to_text(each.value())].push_back(each);
+            for (std::size_t index = 0; index < txn.argument.items.size(); ++index) {
+                const ListOperation operation{&txn, index};
+                if (is_write(operation.part())) lists_[operation.key()].is_overwritten = true;
+                if (is_append(operation.part()))
+                    lists_[operation.key()].appends[to_text(operation.value())].push_back(
+                        operation);
             }
         }
         std::sort(answered_.begin(), answered_.end(),
                   [](const Logged* a, const Logged* b) { return a->ended < b->ended; });
     }
 
-    // Returns the cause of the first answer that is wrong.
+    // Goes through the transactions in the order of their answers, and returns why the first wrong
+    // read is wrong. Returns an empty cause if these quick checks find none.
     Cause cause() {
         for (const Logged* txn : answered_) {
             std::map<std::string, ListRead> reads;  // the transaction's last read of each list
-            for (ListOperation each{txn}; each.index < txn->result.items.size(); ++each.index) {
-                const auto list = lists_.find(each.key());
+            for (std::size_t index = 0; index < txn->result.items.size(); ++index) {
+                const ListOperation operation{txn, index};
+                const auto list = lists_.find(operation.key());
                 if (list == lists_.end() || list->second.is_overwritten) continue;
-                if (is_append(each.part())) {
-                    list->second.acknowledged.push_back(each);
-                } else if (each.value().kind == Datum::Kind::list || each.value().is_nil()) {
-                    ListRead& read = reads[list->first] = ListRead{each, {}};
-                    if (Cause found = of_read(read, list->second); !found.empty()) return found;
+                if (is_append(operation.part())) {
+                    list->second.acknowledged.push_back(operation);
+                } else if (operation.value().kind == Datum::Kind::list ||
+                           operation.value().is_nil()) {
+                    ListRead& read = reads[list->first] = ListRead{operation, {}};
+                    if (Cause anomaly = of_read(read, list->second); !anomaly.empty())
+                        return anomaly;
                 }
             }
-            if (Cause found = fractured_read(reads); !found.empty()) return found;
+            if (Cause anomaly = fractured_read(reads); !anomaly.empty()) return anomaly;
         }
         return {};
     }
 
   private:
+    // Checks a read against the appends and the earlier reads of its list, and returns why it is
+    // wrong, or an empty cause. Remembers the read if it is the longest so far.
     Cause of_read(ListRead& read, AppendedList& list) const {
         for (const Datum& element : read.value().items)
-            if (Cause found = of_element(read, list, element); !found.empty()) return found;
-        for (const auto attempt :
+            if (Cause anomaly = of_element(read, list, element); !anomaly.empty()) return anomaly;
+        for (const auto check_read :
              {&ListAnomalyFinder::lacks_append, &ListAnomalyFinder::differs_from_read})
-            if (Cause found = (this->*attempt)(read, list); !found.empty()) return found;
-        const std::size_t most =
+            if (Cause anomaly = (this->*check_read)(read, list); !anomaly.empty()) return anomaly;
+        const std::size_t longest_so_far =
             list.longest.empty() ? 0 : list.longest.back().value().items.size();
-        if (read.value().items.size() > most) list.longest.push_back(read);
+        if (read.value().items.size() > longest_so_far) list.longest.push_back(read);
         return {};
     }
 
-    // Returns why the read can't have this element, or an empty cause. Adds it to `read.elements`.
+    // Returns why the read can't have this element, or an empty cause: nobody appended it, its
+    // append failed or came too late, or the read has it twice. An element that was appended more
+    // than once proves nothing. Also adds the element to `read.elements`.
     Cause of_element(ListRead& read, const AppendedList& list, const Datum& element) const {
         const auto [text, is_new] = read.elements.insert(to_text(element));
         const auto appends = list.appends.find(*text);
@@ -145,32 +155,38 @@ class ListAnomalyFinder {
         return {};
     }
 
+    // Returns a cause if the read conflicts with an earlier read of the same list. The list only
+    // grows, so of two reads, one must begin with the other. And a read can't be shorter than one
+    // that had ended before it was called.
     Cause differs_from_read(const ListRead& read, const AppendedList& list) const {
         if (list.longest.empty()) return {};
-        const Datum::Items& own = read.value().items;
+        const Datum::Items& own_elements = read.value().items;
         const ListOperation& longest = list.longest.back();
-        const Datum::Items& other = longest.value().items;
-        for (std::size_t i = 0; i < std::min(own.size(), other.size()); ++i) {
-            if (to_text(own[i]) == to_text(other[i])) continue;
+        const Datum::Items& longest_elements = longest.value().items;
+        for (std::size_t i = 0; i < std::min(own_elements.size(), longest_elements.size()); ++i) {
+            if (to_text(own_elements[i]) == to_text(longest_elements[i])) continue;
             const char* fault =
-                read.lacks(other[i]) ? "lacks {0} before {1}" : "has {1} before {0}";
-            return about(read,
-                         fmt::format("{}, but {}, and neither list begins with the other",
-                                     fmt::format(fmt::runtime(fault), short_text(other[i]),
-                                                 short_text(own[i])),
-                                     reading(longest)),
-                         longest);
+                read.lacks(longest_elements[i]) ? "lacks {0} before {1}" : "has {1} before {0}";
+            return about(
+                read,
+                fmt::format("{}, but {}, and neither list begins with the other",
+                            fmt::format(fmt::runtime(fault), short_text(longest_elements[i]),
+                                        short_text(own_elements[i])),
+                            reading(longest)),
+                longest);
         }
-        const auto later = std::partition_point(
-            list.longest.begin(), list.longest.end(),
-            [&read](const ListOperation& each) { return is_over_before(*each.txn, *read.txn); });
-        if (later == list.longest.begin() || (later - 1)->value().items.size() <= own.size())
+        const auto first_overlapping = std::partition_point(
+            list.longest.begin(), list.longest.end(), [&read](const ListOperation& other_read) {
+                return is_over_before(*other_read.txn, *read.txn);
+            });
+        if (first_overlapping == list.longest.begin() ||
+            (first_overlapping - 1)->value().items.size() <= own_elements.size())
             return {};
-        const ListOperation& earlier = *(later - 1);
+        const ListOperation& earlier = *(first_overlapping - 1);
         return about(read,
                      fmt::format("lacks {}: {}, before this one was called {}",
-                                 short_text(earlier.value().items[own.size()]), reading(earlier),
-                                 when_called(*read.txn)),
+                                 short_text(earlier.value().items[own_elements.size()]),
+                                 reading(earlier), when_called(*read.txn)),
                      earlier);
     }
 
@@ -183,22 +199,27 @@ class ListAnomalyFinder {
                 const ListOperation& seen = appends.front();
                 if (appends.size() > 1 || seen.txn == read.txn) continue;
                 if (!examined.insert(seen.txn->called).second) continue;
-                if (Cause found = lacks_rest_of_txn(seen, reads); !found.empty()) return found;
+                if (Cause anomaly = lacks_rest_of_txn(seen, reads); !anomaly.empty())
+                    return anomaly;
             }
         return {};
     }
 
+    // Returns a cause if `reads`, the reads of one transaction, miss an append of the transaction
+    // that made the append `seen`. They have shown `seen`, and a transaction is atomic, so they
+    // must show its other appends, too.
     Cause lacks_rest_of_txn(const ListOperation& seen,
                             const std::map<std::string, ListRead>& reads) const {
-        for (ListOperation each{seen.txn}; each.index < seen.txn->argument.items.size();
-             ++each.index) {
-            const auto read = reads.find(each.key());
-            if (!is_append(each.part()) || read == reads.end() || !read->second.lacks(each.value()))
+        for (std::size_t index = 0; index < seen.txn->argument.items.size(); ++index) {
+            const ListOperation operation{seen.txn, index};
+            const auto read = reads.find(operation.key());
+            if (!is_append(operation.part()) || read == reads.end() ||
+                !read->second.lacks(operation.value()))
                 continue;
             return about(read->second,
                          fmt::format("lacks {}, although it saw {} in {}, and c{}'s txn that was "
                                      "called {} appended both",
-                                     short_text(each.value()), short_text(seen.value()),
+                                     short_text(operation.value()), short_text(seen.value()),
                                      short_text(seen.part().items[1]), seen.txn->process,
                                      when_called(*seen.txn)),
                          seen);
@@ -236,12 +257,15 @@ Cause lists_cause(const Log& log) {
     const auto is_well_formed = [&log](const Logged& txn) {
         return txn.f == "txn" && !malformed_transaction(log, txn);
     };
-    const auto appends = [](const Logged& txn) {
+    const auto has_append = [](const Logged& txn) {
         return std::any_of(txn.argument.items.begin(), txn.argument.items.end(), is_append);
     };
-    const std::vector<Logged>& all = log.operations;
-    if (!starts_empty || !std::all_of(all.begin(), all.end(), is_well_formed)) return {};
-    return std::any_of(all.begin(), all.end(), appends) ? ListAnomalyFinder(log).cause() : Cause();
+    const std::vector<Logged>& transactions = log.operations;
+    if (!starts_empty || !std::all_of(transactions.begin(), transactions.end(), is_well_formed))
+        return {};
+    return std::any_of(transactions.begin(), transactions.end(), has_append)
+               ? ListAnomalyFinder(log).cause()
+               : Cause();
 }
 
 }  // namespace whitewater::linearizability

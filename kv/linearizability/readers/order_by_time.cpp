@@ -10,6 +10,9 @@
 
 namespace whitewater::linearizability {
 
+// Sorts the collected events by their times, and builds the operations in that order, one instant
+// after the other. Returns an error if sorting is needed but an event has no time, or if the sorted
+// events make no sense, as with an end before its call.
 std::optional<Diagnostic> LogBuilder::place_by_time() {
     if (early_ && line_without_time_)
         return wrong(early_->line,
@@ -22,12 +25,12 @@ std::optional<Diagnostic> LogBuilder::place_by_time() {
     std::stable_sort(sorted.begin(), sorted.end(), [](const LoggedEvent* a, const LoggedEvent* b) {
         return a->when() < b->when();
     });
-    for (auto from = sorted.begin(); from != sorted.end();) {
-        const auto to = std::find_if(from, sorted.end(), [&](const LoggedEvent* event) {
-            return event->when() != (*from)->when();
-        });
-        if (auto problem = place_simultaneous({from, to})) return problem;
-        from = to;
+    for (auto instant_begin = sorted.begin(); instant_begin != sorted.end();) {
+        const auto instant_end = std::find_if(
+            instant_begin, sorted.end(),
+            [&](const LoggedEvent* event) { return event->when() != (*instant_begin)->when(); });
+        if (auto problem = place_simultaneous({instant_begin, instant_end})) return problem;
+        instant_begin = instant_end;
     }
     let_simultaneous_overlap();
     return std::nullopt;
@@ -93,24 +96,29 @@ void LogBuilder::let_simultaneous_overlap() {
         steps[operation.called] = {true, process};
         if (operation.ending) steps[operation.ended] = {false, process};
     }
-    std::vector<std::uint32_t> numbers(log_.events);
-    for (std::uint32_t from = 0, to = 0; from < log_.events; from = to) {
-        while (to < log_.events && placed_[to]->when() == placed_[from]->when()) ++to;
-        const auto ordered = first_to_call_again({steps.data() + from, to - from});
-        const auto turn_of = [&ordered](const CallOrEnd& step) {
-            if (ordered && step.process == ordered) return 1;
-            return step.is_call ? 0 : 2;
+    enum class Turn : std::uint8_t { calls, waiting_client, ends };  // the order within an instant
+    std::vector<std::uint32_t> new_numbers(log_.events);             // by the event's old number
+    for (std::uint32_t instant_begin = 0, instant_end = 0; instant_begin < log_.events;
+         instant_begin = instant_end) {
+        while (instant_end < log_.events &&
+               placed_[instant_end]->when() == placed_[instant_begin]->when())
+            ++instant_end;
+        const auto waiting_process =
+            first_to_call_again({steps.data() + instant_begin, instant_end - instant_begin});
+        const auto turn_of = [&waiting_process](const CallOrEnd& step) {
+            if (waiting_process && step.process == waiting_process) return Turn::waiting_client;
+            return step.is_call ? Turn::calls : Turn::ends;
         };
-        std::uint32_t next = from;
-        for (const int turn : {0, 1, 2})
-            for (std::uint32_t i = from; i < to; ++i)
-                if (turn_of(steps[i]) == turn) numbers[i] = next++;
+        std::uint32_t next = instant_begin;
+        for (const Turn turn : {Turn::calls, Turn::waiting_client, Turn::ends})
+            for (std::uint32_t i = instant_begin; i < instant_end; ++i)
+                if (turn_of(steps[i]) == turn) new_numbers[i] = next++;
     }
     for (Logged& operation : log_.operations) {
-        operation.called = numbers[operation.called];
-        if (operation.ending) operation.ended = numbers[operation.ended];
+        operation.called = new_numbers[operation.called];
+        if (operation.ending) operation.ended = new_numbers[operation.ended];
     }
-    for (Disturbance& disturbance : log_.disturbances) disturbance.at = numbers[disturbance.at];
+    for (Disturbance& disturbance : log_.disturbances) disturbance.at = new_numbers[disturbance.at];
     std::sort(log_.operations.begin(), log_.operations.end(),
               [](const Logged& a, const Logged& b) { return a.called < b.called; });
 }

@@ -35,18 +35,20 @@ bool DataParser::read_escapes(Datum& datum, std::size_t start) {
     return true;
 }
 
+// Reads what follows a backslash in a string, and appends the character that it stands for to
+// `text`. Returns false, and records the mistake, if the escape is invalid.
 bool DataParser::read_escape(std::string& text) {
     if (is_at_end()) return fail("the file ends within a string");
-    constexpr std::string_view names = "nrtbf";
-    constexpr std::string_view meant = "\n\r\t\b\f";
-    constexpr std::string_view themselves = "\"\\/";
-    if (const std::size_t at = names.find(peek()); at != std::string_view::npos) {
+    constexpr std::string_view letters = "nrtbf";
+    constexpr std::string_view control_characters = "\n\r\t\b\f";
+    constexpr std::string_view literal_characters = "\"\\/";
+    if (const std::size_t index = letters.find(peek()); index != std::string_view::npos) {
         take();
-        text += meant[at];
+        text += control_characters[index];
         return true;
     }
     if (peek() != 'u') {
-        const bool is_known = themselves.find(peek()) != std::string_view::npos;
+        const bool is_known = literal_characters.find(peek()) != std::string_view::npos;
         if (!is_known && syntax_ == Syntax::json)
             return fail("only these characters may follow a backslash: \"\\/bfnrtu");
         // EDN keeps an unknown escape, such as a regular expression's \d.
@@ -60,17 +62,21 @@ bool DataParser::read_escape(std::string& text) {
 
 // Reads the digits after \u. A character above U+FFFF is written as a surrogate pair.
 bool DataParser::read_code_point(std::string& text) {
+    constexpr std::uint32_t first_high_surrogate = 0xD800;
+    constexpr std::uint32_t first_low_surrogate = 0xDC00;
+    constexpr std::uint32_t last_low_surrogate = 0xDFFF;
     std::uint32_t point = 0;
     if (!read_hex(point)) return false;
-    const bool is_half = point >= 0xD800 && point <= 0xDFFF;
+    const bool is_half = point >= first_high_surrogate && point <= last_low_surrogate;
     if (is_half) {
         constexpr std::string_view missing = "the other half of this character is missing";
-        if (point >= 0xDC00 || text_.substr(at_, 2) != "\\u") return fail(missing);
+        if (point >= first_low_surrogate || text_.substr(at_, 2) != "\\u") return fail(missing);
         at_ += 2;
         std::uint32_t low = 0;
         if (!read_hex(low)) return false;
-        if (low < 0xDC00 || low > 0xDFFF) return fail(missing);
-        point = 0x10000 + ((point - 0xD800) << 10) + (low - 0xDC00);
+        if (low < first_low_surrogate || low > last_low_surrogate) return fail(missing);
+        // Each half has 10 bits of the character's distance from U+10000.
+        point = 0x10000 + ((point - first_high_surrogate) << 10) + (low - first_low_surrogate);
     }
     append_utf8(text, point);
     return true;

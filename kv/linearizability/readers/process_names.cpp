@@ -28,22 +28,26 @@ std::string ProcessNames::name_of(std::uint32_t process) const {
     return process <= max_process ? std::to_string(process) : names_[process - max_process - 1];
 }
 
+// Replaces the provisional numbers of named processes, which are above max_process, with small ones
+// for the output. "client-7" gets 7 if that is free, and any other name gets the lowest free
+// number.
 void ProcessNames::renumber(Log& log) const {
     if (names_.empty()) return;
-    std::set<std::uint32_t> used;
-    for (const Logged& operation : log.operations) used.insert(operation.process);
-    std::vector<std::optional<std::uint32_t>> small;
+    std::set<std::uint32_t> used_numbers;
+    for (const Logged& operation : log.operations) used_numbers.insert(operation.process);
+    std::vector<std::optional<std::uint32_t>> small_numbers;
     for (const std::string& name : names_) {
         const std::optional<std::uint32_t> wanted = number_at_end(name);
-        small.push_back(wanted && used.insert(*wanted).second ? wanted : std::nullopt);
+        small_numbers.push_back(wanted && used_numbers.insert(*wanted).second ? wanted
+                                                                              : std::nullopt);
     }
-    std::uint32_t next = 1;
+    std::uint32_t next_free = 1;
     for (Logged& operation : log.operations) {
         if (operation.process <= max_process) continue;
         const std::size_t index = operation.process - max_process - 1;
-        while (!small[index] && !used.insert(next).second) ++next;
-        operation.process = small[index].value_or(next);
-        small[index] = operation.process;
+        while (!small_numbers[index] && !used_numbers.insert(next_free).second) ++next_free;
+        operation.process = small_numbers[index].value_or(next_free);
+        small_numbers[index] = operation.process;
         log.process_names.try_emplace(operation.process, names_[index]);
     }
 }

@@ -68,9 +68,9 @@ class WordsCheck {
         const LexedLine line = lex_line(text, number);
         const std::vector<Token>& tokens = line.tokens;
         if (const auto other = first_lookalike(line))
-            warn(other->at, fmt::format("{} counts as part of this word; {}, or put the word in "
-                                        "double quotes",
-                                        other->name, other->advice));
+            warn(other->place, fmt::format("{} counts as part of this word; {}, or put the word in "
+                                           "double quotes",
+                                           other->name, other->advice));
         for (std::size_t i = 1; i < tokens.size(); ++i)
             if (are_adjacent(tokens[i - 1], tokens[i]))
                 warn(tokens[i].at, "this counts as a word of its own; put a space before it");

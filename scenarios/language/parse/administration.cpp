@@ -12,8 +12,8 @@ namespace {
 void split_off_learners(Cursor& line, Administration& request) {
     std::vector<SelectorItem>& items = request.who.items;
     const auto word =
-        std::adjacent_find(items.begin(), items.end(), [](const auto& one, const auto& next) {
-            return one.pick == Pick::learners && is_named(next);
+        std::adjacent_find(items.begin(), items.end(), [](const auto& keyword, const auto& next) {
+            return keyword.pick == Pick::learners && is_named(next);
         });
     if (word == items.end()) return;
     if (word == items.begin() || !request.who.except.empty())
@@ -46,6 +46,8 @@ std::string parse_operation_name(Cursor& line) {
     return name;
 }
 
+// Reads the rest of a step that asks something of the cluster, such as `add n6 as learner` or
+// `transfer leadership to n2`. `statement` is the step's first word, which has already been read.
 Administration parse_administration(Cursor& line, std::string_view statement) {
     if (statement == "do") return parse_operation(line);
     if (statement == "transfer") {

@@ -103,6 +103,8 @@ class ConditionParser {
   public:
     ConditionParser(Cursor& line, Words follow) : line_(line), follow_(follow) {}
 
+    // Reads a condition. Its first word decides which kinds it can be: the outcome of a named
+    // operation, something about a client, a kind with its own keyword, or something about nodes.
     Test parse() {
         const std::string& word = line_.peek().text;
         const Scope::Binding* name = line_.scope().find(word);
@@ -149,7 +151,8 @@ class ConditionParser {
             if (words.size() > 1 && !first_words(syntax.parts[i]).empty() &&
                 std::none_of(words.begin(), words.end(), is_next))
                 line.fail_choice("a keyword", words);
-            const std::vector<std::string_view> follow = i + 1 < syntax.parts.size() ? words_at(i + 1, kinds) : follow_;
+            const std::vector<std::string_view> follow =
+                i + 1 < syntax.parts.size() ? words_at(i + 1, kinds) : follow_;
             std::visit(PartReader{line, syntax.example, follow}, syntax.parts[i]);
         }
         return test;
@@ -174,7 +177,9 @@ class ConditionParser {
                scope.bound_on(word) == 0 && scope.bound_later_on(word) == 0;
     }
 
-    // Reads "leader [among A]" or "A is ROLE", where A may also start with "leader".
+    // Reads a condition about nodes: "leader [among A]", "A is ROLE", or "A is in joint
+    // configuration", where A may also start with "leader". After a mistake, `line_` has the error,
+    // and the result is only a placeholder.
     Test leader_or_role() {
         const Spot first = line_.peek().at;
         if (is_unknown_word()) {
@@ -184,8 +189,8 @@ class ConditionParser {
         Selector who = parse_subject(line_, {"is"});
         if (line_.accept("is")) {
             if (line_.accept("in")) {
-                for (const char* each : {"joint", "configuration"})
-                    line_.expect(each, "n1 is in joint configuration");
+                for (const char* keyword : {"joint", "configuration"})
+                    line_.expect(keyword, "n1 is in joint configuration");
                 return IsJoint{std::move(who)};
             }
             const std::string& word = line_.peek().text;
@@ -230,6 +235,8 @@ Syntax syntax_of(Condition::Test& test) {
     return std::visit([](auto& kind) { return kind.syntax(); }, test);
 }
 
+// Reads the condition of a step such as `await`, and rejects attempts to combine several. `follow`
+// has the words that may come after it, from which an error suggests a correction.
 Condition parse_condition(Cursor& line, Words follow) {
     const Spot first = line.peek().at;
     Condition condition;

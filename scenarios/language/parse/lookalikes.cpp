@@ -7,7 +7,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Where in a word a character is unlikely to be meant as text.
+// Where in a word a character is unlikely to be meant as text. Each value includes the next ones.
 enum class SuspectPosition { anywhere, at_an_end, at_the_start, nowhere };
 
 struct LookalikeRow {
@@ -45,20 +45,26 @@ constexpr LookalikeRow lookalike_rows[] = {
     {0xFF01, 0xFF5E, "a full-width character", "the ASCII one", SuspectPosition::nowhere},
 };
 
+// Returns the first character of the word that probably stands for one of the language, such as a
+// smart quote. Within a key or a value, a dash may be meant as it is. So each row says where its
+// characters are suspect. In the word at `mistake`, which the parser has rejected, they are suspect
+// anywhere.
 std::optional<Lookalike> lookalike_in(const Token& word, const Spot& mistake) {
     const bool is_wrong =
         mistake.column >= word.at.column && mistake.column < word.at.column + word.at.length;
-    Spot at{word.at.line, word.at.column, 1};
-    for (std::string_view rest = word.text; !rest.empty(); ++at.column) {
+    Spot spot{word.at.line, word.at.column, 1};
+    for (std::string_view rest = word.text; !rest.empty(); ++spot.column) {
         const std::string_view character = rest.substr(0, character_size(rest));
         rest.remove_prefix(character.size());
         const std::uint32_t code = code_point(character);
-        const SuspectPosition place = at.column == word.at.column ? SuspectPosition::at_the_start
-                                      : rest.empty()              ? SuspectPosition::at_an_end
-                                                                  : SuspectPosition::anywhere;
+        SuspectPosition position = SuspectPosition::anywhere;
+        if (spot.column == word.at.column)
+            position = SuspectPosition::at_the_start;
+        else if (rest.empty())
+            position = SuspectPosition::at_an_end;
         for (const LookalikeRow& row : lookalike_rows)
-            if (code >= row.first && code <= row.last && (is_wrong || row.where <= place))
-                return Lookalike{at, fmt::format("{} (U+{:04X})", row.name, code),
+            if (code >= row.first && code <= row.last && (is_wrong || row.where <= position))
+                return Lookalike{spot, fmt::format("{} (U+{:04X})", row.name, code),
                                  fmt::format("replace it with {}", row.replacement)};
     }
     return std::nullopt;
@@ -69,7 +75,7 @@ std::optional<Lookalike> lookalike_in(const Token& word, const Spot& mistake) {
 std::optional<Lookalike> first_lookalike(const LexedLine& line, const Spot& mistake) {
     for (const Token& token : line.tokens)
         if (token.kind == Token::Kind::word)
-            if (auto found = lookalike_in(token, mistake)) return found;
+            if (auto lookalike = lookalike_in(token, mistake)) return lookalike;
     return std::nullopt;
 }
 

@@ -9,7 +9,7 @@
 namespace whitewater::scenarios {
 
 struct Lookalike {
-    Spot at;
+    Spot place;
     std::string name;    // "a smart quote (U+201C)"
     std::string advice;  // "write \" instead"
 };

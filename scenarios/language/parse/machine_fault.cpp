@@ -8,22 +8,24 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// Reads the moment of a crash, such as `before write #1` or `during stall #2`. Returns nullopt if
+// the line names none, so that the crash happens at once.
 std::optional<CrashAt> parse_crash_at(Cursor& line) {
-    CrashAt at{CrashAt::Moment::after, CrashAt::IoAction::stall};
+    CrashAt trigger{CrashAt::Moment::after, CrashAt::IoAction::stall};
     if (line.accept("during")) {
         line.expect("stall", "during stall #1");
     } else {
         if (!line.is("before") && !line.is("after")) return std::nullopt;
-        at.moment = line.word<CrashAt::Moment>();
-        at.action = line.word<CrashAt::IoAction>();
+        trigger.moment = line.word<CrashAt::Moment>();
+        trigger.action = line.word<CrashAt::IoAction>();
     }
     if (line.peek().kind == Token::Kind::ordinal) {
-        at.nth = line.ordinal();
+        trigger.nth = line.ordinal();
     } else {
         line.fail_here(
             fmt::format("expected which one, as in 'before write #1', not {}", line.here()));
     }
-    return at;
+    return trigger;
 }
 
 Crash parse_crash(Cursor& line, FaultUse use) {
@@ -34,10 +36,10 @@ Crash parse_crash(Cursor& line, FaultUse use) {
 }
 
 Range<Ratio> parse_rate(Cursor& line, FaultUse use) {
-    const Spot at = line.peek().at;
+    const Spot rate_spot = line.peek().at;
     const Range<Ratio> rate = parse_drifts(line);
     if (!line.failed() && use == FaultUse::step && rate.min != rate.max) {
-        line.fail(at, "one drift, not a range: only the set-up and chaos draw one");
+        line.fail(rate_spot, "one drift, not a range: only the set-up and chaos draw one");
     }
     return rate;
 }
@@ -46,27 +48,28 @@ bool has_sign(const Token& token) {
     return token.kind == Token::Kind::word && (token.text[0] == '+' || token.text[0] == '-');
 }
 
-// Parses the words after a verb such as `disk`, and returns the fault of the longest matching row.
-// `choices` are further words for the error message to suggest.
+// Reads the words after a verb such as `disk`, for as long as they continue the words of some row.
+// Returns the fault of the longest row that matches, so `fails sync once` wins over `fails sync`.
+// If none matches, the line fails, and its error suggests the possible next words and `choices`.
 MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
                          std::vector<std::string_view> choices) {
-    for (std::string said;; choices.clear()) {
-        const FaultRow* complete = nullptr;
+    for (std::string words_so_far;; choices.clear()) {
+        const FaultRow* matching_row = nullptr;
         for (const FaultRow* row : rows) {
             const std::string words = row->words.empty() ? "" : std::string(row->words) + " ";
-            if (words == said) complete = row;
-            if (words == said || !words.starts_with(said)) continue;
-            const std::string_view rest = row->words.substr(said.size());
+            if (words == words_so_far) matching_row = row;
+            if (words == words_so_far || !words.starts_with(words_so_far)) continue;
+            const std::string_view rest = row->words.substr(words_so_far.size());
             const std::string_view next = rest.substr(0, rest.find(' '));
             if (std::find(choices.begin(), choices.end(), next) == choices.end())
                 choices.push_back(next);
         }
         const auto is_next = [&line](std::string_view word) { return line.is(word); };
         if (std::any_of(choices.begin(), choices.end(), is_next)) {
-            said += line.take().text + " ";
+            words_so_far += line.take().text + " ";
             continue;
         }
-        if (complete != nullptr) return std::get<MachineFault>(complete->what);
+        if (matching_row != nullptr) return std::get<MachineFault>(matching_row->what);
         const std::string_view verb = rows.front()->verb;
         const std::string_view part = verb == "apply" ? "state machine" : verb;
         line.fail_choice(fmt::format("what happens to the {}", part), choices);
@@ -81,6 +84,8 @@ Range<Duration> parse_durations(Cursor& line, FaultUse use) {
     return line.durations();
 }
 
+// Returns the keywords that may follow the machines in a fault with this verb, as `full` does in
+// `disk n1 full`. The parser of the machines suggests them for a misspelled word.
 Words words_after_machines(std::string_view statement) {
     static const Words crash = {"losing",   "keeping", "prefix", "any",    "tearing",
                                 "garbling", "before",  "after",  "during", "every"};
@@ -112,6 +117,9 @@ std::vector<const FaultRow*> machine_faults_with(std::string_view statement, Fau
     return rows;
 }
 
+// Reads what happens to the machines of a line such as `disk n1 slow 20ms`. The verb `statement`
+// and the machines have already been read. A step has exact amounts, but a chaos clause may have
+// ranges.
 MachineFault parse_machine_fault(Cursor& line, std::string_view statement, FaultUse use) {
     if (statement == "crash") return parse_crash(line, use);
     if (statement == "kill")
@@ -130,18 +138,21 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
     }
     MachineFault fault = parse_words(line, rows, choices);
     std::visit(
-        [&](auto& one) {
-            if constexpr (requires { one.by; }) one.by = parse_durations(line, use);
-            if constexpr (requires { one.rate; }) one.rate = parse_rate(line, use);
+        [&](auto& kind_of_fault) {
+            if constexpr (requires { kind_of_fault.by; })
+                kind_of_fault.by = parse_durations(line, use);
+            if constexpr (requires { kind_of_fault.rate; })
+                kind_of_fault.rate = parse_rate(line, use);
         },
         fault);
     // Only `fails read once` takes an ordinal. Reads take no simulated time, so no timing could hit
     // the third read of a recovery.
     if (fault == MachineFault(DiskFails{DiskFails::Operation::read, DiskFails::Extent::once}) &&
         line.peek().kind == Token::Kind::ordinal) {
-        const Spot at = line.peek().at;
-        const std::uint64_t nth = std::get<DiskFails>(fault).nth = line.ordinal();
-        if (nth > 10'000) line.fail(at, "a failing read can be at most #10000");
+        const Spot ordinal_spot = line.peek().at;
+        const std::uint64_t nth = line.ordinal();
+        std::get<DiskFails>(fault).nth = nth;
+        if (nth > 10'000) line.fail(ordinal_spot, "a failing read can be at most #10000");
     }
     return fault;
 }

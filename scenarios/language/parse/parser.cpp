@@ -138,8 +138,8 @@ class Parser {
     // Reports a mistake, or the character that probably caused it.
     void report_with_cause(const LexedLine& line, const Cursor::Mistake& mistake) {
         const std::optional<Lookalike> other = first_lookalike(line, mistake.at);
-        if (other && other->at.column < mistake.at.column + mistake.at.length)
-            return report(other->at, fmt::format("this is {}; {}", other->name, other->advice));
+        if (other && other->place.column < mistake.at.column + mistake.at.length)
+            return report(other->place, fmt::format("this is {}; {}", other->name, other->advice));
         for (const Token& token : line.tokens)
             if (token.at.column == mistake.at.column && is_stray_quality(token, line))
                 return report(mistake.at, fmt::format("{}; {}", mistake.message, place_of_quality));

@@ -18,7 +18,7 @@ struct ValueReader {
 
     Cursor& line;
     const SettingRow::Values& values;
-    Spot at = line.peek().at;
+    Spot value_spot = line.peek().at;
 
     void operator()(bool* is_on) const {
         *is_on = line.accept("on");
@@ -44,7 +44,7 @@ struct ValueReader {
     void operator()(Ratio* value) const {
         *value = line.ratio();
         if (values.most < 100 && *value > Ratio::percent(static_cast<std::int64_t>(values.most)))
-            line.fail(at, fmt::format("{} must be at most {}%", values.noun, values.most));
+            line.fail(value_spot, fmt::format("{} must be at most {}%", values.noun, values.most));
     }
     void operator()(Range<Ratio>* value) const { *value = parse_drifts(line); }
     void operator()(LatencyShape* value) const {
@@ -75,6 +75,7 @@ struct ValueReader {
         *value = line.word<Enum>();
     }
 
+    // Reads a number in the setting's form: a count up to `largest`, "off" for 0, or a size.
     std::uint64_t count(std::uint64_t largest) const {
         if (values.form == Form::positive_or_off && line.accept("off")) return 0;
         if (values.form != Form::size && values.form != Form::sector)
@@ -83,8 +84,8 @@ struct ValueReader {
         const auto size = line.size(fmt::format("the size of {}, such as {}", values.noun,
                                                 values.form == Form::size ? "64KiB" : "4KiB"));
         if (values.form == Form::sector && size != 512 && size != 4'096)
-            line.fail(at, "a sector has 512B or 4KiB");
-        if (size == 0) line.fail(at, fmt::format("{} must be at least 1B", values.noun));
+            line.fail(value_spot, "a sector has 512B or 4KiB");
+        if (size == 0) line.fail(value_spot, fmt::format("{} must be at least 1B", values.noun));
         return size;
     }
     // Parses a server such as "n3". The `nodes` line may come later, so the parser checks
@@ -104,7 +105,7 @@ struct ValueReader {
     void check_positive(Duration value) const {
         if ((values.form == Form::positive || values.form == Form::positive_or_off) &&
             value.us <= 0)
-            line.fail(at, fmt::format("{} must be longer than 0s", values.noun));
+            line.fail(value_spot, fmt::format("{} must be longer than 0s", values.noun));
     }
 };
 
@@ -128,27 +129,30 @@ class SetupParser {
     }
 
   private:
+    // Reads a line that holds one setting, such as `nodes 5`.
     void whole_line() {
-        const Spot at = line_.peek().at;
+        const Spot value_spot = line_.peek().at;
         const std::uint32_t machines = setup_.machines();
         read(rows_.front().setting, first_);
-        if (settings_.contains(Setting::mutation)) setup_.mutation_at = at;
+        if (settings_.contains(Setting::mutation)) setup_.mutation_at = value_spot;
         if (setup_.machines() != machines && setup_.machines() > max_nodes) {
-            line_.fail(at, fmt::format("nodes, learners, and spares together must be at most {}, "
-                                       "not {}",
-                                       max_nodes, setup_.machines()));
+            line_.fail(value_spot,
+                       fmt::format("nodes, learners, and spares together must be at most {}, "
+                                   "not {}",
+                                   max_nodes, setup_.machines()));
         }
         line_.expect_end();
     }
 
+    // Reads a line that holds several settings, such as `raft batch 4 heartbeat 50ms`.
     void parts() {
         if (line_.at_end())
             line_.fail_here(fmt::format("'{}' needs a setting, as in '{}'", first_.text,
                                         joined(phrase_of(Setup(), {rows_.front().setting}))));
         while (!line_.at_end()) {
-            const auto row = std::find_if(rows_.begin(), rows_.end(), [this](const auto& each) {
-                return line_.is(each.part());
-            });
+            const auto row =
+                std::find_if(rows_.begin(), rows_.end(),
+                             [this](const auto& candidate) { return line_.is(candidate.part()); });
             if (row == rows_.end()) return fail_part();
             read(row->setting, line_.take());
         }
@@ -196,21 +200,22 @@ void parse_value(Cursor& line, const SettingRow& row) {
 
 SetupLine parse_option(Cursor& line, Setup& setup) {
     const Spot first = line.take().at;
-    const Spot at = line.peek().at;
+    const Spot name_spot = line.peek().at;
     const std::string name = line.text("the name of an option, as in 'option storage async'");
     const std::string value = line.text("its value, as in 'option storage async'");
     const Spot whole = line.since(first);
     line.expect_end();
     if (!line.failed() && !setup.options.emplace(name, value).second)
-        line.fail(at, fmt::format("the option '{}' is already set", name));
+        line.fail(name_spot, fmt::format("the option '{}' is already set", name));
     return {{Setting::option}, {}, {}, whole, name};
 }
 
 Range<Ratio> parse_drifts(Cursor& line) {
-    const Spot at = line.peek().at;
+    const Spot value_spot = line.peek().at;
     const Range<Ratio> drifts = line.ratios(Cursor::Sign::either);
     const bool too_far = drifts.max > max_drift || drifts.min.ppm < -max_drift.ppm;
-    if (!line.failed() && too_far) line.fail(at, "clock drift must be between -50% and 50%");
+    if (!line.failed() && too_far)
+        line.fail(value_spot, "clock drift must be between -50% and 50%");
     return drifts;
 }
 

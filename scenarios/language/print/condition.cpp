@@ -83,6 +83,8 @@ std::string print_outcome(const Outcome& outcome) {
 
 }  // namespace
 
+// Returns the text as a string of the scenario language, with quotes and escapes. Characters that
+// could control a terminal become \xNN, so the result is safe to print.
 std::string quoted(std::string_view text) {
     std::string result = "\"";
     while (!text.empty()) {
@@ -90,8 +92,8 @@ std::string quoted(std::string_view text) {
         text.remove_prefix(character.size());
         constexpr std::string_view escaped = "\"\\\n\t\r";
         constexpr std::string_view letters = "\"\\ntr";
-        if (const auto at = escaped.find(character); at != std::string_view::npos) {
-            result += {'\\', letters[at]};
+        if (const auto index = escaped.find(character); index != std::string_view::npos) {
+            result += {'\\', letters[index]};
         } else if (controls_terminal(character)) {
             for (const char c : character)
                 result += fmt::format("\\x{:02X}", static_cast<unsigned char>(c));

@@ -28,9 +28,9 @@ struct StepPrinter {
     Phrase operator()(const Administration& request) const { return phrase_of(request); }
     Phrase operator()(const StopLoad&) const { return {"stop", "load", ""}; }
 
-    Phrase operator()(const At& at) const {
-        if (at.base.empty()) return {"at", to_text(at.time), ""};
-        return {"at", at.base + " + " + to_text(at.time - Time{}), ""};
+    Phrase operator()(const At& moment) const {
+        if (moment.base.empty()) return {"at", to_text(moment.time), ""};
+        return {"at", moment.base + " + " + to_text(moment.time - Time{}), ""};
     }
 
     Phrase operator()(const Expect& expect) const {

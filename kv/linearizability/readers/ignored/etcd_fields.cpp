@@ -43,6 +43,8 @@ struct FieldSearch {
     std::string_view file;
     Omissions& omissions;
 
+    // Notes each unknown field in `datum`, and descends into the known ones. An unknown field with
+    // Go's zero value is only counted, because Go also writes the fields that nobody has set.
     void in(const Datum& datum) const {
         if (datum.kind == Datum::Kind::list)
             for (const Datum& item : datum.items) in(item);
@@ -66,6 +68,8 @@ struct FieldSearch {
 
 }  // namespace
 
+// Searches the request ("Input") and the answer ("Output") of one operation for unknown fields. One
+// in the request could change any verdict, but one in the answer could only excuse a violation.
 void note_unknown_etcd_fields(const Datum& operation, std::string_view file, Omissions& omissions) {
     constexpr Ignored of_request{Ignored::Kind::field, "", Doubt::of_any_verdict,
                                  "may change what the request means"};

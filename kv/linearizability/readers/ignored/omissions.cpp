@@ -19,9 +19,10 @@ void Omissions::note(const Ignored& ignored, std::string_view file, int line) {
 }
 
 Omission* Omissions::find(const Ignored& ignored) {
-    for (Omission& each : all_)
-        if (each.kind == ignored.kind && each.doubt == ignored.doubt && each.name == ignored.name)
-            return &each;
+    for (Omission& omission : all_)
+        if (omission.kind == ignored.kind && omission.doubt == ignored.doubt &&
+            omission.name == ignored.name)
+            return &omission;
     return nullptr;
 }
 

@@ -25,30 +25,44 @@ bool shows_nothing(const Logged& read) {
     return result.is_nil() || (result.is_list_of(2) && result.items[1].is_nil());
 }
 
+// Collects what later shows whether an unknown field matters: a hash of its value for each
+// operation, whether it comes with calls, and whether it comes with reads that show no value. That
+// is judged after the whole history is read, so nearly every field counts as harmless here.
 Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logged& operation,
                            std::optional<std::int64_t> event_time) {
-    const Ignored plain{Ignored::Kind::field, name};
-    if (is_blank(value)) return plain;
-    auto known = std::find_if(known_.begin(), known_.end(),
-                              [name](const Known& each) { return each.field.name == name; });
+    constexpr std::size_t spare_slots = 256;              // so that `values` seldom grows
+    constexpr std::uint64_t largest_prime = 0xFFFF'FFFB;  // of 32 bits
+    const Ignored harmless{Ignored::Kind::field, name};
+    if (is_blank(value)) return harmless;
+    const auto has_name = [name](const Known& candidate) { return candidate.field.name == name; };
+    auto known = std::find_if(known_.begin(), known_.end(), has_name);
     if (known == known_.end() && known_.size() == Omissions::max_names)
-        return {plain.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
+        return {harmless.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
     if (known == known_.end()) known = known_.insert(known, Known{UnknownField{std::string(name)}});
     if (!event_time && known->is_time) follow_time(*known, value, operation);
-    if (operation.ending.value_or(Ending::ok) != Ending::ok) return plain;
+    if (operation.ending.value_or(Ending::ok) != Ending::ok) return harmless;
+
     UnknownField& field = known->field;
-    if (field.values.size() <= operation.number) field.values.resize(operation.number + 256);
+    if (field.values.size() <= operation.number)
+        field.values.resize(operation.number + spare_slots);
+    // The operation's first value counts. A hash is never 0, which means that there is no value.
     std::uint32_t& hash = field.values[operation.number];
-    if (hash == 0) hash = static_cast<std::uint32_t>(hash_of_field(value) % 0xFFFF'FFFB) + 1;
+    if (hash == 0) hash = static_cast<std::uint32_t>(hash_of_field(value) % largest_prime) + 1;
     field.is_boolean = value.kind == Datum::Kind::boolean;
     field.is_of_calls |= !operation.ending;
-    if (!operation.ending) return plain;
-    if (!field.is_in_full_read && (is_read_operation(operation.f) || operation.f == "txn"))
-        (shows_nothing(operation) ? field.is_in_empty_read : field.is_in_full_read) = true;
-    if (field.is_boolean && value.integer == 0 && operation.f == "cas" && !operation.is_mismatch)
-        return {plain.kind, name, Doubt::of_any_verdict,
+    if (!operation.ending) return harmless;
+
+    if (!field.is_in_full_read && (is_read_operation(operation.f) || operation.f == "txn")) {
+        if (shows_nothing(operation))
+            field.is_in_empty_read = true;
+        else
+            field.is_in_full_read = true;
+    }
+    const bool is_false = field.is_boolean && value.integer == 0;
+    if (is_false && operation.f == "cas" && !operation.is_mismatch)
+        return {harmless.kind, name, Doubt::of_any_verdict,
                 "may mean that the operation had no effect"};
-    return plain;
+    return harmless;
 }
 
 // Updates the guess that the field is a time by which the lines should have been sorted. Such a
@@ -65,10 +79,10 @@ void OtherFields::follow_time(Known& known, const Datum& value, const Logged& op
 }
 
 void OtherFields::move_to(Log& log) {
-    for (Known& each : std::exchange(known_, {})) {
-        each.field.may_be_time = each.is_time && each.grows && each.goes_back;
-        each.field.values.resize(log.operations.size());
-        log.unknown_fields.push_back(std::move(each.field));
+    for (Known& known : std::exchange(known_, {})) {
+        known.field.may_be_time = known.is_time && known.grows && known.goes_back;
+        known.field.values.resize(log.operations.size());
+        log.unknown_fields.push_back(std::move(known.field));
     }
 }
 

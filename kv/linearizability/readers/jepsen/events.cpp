@@ -53,22 +53,24 @@ std::string_view name_in(const Datum& datum, LogBuilder& builder) {
     return datum.is_word() ? datum.text : builder.log().store->keep(text_of(datum));
 }
 
+// Decides whether a client or something else, such as the nemesis, made the event. A client's event
+// gets its type and process. Any other becomes a disturbance, which is counted but not checked.
 std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& process,
                                                 LogBuilder& builder, LoggedEvent& event) {
-    const std::optional<LoggedEvent::Type> known = event_type(type.text);
+    const std::optional<LoggedEvent::Type> known_type = event_type(type.text);
     event.type = LoggedEvent::Type::disturbance;
     if (is_nemesis(process)) {
         builder.ignore({Ignored::Kind::operation, "nemesis"}, event.line);
         return std::nullopt;
     }
-    if (!known)
+    if (!known_type)
         return builder.wrong(
             type, fmt::format("{} should be :invoke, :ok, :fail, or :info", to_text(type)));
     const bool is_name = process.is_word() && !looks_like_a_number(process.text);
-    const bool calls_object = known != LoggedEvent::Type::info && is_known_operation(event.f);
+    const bool calls_object = known_type != LoggedEvent::Type::info && is_known_operation(event.f);
     if (is_name && !calls_object && !builder.has_process_named(process.text)) {
         builder.ignore({Ignored::Kind::operation, process.text,
-                        known == LoggedEvent::Type::ok ? Doubt::of_any_verdict : Doubt::none,
+                        known_type == LoggedEvent::Type::ok ? Doubt::of_any_verdict : Doubt::none,
                         "may be a client, but no model has its operation"},
                        event.line);
         return std::nullopt;
@@ -79,7 +81,7 @@ std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& 
             process,
             fmt::format("{} should be a whole number or a name",
                         builder.log().format == Format::etcd ? "the process" : ":process"));
-    event.type = *known;
+    event.type = *known_type;
     event.process = *number;
     return std::nullopt;
 }
@@ -89,12 +91,15 @@ bool is_transaction(const Datum& value) {
            std::all_of(value.items.begin(), value.items.end(), is_part_of_transaction);
 }
 
+// Rewrites the operations that tools similar to Jepsen write in another form, so that the models
+// only need to know Jepsen's own.
 void normalize_operations(Log& log) {
     DataStore& store = *log.store;
     for (Logged& operation : log.operations) {
         Datum& argument = operation.argument;
         if (argument.kind != Datum::Kind::list || operation.has_key) continue;
         if (operation.f == "cas" && argument.is_list_of(3)) {
+            // [key expected new] becomes [key [expected new]].
             const Datum pair = with_items(argument, {argument.items[1], argument.items[2]}, store);
             argument = with_items(argument, {argument.items[0], pair}, store);
         } else if (is_transaction(argument)) {

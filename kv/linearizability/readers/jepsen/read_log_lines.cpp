@@ -1,6 +1,5 @@
 // Reads Jepsen's history.txt, and the operations among the other lines of its log.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "kv/linearizability/readers/formats.hpp"
@@ -10,7 +9,6 @@
 
 namespace whitewater::linearizability {
 namespace {
-
 
 // Removes the code with which a terminal returns to its usual color.
 std::string_view without_color(std::string_view line) {
@@ -39,13 +37,16 @@ class LogLines {
   public:
     LogLines(std::string_view text, LogBuilder& builder) : text_(text), builder_(builder) {}
 
+    // Reads one line. A mistake in a last line that ends before its value only means that the file
+    // was cut off there.
     std::optional<Diagnostic> take(std::string_view line, int number) {
         is_unfinished_ = is_unfinished_line(line, text_);
         const std::optional<std::size_t> start = start_of_operation(line);
         if (start && is_reprint(line.substr(0, *start), number)) return std::nullopt;
         std::optional<Diagnostic> problem =
             start ? take_operation(without_color(line), *start, number) : skip(line, number);
-        return problem && is_unfinished_ && !has_value_ ? builder_.cut_off(*problem) : problem;
+        if (problem && is_unfinished_ && !has_value_) return builder_.cut_off(*problem);
+        return problem;
     }
 
   private:
@@ -68,6 +69,8 @@ class LogLines {
         return false;
     }
 
+    // Counts a line without an operation. Returns an error if history.txt has such a line other
+    // than within an error's text, or if a second test begins in the same log.
     std::optional<Diagnostic> skip(std::string_view line, int number) {
         follows_text_ = true;
         has_value_ = false;
@@ -81,21 +84,23 @@ class LogLines {
         return std::nullopt;
     }
 
+    // Reads an event such as "0 :ok :read 3", which begins at `start` after the logger's prefix,
+    // and adds it to the history. Returns an error if the event is malformed.
     std::optional<Diagnostic> take_operation(std::string_view line, std::size_t start, int number) {
         has_value_ = false;
         DataParser parser(line, Syntax::edn, *builder_.log().store, number);
         parser.skip(start);
-        std::array<Datum, 3> said;  // the process, the type, and the operation
-        for (Datum& each : said)
-            if (!parser.next(each))
-                return parser.error(builder_.log().file)
-                    .value_or(
-                        builder_.wrong(number, "a line needs a process, a type, and an operation"));
+        Datum process;
+        Datum type;
+        Datum operation;
+        if (!parser.next(process) || !parser.next(type) || !parser.next(operation))
+            return parser.error(builder_.log().file)
+                .value_or(
+                    builder_.wrong(number, "a line needs a process, a type, and an operation"));
         LoggedEvent event;
         event.line = number;
-        event.f = builder_.log().store->keyword(name_in(said[2], builder_));
-        if (auto problem = take_type_and_process(said[1], said[0], builder_, event))
-            return problem;
+        event.f = builder_.log().store->keyword(name_in(operation, builder_));
+        if (auto problem = take_type_and_process(type, process, builder_, event)) return problem;
         has_operations_ = true;
         has_logger_ |= start > line.find_first_not_of(" \t");
         // An operation that went wrong may end with its error, which can be any text.
@@ -107,7 +112,11 @@ class LogLines {
         return builder_.add(event);
     }
 
-    std::optional<Diagnostic> take_value(DataParser& parser, std::string_view line, LoggedEvent& event) {
+    // Reads the rest of the line into `event`: its value, and perhaps an error's text, which is
+    // ignored. After :invoke and :ok, a tab must come before such a text. Otherwise it would be a
+    // second value, which is a mistake.
+    std::optional<Diagnostic> take_value(DataParser& parser, std::string_view line,
+                                         LoggedEvent& event) {
         event.has_value = parser.next(event.value);
         if (!error_may_continue_ && !event.has_value) {
             if (auto problem = parser.error(builder_.log().file)) return problem;
@@ -121,8 +130,11 @@ class LogLines {
         const bool has_more = parser.next(extra) || parser.error("");
         event.is_mismatch = event.type == LoggedEvent::Type::fail && !has_more && event.f == "cas";
         if (!has_more) return is_unfinished_ ? check_cut_off(event) : std::nullopt;
-        if (!error_may_continue_ &&
-            (extra.column < 2 || line[static_cast<std::size_t>(extra.column) - 2] != '\t'))
+        // Columns count from 1, so the character before `extra` has the index column - 2.
+        const auto follows_tab = [&] {
+            return extra.column >= 2 && line[static_cast<std::size_t>(extra.column) - 2] == '\t';
+        };
+        if (!error_may_continue_ && !follows_tab())
             return builder_.wrong(extra.line > 0 ? extra : event.value,
                                   "an operation has only one value, so this is one too many");
         error_may_continue_ = true;
@@ -137,21 +149,22 @@ class LogLines {
             event.value.kind == Datum::Kind::integer || event.value.kind == Datum::Kind::name;
         if (!is_bare || event.type != LoggedEvent::Type::ok) return std::nullopt;
         const std::string word = to_text(event.value);
-        const auto goes_on = [&word](const Datum& value) {
+        const auto extends_word = [&word](const Datum& value) {
             const std::string whole = to_text(value);
             return whole.size() > word.size() && whole.starts_with(word);
         };
-        const auto writes_more = [&goes_on](const Logged& other) {
+        const auto writes_longer_value = [&extends_word](const Logged& other) {
             const Datum::Items& items = other.argument.items;
-            return goes_on(other.argument) || std::any_of(items.begin(), items.end(), goes_on);
+            return extends_word(other.argument) ||
+                   std::any_of(items.begin(), items.end(), extends_word);
         };
-        if (goes_on(Datum())) {
+        if (extends_word(Datum())) {  // the word is the beginning of "nil"
             has_value_ = false;
             return builder_.wrong(event.value, "this value is incomplete");
         }
         const std::vector<Logged>& operations = builder_.log().operations;
         const bool reads = event.f == "read" || event.f == "dequeue" || event.f == "pop";
-        if (reads && std::any_of(operations.begin(), operations.end(), writes_more))
+        if (reads && std::any_of(operations.begin(), operations.end(), writes_longer_value))
             builder_.ignore({Ignored::Kind::line, "cut-off", Doubt::of_violation,
                              "has no end, so its value may be the beginning of a longer one"},
                             event.line);

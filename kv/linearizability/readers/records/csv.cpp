@@ -44,16 +44,18 @@ struct CsvRows {
         return store.keep(std::string_view(cell).substr(0, length));
     }
 
+    // Reads the cells up to the end of the row, and moves to the next row. A cell in brackets, such
+    // as the pair of a cas or a transaction, becomes a list if it is valid EDN.
     std::vector<Datum> take_row() {
         std::vector<Datum> cells;
-        const int first = line;
-        for (const std::size_t size = text.size();; text.remove_prefix(1)) {
-            const std::size_t column = size - text.size() + 1;
-            Datum& cell = cells.emplace_back(datum_of_cell(take_cell(), first, column));
-            if (cell.text.starts_with('['))  // the pair of a cas, or a transaction
-                if (Datum list; cell.text.ends_with(']') &&
-                                DataParser(cell.text, Syntax::edn, store, first).next(list))
-                    cell = list;
+        const int first_line = line;
+        for (const std::size_t size_at_row_start = text.size();; text.remove_prefix(1)) {
+            const std::size_t column = size_at_row_start - text.size() + 1;
+            Datum& cell = cells.emplace_back(datum_of_cell(take_cell(), first_line, column));
+            if (cell.text.starts_with('[') && cell.text.ends_with(']')) {
+                Datum list;
+                if (DataParser(cell.text, Syntax::edn, store, first_line).next(list)) cell = list;
+            }
             if (!text.starts_with(separator)) break;
         }
         text.remove_prefix(text.empty() ? 0 : 1);
@@ -70,7 +72,9 @@ Datum map_of_row(const std::vector<Datum>& names, const std::vector<Datum>& row,
     return {Datum::Kind::map, row[0].line, 1, 0, {}, {memory.data(), memory.size()}};
 }
 
-// Returns the rows from the header on. A title or comments may come before it.
+// Looks for the header of a history among the first lines, because a title or comments may come
+// before it. A header has at least three names, one of them for the operation. Returns a cursor at
+// the header, with the separator that fits, or nullopt if the text is no such table.
 std::optional<CsvRows> find_table(std::string_view text, const Renamings& renamings,
                                   DataStore& store) {
     constexpr int most_lines = 10;
@@ -98,6 +102,11 @@ bool is_csv_history(std::string_view text, const Renamings& renamings) {
     return find_table(without_byte_order_mark(text), renamings, store).has_value();
 }
 
+// Reads each row of the table as a record with the header's names, and adds its events to
+// `builder`. Skips blank rows and repeated headers, as in files that were joined. Returns the first
+// mistake.
+//
+// REQUIRES: is_csv_history() is true for the text.
 std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
                                    HistoryConventions& dialect) {
     CsvRows rows = *find_table(text, dialect.renamings, *builder.log().store);
@@ -113,8 +122,9 @@ std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
         const bool is_header =
             std::equal(row.begin(), row.end(), names.begin(), names.end(), is_same_value);
         if (is_header || std::all_of(row.begin(), row.end(), is_blank)) continue;
-        if (rows.text.empty() && rows.line > row[0].line + 1 &&
-            std::count(text.begin(), text.end(), '"') % 2 == 1)
+        // An open quote makes its row swallow all further lines.
+        const bool is_long_last_row = rows.text.empty() && rows.line > row[0].line + 1;
+        if (is_long_last_row && std::count(text.begin(), text.end(), '"') % 2 == 1)
             return builder.wrong(row.back(), "this quote is never closed");
         if (row.size() != names.size())
             return builder.wrong(row[0], fmt::format("the header has {} cells, but this row has {}",

@@ -12,25 +12,26 @@ namespace {
 
 // Removes the end that both names share, whatever their case and their separators.
 void remove_common_end(std::string_view& a, std::string_view& b) {
-    const auto goes_on = [](std::string_view& name) {
+    const auto trim_and_has_more = [](std::string_view& name) {
         while (name.ends_with('_') || name.ends_with('-') || name.ends_with(' '))
             name.remove_suffix(1);
         return !name.empty();
     };
-    while (goes_on(a) && goes_on(b) && (a.back() | ' ') == (b.back() | ' ')) {
+    while (trim_and_has_more(a) && trim_and_has_more(b) && (a.back() | ' ') == (b.back() | ' ')) {
         a.remove_suffix(1);
         b.remove_suffix(1);
     }
 }
 
-std::string ambiguity_text(std::string_view name, std::string_view one, std::string_view other) {
-    if (one == other)
+std::string ambiguity_text(std::string_view name, std::string_view path,
+                           std::string_view other_path) {
+    if (path == other_path)
         return fmt::format(
             "{} occurs here with two values; write it once for each event or operation. If this is "
             "a list of those, take it out of its object, as with jq .operations",
-            one);
-    return fmt::format("\"{0}\" may be {1} or {2}; choose one with --field {0}=NAME", name, one,
-                       other);
+            path);
+    return fmt::format("\"{0}\" may be {1} or {2}; choose one with --field {0}=NAME", name, path,
+                       other_path);
 }
 
 }  // namespace
@@ -83,6 +84,9 @@ bool FieldFinder::is_used(const Field& field) const {
     return field.is_taken || (field.parent > 0 && is_used(fields_[field.parent - 1]));
 }
 
+// Looks a field up under the name that the user gave with --field, and then under each of `names`.
+// If several fields fit one name, the nearest wins: one in the preferred map, and then one that
+// isn't nested. If two are equally near and have different values, ambiguity() says so afterwards.
 const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
     const auto distance = [this](const Field& field) {
         const bool is_nested = field.parent > 0 || field.name->text.find('.') != std::string::npos;
@@ -91,15 +95,16 @@ const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
     const auto nearest = [&](std::string_view path, auto is_eligible) {
         const Field* best = nullptr;
         const Field* rival = nullptr;
-        for (const Field& each : fields_) {
-            const std::string_view name = each.name->text;
+        for (const Field& field : fields_) {
+            const std::string_view name = field.name->text;
             // A quick test of the last letters, ignoring case.
             if (name.empty() || (name.back() | ' ') != (path.back() | ' ')) continue;
-            if (!has_path(each, path) || !is_eligible(each)) continue;
-            if (best == nullptr || distance(each) < distance(*best))
-                best = &each;
-            else if (distance(each) == distance(*best) && !is_same_value(*each.value, *best->value))
-                rival = &each;
+            if (!has_path(field, path) || !is_eligible(field)) continue;
+            if (best == nullptr || distance(field) < distance(*best))
+                best = &field;
+            else if (distance(field) == distance(*best) &&
+                     !is_same_value(*field.value, *best->value))
+                rival = &field;
         }
         if (rival != nullptr && distance(*rival) == distance(*best))
             ambiguity_ = ambiguity_text(*names.begin(), path_of(*best), path_of(*rival));
@@ -107,14 +112,14 @@ const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
     };
     for (const auto& [ours, theirs] : renamings_)
         if (ours == *names.begin())
-            if (const Field* found = nearest(theirs, [](const Field&) { return true; }))
-                return found;
-    const auto is_free = [&](const Field& each) {
-        return !each.is_open && !is_used(each) &&
-               (reach == Reach::anywhere || each.parent == preferred_map_);
+            if (const Field* match = nearest(theirs, [](const Field&) { return true; }))
+                return match;
+    const auto is_free = [&](const Field& field) {
+        return !field.is_open && !is_used(field) &&
+               (reach == Reach::anywhere || field.parent == preferred_map_);
     };
     for (const std::string_view name : names)
-        if (const Field* found = nearest(name, is_free)) return found;
+        if (const Field* match = nearest(name, is_free)) return match;
     return nullptr;
 }
 
@@ -122,16 +127,17 @@ const Datum* FieldFinder::take(Names names, Reach reach) {
     const Field* const field = find(names, reach);
     if (field == nullptr) return nullptr;
     fields_[static_cast<std::size_t>(field - fields_.data())].is_taken = true;
-    for (std::size_t up = field->parent; up > 0; up = fields_[up - 1].parent)
-        fields_[up - 1].is_open = true;
+    for (std::size_t ancestor = field->parent; ancestor > 0;
+         ancestor = fields_[ancestor - 1].parent)
+        fields_[ancestor - 1].is_open = true;
     return field->value;
 }
 
 void FieldFinder::add_unused(std::vector<Datum>& unused) const {
-    for (const Field& each : fields_)
-        if (!each.is_taken && !each.is_open &&
-            (each.parent == 0 || fields_[each.parent - 1].is_open))
-            unused.insert(unused.end(), {*each.name, *each.value});
+    for (const Field& field : fields_)
+        if (!field.is_taken && !field.is_open &&
+            (field.parent == 0 || fields_[field.parent - 1].is_open))
+            unused.insert(unused.end(), {*field.name, *field.value});
 }
 
 std::string FieldFinder::path_of(const Field& field) const {
@@ -142,9 +148,9 @@ std::string FieldFinder::path_of(const Field& field) const {
 std::string FieldFinder::missing(std::string_view name) const {
     constexpr std::size_t most_paths = 16;
     std::vector<std::string> paths;
-    for (const Field& each : fields_)
-        if (each.value->kind != Datum::Kind::map && paths.size() < most_paths)
-            paths.push_back(path_of(each));
+    for (const Field& field : fields_)
+        if (field.value->kind != Datum::Kind::map && paths.size() < most_paths)
+            paths.push_back(path_of(field));
     return fmt::format(
         "\"{0}\" is missing among the fields ({1}); if it has another name, add --field {0}=NAME",
         name, fmt::join(paths, ", "));

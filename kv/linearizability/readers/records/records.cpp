@@ -35,6 +35,9 @@ bool is_put(std::string_view f) {
 
 }  // namespace
 
+// Finds the operation's name, its client, and its argument among the fields of one JSON object or
+// CSV row. A record with a start time is a whole operation. Any other is one event: a call or its
+// end.
 std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     record_.assign(map);
     Log& log = builder_.log();
@@ -43,9 +46,11 @@ std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     event.column = map.column;
     // Any history may have a field "input", so that alone doesn't show that it comes from
     // Porcupine.
-    const bool has_client_id = map.field("ClientId") != nullptr;
-    if (log.style.empty() && (has_client_id ? map.field("Input") : map.find("Input")) != nullptr)
-        log.style = "porcupine-json";
+    if (log.style.empty()) {
+        const bool has_client_id = map.field("ClientId") != nullptr;
+        const Datum* const input = has_client_id ? map.field("Input") : map.find("Input");
+        if (input != nullptr) log.style = "porcupine-json";
+    }
     if (const Datum* f = take_operation_name(record_); is_given(f)) {
         event.f = log.store->keep(standard_name_of(*f, dialect_.renamings, is_known_operation));
         if (!f->is_word() && !is_known_operation(event.f))
@@ -64,6 +69,8 @@ std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     return start != nullptr ? take_operation(event, *start) : take_event(event);
 }
 
+// Sets the key and the value of `event` from the record. People call these fields by several names,
+// and Porcupine nests them in "Input". The value of a cas becomes the pair [expected new].
 void RecordReader::take_argument(LoggedEvent& event) {
     const Datum* key = record_.take({"key", "k"}, FieldFinder::Reach::home);
     const Datum* value = record_.take({"value", "v"}, FieldFinder::Reach::home);
@@ -73,11 +80,12 @@ void RecordReader::take_argument(LoggedEvent& event) {
     if (key != nullptr && !key->is_nil()) event.take_key(*key, *builder_.log().store);
     // With --field group=NAME, the key includes the Raft group. We never guess that field, because
     // one that happens to be called "group" may mean anything.
-    for (const auto& [ours, theirs] : dialect_.renamings)
-        if (const Datum* group =
-                ours == "group" && event.has_key ? record_.take({theirs}) : nullptr)
+    for (const auto& [ours, theirs] : dialect_.renamings) {
+        if (ours != "group" || !event.has_key) continue;
+        if (const Datum* group = record_.take({theirs}))
             event.key =
                 builder_.log().store->keep(fmt::format("{}/{}", to_text(*group), text_of(*key)));
+    }
     event.has_value = value != nullptr;
     if (event.has_value) event.value = *value;
     // For Porcupine, a key that holds "" is the same as a missing one.
@@ -87,16 +95,14 @@ void RecordReader::take_argument(LoggedEvent& event) {
     if (event.f != "cas") return;
     if (const Datum* expected = record_.take({"expected"})) {
         const std::array pair = {*expected, event.value};
-        event.value = {Datum::Kind::list,
-                       event.line,
-                       event.column,
-                       0,
-                       {},
-                       builder_.log().store->keep(Datum::Items(pair.data(), pair.size()))};
+        const Datum::Items items =
+            builder_.log().store->keep(Datum::Items(pair.data(), pair.size()));
+        event.value = {Datum::Kind::list, event.line, event.column, 0, {}, items};
     }
 }
 
-// "false" and "error" don't say whether the operation had an effect, so its outcome is unknown.
+// Returns the type of event that a word such as "ok" or "timeout" stands for, or nullopt. "false"
+// and "error" don't say whether the operation had an effect, so its outcome is unknown.
 std::optional<EventType> RecordReader::type_of(const Datum& word) const {
     const std::string name = standard_name_of(word, dialect_.renamings, event_type);
     if (name == "true" || name == "success") return EventType::ok;
@@ -105,10 +111,12 @@ std::optional<EventType> RecordReader::type_of(const Datum& word) const {
     return event_type(name);
 }
 
+// Adds a record that is a single event: the call of an operation, or its end. Reads its type, ID,
+// time, and result. If the type is missing or unknown, the error says how to name it with --field.
 std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
     const Datum* type = record_.take({"type", "e", "event"});
-    const std::optional<EventType> known = type != nullptr ? type_of(*type) : std::nullopt;
-    if (!known && event.f.empty() && builder_.calls() == 0)
+    const std::optional<EventType> known_type = type != nullptr ? type_of(*type) : std::nullopt;
+    if (!known_type && event.f.empty() && builder_.calls() == 0)
         return builder_.wrong(
             event, "this seems to be JSON of another kind. For a history, " +
                        record_.missing("op") +
@@ -118,12 +126,12 @@ std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
         return builder_.wrong(
             event, "this seems to be a history, but " + record_.missing("start") +
                        ". If calls and answers have their own lines, do so for \"type\"");
-    if (!known)
+    if (!known_type)
         return builder_.wrong(
             *type, fmt::format(
                        "{} should be invoke, ok, fail, or info; say which, as in --field invoke={}",
                        to_text(*type), text_of(*type)));
-    event.type = *known;
+    event.type = *known_type;
     if (const Datum* id = record_.take({"id"}, FieldFinder::Reach::home); is_given(id))
         event.id = name_in(*id, builder_);
     if (auto problem = take_time(record_.take({"time", "t", "ts", "timestamp"}), event))
@@ -133,6 +141,9 @@ std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
     return add(event);
 }
 
+// Adds a record that holds a whole operation as two events: its call and its end. An operation
+// without an answer ends as "info". Such records overlap in time, so they need a builder that sorts
+// the events. With another builder, this fails, and the caller reads the files again.
 std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const Datum& start) {
     builder_.log().has_whole_operations = true;
     if (builder_.log().order == EventOrder::lines) return builder_.wrong(call, "sort by time");
@@ -150,8 +161,7 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
         return builder_.wrong(call,
                               record_.missing("end") + ". If there was no answer, write null");
     if (auto problem = take_time(&start, call)) return problem;
-    if (auto problem = take_time(end.type == EventType::ok ? ended : &start, end))
-        return problem;
+    if (auto problem = take_time(end.type == EventType::ok ? ended : &start, end)) return problem;
     if (!end.has_time)
         return builder_.wrong(
             call, "this operation has succeeded, so it needs an end that isn't before its start");
@@ -166,6 +176,10 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
     return add(end);
 }
 
+// Sets the type of `end` to ok, fail, or info from the record's outcome and error. An error alone
+// means info, because the operation may still have had an effect. But an error or a `false` may
+// also be a real answer, such as "no such key", so this notes where the guess could change the
+// verdict.
 std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* outcome =
         record_.take({"outcome", "ok", "status", "success", "type"}, FieldFinder::Reach::home);
@@ -183,9 +197,10 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* error = record_.take({"error", "err"});
     const bool has_error = is_error(error);
     if (has_error && end.type == EventType::ok) {
-        const std::optional<EventType> meant = error->is_word() ? type_of(*error) : std::nullopt;
-        end.type = meant == EventType::ok ? EventType::ok : EventType::info;
-        if (!meant && (is_read_operation(end.f) || is_given(outcome)))
+        const std::optional<EventType> type_in_error =
+            error->is_word() ? type_of(*error) : std::nullopt;
+        end.type = type_in_error == EventType::ok ? EventType::ok : EventType::info;
+        if (!type_in_error && (is_read_operation(end.f) || is_given(outcome)))
             builder_.ignore({Ignored::Kind::field, "error", Doubt::of_any_verdict,
                              "may be an answer, such as a missing key (--field ok=TEXT)"},
                             end.line);
@@ -201,18 +216,20 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     return std::nullopt;
 }
 
+// Stores in `end` what a successful operation returned: the value of a read, or whether a cas has
+// swapped. A result such as "fail" may really be the outcome, which makes a violation doubtful.
 std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     const bool may_be_cas = end.f == "cas" || end.f.empty();
     const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
     const Datum* result = record_.take({"output.value", "result.value"});
     // Porcupine's Output is a struct, so {"Unknown":true} is an unknown field, and not a value.
     const bool is_porcupine = builder_.log().style == "porcupine-json";
-    if (const auto* named = record_.find({"result", "output"});
-        named != nullptr && !(is_porcupine && named->value->kind == Datum::Kind::map))
+    if (const auto* result_field = record_.find({"result", "output"});
+        result_field != nullptr && !(is_porcupine && result_field->value->kind == Datum::Kind::map))
         result = record_.take({"result", "output"});
     if (is_porcupine && is_read_operation(end.f)) end.value = Datum();
     if (end.type != EventType::ok) return std::nullopt;
-    const bool reads = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
+    const bool may_be_read = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
     if (end.f == "cas" && !is_given(swapped)) swapped = result;
     if (is_given(swapped) && swapped->kind != Datum::Kind::boolean)
         return builder_.wrong(*swapped,
@@ -223,15 +240,17 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     // Neither is the value that the cas found.
     if (end.is_mismatch && (end.value.is_list_of(2) || end.value.is_nil())) end.has_value = false;
     if (is_given(result) && result != swapped) {
-        const std::optional<EventType> word = type_of(*result);
-        if (reads ? word && result->is_word() : word && word != EventType::ok)
+        const std::optional<EventType> as_outcome = type_of(*result);
+        const bool may_be_outcome =
+            as_outcome && (may_be_read ? result->is_word() : as_outcome != EventType::ok);
+        if (may_be_outcome)
             builder_.ignore({Ignored::Kind::field, "result", Doubt::of_violation,
                              "may be the outcome (--field outcome=NAME)"},
                             end.line);
-        else if (!reads)
+        else if (!may_be_read)
             builder_.ignore({Ignored::Kind::field, "result"}, end.line);
     }
-    if (reads && result != nullptr && (is_given(result) || is_blank(end.value))) {
+    if (may_be_read && result != nullptr && (is_given(result) || is_blank(end.value))) {
         end.value = *result;
         end.has_value = true;
     }

@@ -19,7 +19,6 @@ struct HistoryConventions {
 // Turns each record into one event or, if it has a start, into the two events of an operation.
 class RecordReader {
   public:
-
     RecordReader(LogBuilder& builder, HistoryConventions& dialect)
         : builder_(builder), dialect_(dialect), record_(dialect.renamings) {}
 

@@ -11,30 +11,37 @@
 
 namespace whitewater::linearizability {
 
+// Splits a time into a whole number and the digits of its fraction, so that times of any precision
+// can be compared without rounding. For a date, the whole number counts microseconds.
 std::optional<ExactTime> exact_time(const Datum& datum) {
     if (const auto number = time_in(datum)) return ExactTime{*number, ""};
     const std::optional<std::int64_t> date = date_in(datum.text);
     const std::string text = date ? std::string(datum.text) : plain_number(datum.text);
     const std::size_t point = std::min(text.find_first_of(".,"), text.size());
-    std::string rest = text.substr(point, text.find_first_not_of("0123456789", point + 1) - point);
-    rest.erase(0, date ? 7 : 1);
-    rest.erase(rest.find_last_not_of('0') + 1);
-    if (date) return ExactTime{*date, rest};
+    std::string fraction =
+        text.substr(point, text.find_first_not_of("0123456789", point + 1) - point);
+    // Remove the point and, in a date, the six digits that `date` already includes.
+    constexpr std::size_t digits_of_microseconds = 6;
+    fraction.erase(0, date ? 1 + digits_of_microseconds : 1);
+    fraction.erase(fraction.find_last_not_of('0') + 1);
+    if (date) return ExactTime{*date, fraction};
     std::int64_t whole = 0;
     if (!is_json_number(text) || text.find_first_of("eE") != std::string::npos ||
         std::from_chars(text.data(), text.data() + point, whole).ec != std::errc() ||
         whole == INT64_MIN)
         return std::nullopt;
-    if (!text.starts_with('-') || rest.empty()) return ExactTime{whole, rest};
+    if (!text.starts_with('-') || fraction.empty()) return ExactTime{whole, fraction};
     // Make the fraction of a negative time positive: -1.25 becomes -2 + 0.75.
-    for (char& digit : rest) digit = static_cast<char>('0' + '9' - digit);
-    ++rest.back();
-    return ExactTime{whole - 1, rest};
+    for (char& digit : fraction) digit = static_cast<char>('0' + '9' - digit);
+    ++fraction.back();
+    return ExactTime{whole - 1, fraction};
 }
 
+// Reads a date with a time of day, an optional fraction, and an optional zone from the start of
+// `text`, and returns the microseconds since 1970 in UTC. Returns nullopt if there is no such date.
 std::optional<std::int64_t> take_date(std::string_view& text) {
-    const auto skip = [&text](std::string_view any) {
-        const bool is_there = !text.empty() && any.find(text[0]) != std::string_view::npos;
+    const auto skip = [&text](std::string_view characters) {
+        const bool is_there = !text.empty() && characters.find(text[0]) != std::string_view::npos;
         text.remove_prefix(is_there ? 1 : 0);
         return is_there;
     };
@@ -59,6 +66,7 @@ std::optional<std::int64_t> take_date(std::string_view& text) {
         for (std::int64_t unit = 100'000; has_digit(); unit /= 10, text.remove_prefix(1))
             time += (text[0] - '0') * unit;
     skip(" ");
+    // A zone such as +01:00 is ahead of UTC, so its offset is subtracted.
     const std::int64_t minute_of_zone = text.starts_with('-') ? 60'000'000 : -60'000'000;
     if (skip("Zz") || !skip("+-")) return time;
     if (!read(hour, 2)) return std::nullopt;

@@ -192,7 +192,8 @@ void play_game(Script& script) {
     const bool may_change = script.may_use(Feature::membership);
     if (may_change && script.setup().liveness == LivenessScope::core && draws["ends"].one_in(2))
         return leave_change_open(script);  // only a majority will run, and must recover from it
-    if (may_change && script.setup().raft.reads == ReadMethod::index && draws["demotions"].one_in(2))
+    if (may_change && script.setup().raft.reads == ReadMethod::index &&
+        draws["demotions"].one_in(2))
         read_during_demotions(script);
     if (script.may_use(Feature::transfers) && draws["transfer"].one_in(3)) {
         interrupt_transfer(script);
