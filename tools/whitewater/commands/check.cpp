@@ -110,7 +110,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
 // be replaced.
 std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& all) {
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"html", "order"});
-    if (!outputs.empty() && all.each.size() + (all.logs.files.empty() ? 0 : 1) > 1)
+    if (!outputs.empty() && all.recordings.size() + (all.logs.files.empty() ? 0 : 1) > 1)
         return about(outputs.front().option, "give only one history");
     const std::vector<Diagnostic> clashes = output_errors(all.files, outputs);
     return clashes.empty() ? std::nullopt : std::optional(clashes.front());
@@ -130,13 +130,13 @@ std::optional<Diagnostic> history_option_error(const Inputs& all,
                                                const CheckHistoryOptions& options) {
     if (options.html_file.empty() && options.order_file.empty() && !options.initial)
         return std::nullopt;
-    const bool is_log = all.each.empty();
-    if (!is_log && has_history(all.each.front())) return std::nullopt;
+    const bool is_log = all.recordings.empty();
+    if (!is_log && has_history(all.recordings.front())) return std::nullopt;
     const char* option = !options.order_file.empty()  ? "--order"
                          : !options.html_file.empty() ? "--html"
                                                       : "--init";
     return about(option, fmt::format("this option is for histories, but '{}' is a {}",
-                                     is_log ? all.logs.files.front() : all.each.front().file,
+                                     is_log ? all.logs.files.front() : all.recordings.front().file,
                                      is_log ? "server log" : "trace"));
 }
 
@@ -176,10 +176,11 @@ int check_command(const Words& words) {
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",
             counted(all.skipped.size(), "file"), all.skipped.size() == 1 ? "is" : "are",
             all.skipped.front());
-    const auto histories = std::count_if(all.each.begin(), all.each.end(), has_operations);
+    const auto histories =
+        std::count_if(all.recordings.begin(), all.recordings.end(), has_operations);
     options.is_one_of_several = histories > 1;
     scenarios::WorstFinding worst;
-    for (TraceOrHistory& each : all.each) {
+    for (TraceOrHistory& each : all.recordings) {
         if (auto* log = std::get_if<linearizability::Log>(&each.contents)) {
             worst.note(check_history(*log, options));
             continue;

@@ -13,6 +13,8 @@ bool is_blank_text(std::string_view text) {
     return text.find_first_not_of(" \t\r\n") == std::string_view::npos;
 }
 
+// Recognizes a history that has only its frame, such as "[]" or the header of a table. The user
+// then hears that it has no operations, and not that its format is unknown.
 bool is_history_without_operations(std::string_view text,
                                    const linearizability::Renamings& renamings) {
     constexpr std::size_t longest_frame = 10'000;
@@ -39,6 +41,8 @@ bool has_extension(const std::string& file, std::string_view extension) {
            std::string::npos;
 }
 
+// Returns a history without operations for a blank file, in the format that the file's extension
+// suggests. Returns nullopt if the name isn't that of a history.
 std::optional<linearizability::Log> empty_history_named(const std::string& file) {
     using linearizability::Format;
     linearizability::Log log;

@@ -110,9 +110,9 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
 
 // Returns the folder of the etcd report with this file, such as r for r/client-1/operations.json.
 std::string etcd_report_folder(const std::string& file) {
-    std::error_code none;
+    std::error_code ignored_error;
     const std::filesystem::path client =
-        std::filesystem::absolute(file, none).lexically_normal().parent_path();
+        std::filesystem::absolute(file, ignored_error).lexically_normal().parent_path();
     return client.filename().string().starts_with("client-") ? client.parent_path() : "";
 }
 
@@ -140,43 +140,46 @@ class InputsReader {
     InputsReader(std::optional<Format> format, HistoryGrouping histories, const LogOptions& options)
         : format_(format), histories_(histories), options_(options) {}
 
+    // Reads a file, standard input ("-"), or a folder. In a folder, it skips the files that are no
+    // recordings, and reports an error if it finds none.
     void add(const std::string& name) {
-        std::error_code none;
-        if (name == "-" || !std::filesystem::is_directory(name, none)) {
+        std::error_code ignored_error;
+        if (name == "-" || !std::filesystem::is_directory(name, ignored_error)) {
             if (Result<Bytes> bytes = read_input(name); is_ok_else_report(bytes))
                 take(std::move(bytes.value()), name);
             return;
         }
-        const Result<Words> files = files_in_folder(name);
+        const Result<std::vector<std::string>> files = files_in_folder(name);
         if (!is_ok_else_report(files)) return;
-        const std::size_t before = all_.files.size() + all_.errors.size();
+        const std::size_t count_before = inputs_.files.size() + inputs_.errors.size();
         for (const std::string& file : files.value()) {
             Result<Bytes> bytes = read_input(file);
             if (!should_check_file(file, bytes, options_.renamings))
-                all_.skipped.push_back(file);
+                inputs_.skipped.push_back(file);
             else if (is_ok_else_report(bytes))
                 take(std::move(bytes.value()), file);
         }
-        if (all_.files.size() + all_.errors.size() == before)
-            all_.errors.push_back(
+        if (inputs_.files.size() + inputs_.errors.size() == count_before)
+            inputs_.errors.push_back(
                 about(name, "this folder has no trace, history, or log of a server"));
     }
 
     Inputs finish() {
-        for (const auto& [report, files] : joined_) take_history(files);
+        for (const auto& [report, files] : files_by_history_) take_history(files);
         take_blank_files();
         try_groups();
-        return std::move(all_);
+        return std::move(inputs_);
     }
 
   private:
-    // Reads the logs again with each field that may name a Raft group. If n1 and n2 both lead term
-    // 3 with shard=1, it doesn't matter whether shards are separate groups. So a field remains a
-    // risk only if it removes the violation. If none does, the first of these readings counts.
+    // Finds out whether the unknown fields that may name a Raft group could really explain a
+    // violation in the servers' logs. It reads the logs again with each such field as the group. If
+    // n1 and n2 both lead term 3 with shard=1, the violation stays, so "shard" is no longer a risk
+    // of a false alarm. If no risk is left, the first of these readings replaces the original one.
     void try_groups() {
-        std::vector<IgnoredInLogs>& risks = all_.logs.false_alarm_risks;
+        std::vector<IgnoredInLogs>& risks = inputs_.logs.false_alarm_risks;
         // Risks only matter for a violation, and each reading takes as long as the first.
-        if (risks.size() > 1 && !has_violation(all_.logs)) return;
+        if (risks.size() > 1 && !has_violation(inputs_.logs)) return;
         std::optional<ServerLogs> first_reading;
         std::vector<IgnoredInLogs> remaining;
         for (const IgnoredInLogs& risk : risks) {
@@ -188,7 +191,7 @@ class InputsReader {
                 first_reading = std::move(reading);
         }
         risks = std::move(remaining);
-        if (first_reading && risks.empty()) all_.logs = std::move(*first_reading);
+        if (first_reading && risks.empty()) inputs_.logs = std::move(*first_reading);
     }
 
     // Returns the logs with `field` as the Raft group, if they then have a certain violation.
@@ -206,8 +209,9 @@ class InputsReader {
         return apart;
     }
 
-    // Beside the logs of servers, a blank n3.jsonl is the log of a server that had nothing to say.
-    // Alone, it is a history without operations. No server logs in EDN or CSV.
+    // Decides what each blank file is, once all others are read. Beside the logs of servers, a
+    // blank n3.jsonl is the log of a server that had nothing to say. Alone, it is a history without
+    // operations. A blank file of EDN or CSV is always a history.
     void take_blank_files() {
         const bool has_server_logs = !logs_.empty();
         for (const std::string& file : blank_files_) {
@@ -215,10 +219,10 @@ class InputsReader {
             const bool may_be_log =
                 !history || (history->format != Format::jepsen_edn && history->style.empty());
             if (history && !(may_be_log && has_server_logs)) {
-                all_.each.push_back({file, std::move(*history)});
+                inputs_.recordings.push_back({file, std::move(*history)});
                 continue;
             }
-            add_server_log("", file, all_.logs, options_);
+            add_server_log("", file, inputs_.logs, options_);
             logs_.push_back({"", file});
         }
     }
@@ -226,70 +230,77 @@ class InputsReader {
     template <class T>
     bool is_ok_else_report(const Result<T>& result) {
         if (!result)
-            all_.errors.insert(all_.errors.end(), result.errors().begin(), result.errors().end());
+            inputs_.errors.insert(inputs_.errors.end(), result.errors().begin(),
+                                  result.errors().end());
         return result.is_ok();
     }
 
+    // Recognizes a file by its content as a trace, a server's log, or a history, and reads it as
+    // such. With --format, every file is a history. Files that form one history together, such as
+    // those of an etcd report, are only collected here, and finish() reads them.
     void take(Bytes bytes, const std::string& file) {
-        all_.files.push_back(file);
+        inputs_.files.push_back(file);
         if (!format_ && is_blank_text(as_text(bytes))) {
             if (has_extension(file, ".trace")) return take_trace({}, file);
             return blank_files_.push_back(file);
         }
         // With --format, the reader decides. One of several clients may then have an empty list.
         if (!format_ && is_history_without_operations(as_text(bytes), options_.renamings))
-            return all_.errors.push_back(about(file, "the file contains no operations"));
+            return inputs_.errors.push_back(about(file, "the file contains no operations"));
         if (!format_ && sim::is_text_trace(bytes)) return take_trace(bytes, file);
         if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
-            if (const auto problem = add_server_log(as_text(bytes), file, all_.logs, options_))
-                all_.errors.push_back(*problem);
-            return logs_.push_back({as_text(all_.texts.emplace_back(std::move(bytes))), file});
+            if (const auto problem = add_server_log(as_text(bytes), file, inputs_.logs, options_))
+                inputs_.errors.push_back(*problem);
+            return logs_.push_back({as_text(inputs_.texts.emplace_back(std::move(bytes))), file});
         }
         if (!format_ && !linearizability::is_csv_history(as_text(bytes), options_.renamings)) {
             if (!is_history(as_text(bytes))) return take_trace(bytes, file);
             if (only_resembles_history(as_text(bytes)))
-                return all_.errors.push_back(unknown_file(as_text(bytes), file));
+                return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
         }
-        const NamedText text{as_text(all_.texts.emplace_back(std::move(bytes))), file};
+        const NamedText text{as_text(inputs_.texts.emplace_back(std::move(bytes))), file};
+        const auto format_of_text = [&] {
+            return format_ ? format_ : linearizability::detect_format(text.text);
+        };
         if (histories_ == HistoryGrouping::together)
-            joined_[""].push_back(text);
-        else if ((format_ ? format_ : linearizability::detect_format(text.text)) ==
-                 Format::etcd_report)
-            joined_[etcd_report_folder(file)].push_back(text);
+            files_by_history_[""].push_back(text);
+        else if (format_of_text() == Format::etcd_report)
+            files_by_history_[etcd_report_folder(file)].push_back(text);
         else
             take_history({text});
     }
 
     void take_trace(ByteView bytes, const std::string& file) {
         if (sim::is_unknown_file(bytes))
-            return all_.errors.push_back(unknown_file(as_text(bytes), file));
+            return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
         Result<sim::Trace> trace = sim::read_trace(bytes, file);
-        if (is_ok_else_report(trace)) all_.each.push_back({file, std::move(trace.value())});
+        if (is_ok_else_report(trace))
+            inputs_.recordings.push_back({file, std::move(trace.value())});
     }
 
     void take_history(const std::vector<NamedText>& files) {
         Result<Log> log = linearizability::read_renamed_logs(files, format_, options_.renamings);
         if (!is_ok_else_report(log)) return;
         if (has_unknown_order(log.value()))
-            all_.errors.push_back(about(log.value().file,
-                                        "these have different clients and not every event has a "
-                                        "time, so nobody knows which operations overlapped"));
-        all_.each.push_back({log.value().file, std::move(log.value())});
+            inputs_.errors.push_back(about(log.value().file,
+                                           "these have different clients and not every event has a "
+                                           "time, so nobody knows which operations overlapped"));
+        inputs_.recordings.push_back({log.value().file, std::move(log.value())});
     }
 
     const std::optional<Format> format_;
     const HistoryGrouping histories_;
     const LogOptions& options_;
-    std::map<std::string, std::vector<NamedText>> joined_;  // the files of each history
-    std::vector<NamedText> logs_;                           // of servers
-    Words blank_files_;
-    Inputs all_;
+    std::map<std::string, std::vector<NamedText>> files_by_history_;  // those read together
+    std::vector<NamedText> logs_;                                     // of servers
+    std::vector<std::string> blank_files_;
+    Inputs inputs_;
 };
 
 }  // namespace
 
-Inputs read_inputs(const Words& names, std::optional<Format> format, HistoryGrouping histories,
-                   const LogOptions& options) {
+Inputs read_inputs(const std::vector<std::string>& names, std::optional<Format> format,
+                   HistoryGrouping histories, const LogOptions& options) {
     InputsReader reader(format, histories, options);
     for (const std::string& name : names) reader.add(name);
     return reader.finish();

@@ -12,7 +12,6 @@
 #include "sim/base/bytes.hpp"
 #include "sim/trace.hpp"
 #include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
-#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -22,11 +21,11 @@ struct TraceOrHistory {
 };
 
 struct Inputs {
-    std::deque<Bytes> texts;  // the files' contents, into which the histories point
-    std::vector<TraceOrHistory> each;
-    ServerLogs logs;  // of one cluster
-    Words files;      // all that were read
-    Words skipped;    // files in folders that are no trace, history, or log
+    std::deque<Bytes> texts;                 // the files' contents, into which the histories point
+    std::vector<TraceOrHistory> recordings;  // each gets its own verdict
+    ServerLogs logs;                         // of one cluster
+    std::vector<std::string> files;          // all that were read
+    std::vector<std::string> skipped;        // files in folders that are no trace, history, or log
     std::vector<Diagnostic> errors;
 };
 
@@ -34,7 +33,8 @@ enum class HistoryGrouping : std::uint8_t { apart, together };
 
 // Reads the files, and those in the folders. If there is a `format`, each is read as a history in
 // it. The files of one etcd report always form one history, even with HistoryGrouping::apart.
-Inputs read_inputs(const Words& names, std::optional<linearizability::Format> format,
-                   HistoryGrouping histories, const LogOptions& options);
+Inputs read_inputs(const std::vector<std::string>& names,
+                   std::optional<linearizability::Format> format, HistoryGrouping histories,
+                   const LogOptions& options);
 
 }  // namespace whitewater::tools

@@ -24,7 +24,11 @@ struct LoggedTime {
     std::string_view text;   // may be empty for a whole number
     int line = 0;
 
-    bool is_date() const { return text.size() > 10 && (text[4] == '-' || text[4] == '/'); }
+    bool is_date() const {
+        constexpr std::size_t length_of_day = std::string_view("2026-03-01").size();
+        constexpr std::size_t after_year = 4;
+        return text.size() > length_of_day && (text[after_year] == '-' || text[after_year] == '/');
+    }
     bool equals(const LoggedTime& other) const {
         return value == other.value && text == other.text;
     }
@@ -82,6 +86,8 @@ struct TimeSpread {
     std::size_t most_of_one_client = 0;
 };
 
+// Counts how the times of the answered operations differ, from which the caller can tell whether
+// they were rounded too much to give an order.
 TimeSpread time_spread_of(const Log& log) {
     TimeSpread spread;
     std::map<std::uint32_t, std::size_t> counts;  // by client
@@ -236,12 +242,12 @@ std::string units_note(const Log& log) {
         examples.try_emplace(unit_since_1970(time.value), time);
     });
     if (examples.size() < 2 || examples.contains("")) return "";
-    const auto& [one_unit, one_time] = *examples.begin();
+    const auto& [first_unit, first_time] = *examples.begin();
     const auto& [other_unit, other_time] = *examples.rbegin();
     return fmt::format(
         "The times seem to have mixed units: {} is in {}, but {} is in {}. If so, the verdict may "
         "be wrong; write all times in one unit.",
-        quoted_time(log, one_time), one_unit, quoted_time(log, other_time), other_unit);
+        quoted_time(log, first_time), first_unit, quoted_time(log, other_time), other_unit);
 }
 
 }  // namespace

@@ -31,7 +31,10 @@ namespace {
 
 // Returns the width of a text that is indented by 2.
 std::size_t columns() {
-    return std::clamp<std::size_t>(terminal_width() == 0 ? 80 : terminal_width(), 20, 80) - 2;
+    constexpr std::size_t narrowest = 20;
+    constexpr std::size_t widest = 80;
+    const std::size_t width = terminal_width() == 0 ? widest : terminal_width();
+    return std::clamp(width, narrowest, widest) - 2;
 }
 
 bool has_ending(const Log& log, linearizability::Ending ending) {
@@ -48,18 +51,18 @@ std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
 // The verdict on a history, and the ignored fields or lines that could make it wrong.
 struct HistoryResult {
     const Log& log;
-    LogVerdict found;
+    LogVerdict judged;
     std::vector<linearizability::Omission> doubts;
     TimeDefects times;
 
     // Returns the verdict on what was read, even if ignored input could make it wrong.
     scenarios::Verdict as_read() const {
-        if (found.judgement == linearizability::Judgement::not_linearizable)
+        if (judged.judgement == linearizability::Judgement::not_linearizable)
             return scenarios::Verdict::not_linearizable;
         if (!has_ending(log, linearizability::Ending::ok)) return scenarios::Verdict::vacuous;
         if (!times.why_orderless.empty()) return scenarios::Verdict::vacuous;
-        return found.judgement == linearizability::Judgement::ok ? scenarios::Verdict::passed
-                                                                 : scenarios::Verdict::undecided;
+        return judged.judgement == linearizability::Judgement::ok ? scenarios::Verdict::passed
+                                                                  : scenarios::Verdict::undecided;
     }
     scenarios::Verdict verdict() const {
         return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
@@ -86,29 +89,31 @@ std::string undecided_text(const LogVerdict& verdict) {
     return fmt::format("out of memory after {} steps; {}", verdict.steps, verdict.advice);
 }
 
+// Prints the verdict on a history in one line. Below it come the format in which the file was read,
+// and any ignored input or odd times that could make the verdict wrong.
 void print_headline(const HistoryResult& result) {
     const Log& log = result.log;
-    const LogVerdict& verdict = result.found;
+    const LogVerdict& verdict = result.judged;
     if (log.operations.empty())
         return print_out("nothing to check  {}  no operations, because the file is empty\n",
                          log.file);
-    const std::string what = fmt::format(
+    const std::string subject = fmt::format(
         "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
     if (!result.doubts.empty())
-        print_out("undecided         {}  {} as read, but something was ignored\n", what,
+        print_out("undecided         {}  {} as read, but something was ignored\n", subject,
                   name_for_history(result.as_read()));
     else if (!has_ending(log, linearizability::Ending::ok) &&
              result.verdict() == scenarios::Verdict::vacuous)
         print_out("nothing to check  {}  no operation succeeded\n", log.file);
     else if (result.verdict() == scenarios::Verdict::vacuous)
-        print_out("vacuous           {}\n", what);
+        print_out("vacuous           {}\n", subject);
     else if (result.verdict() == scenarios::Verdict::undecided)
-        print_out("undecided         {}  {}\n", what, undecided_text(verdict));
+        print_out("undecided         {}  {}\n", subject, undecided_text(verdict));
     else
         print_out(
             "{:<18}{}  ({})\n",
             result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
-            what, verdict.path);
+            subject, verdict.path);
     print_out("  {}\n", format_and_ignored_text(log));
     if (!log.parts.empty() && !log.has_times)
         print_out(
@@ -133,6 +138,8 @@ void print_process_names(const Log& log, const LogVerdict& verdict) {
     }
 }
 
+// Prints why the history isn't linearizable: one sentence, a timeline of the conflicting
+// operations, the orders that they would need, and any assumption or hint.
 void print_violation(const Log& log, const LogVerdict& verdict) {
     print_lines(
         fmt::format("  {}\n\n", wrapped(printable(verdict.timeline.sentence), columns(), 2)));
@@ -151,9 +158,12 @@ void print_violation(const Log& log, const LogVerdict& verdict) {
         print_lines(fmt::format("\n  {}\n", wrapped(printable(verdict.hint), columns(), 2)));
 }
 
+// Prints the result as one line of JSON, for --json. For a violation, "core" lists the conflicting
+// operations with their places in the file, and "settled" the earlier answers that the conflict
+// needs.
 void print_json(const HistoryResult& result, const CheckHistoryOptions& options) {
     const Log& log = result.log;
-    const LogVerdict& verdict = result.found;
+    const LogVerdict& verdict = result.judged;
     nlohmann::ordered_json line;
     line["file"] = log.file;
     line["format"] = log.format_name();
@@ -215,9 +225,29 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
 // doubt about the spelling. Returns false if the search was undecided.
 bool try_exact_spelling(const Log& exact, const LogVerdict& verdict,
                         const CheckHistoryOptions& options, Log& log) {
-    const auto other = judge_log(exact, options.model, options.budget, TimelineOf::violations);
-    if (!other || other.value().judgement != verdict.judgement) log.omissions = exact.omissions;
-    return !other || other.value().judgement != linearizability::Judgement::undecided;
+    const auto exact_verdict =
+        judge_log(exact, options.model, options.budget, TimelineOf::violations);
+    if (!exact_verdict || exact_verdict.value().judgement != verdict.judgement)
+        log.omissions = exact.omissions;
+    return !exact_verdict ||
+           exact_verdict.value().judgement != linearizability::Judgement::undecided;
+}
+
+// Finds the input that could make the verdict in `result` wrong: what the reader ignored, rounded
+// times, values with two spellings, and unknown fields. `log` is the history of `result`, and
+// `exact` is its copy in which the spellings still differ, if it has any.
+void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOptions& options,
+                HistoryResult& result) {
+    const LogVerdict& verdict = result.judged;
+    const bool is_exact_undecided = exact && !try_exact_spelling(*exact, verdict, options, log);
+    if (const auto& rounding = result.times.partial_rounding)
+        log.omissions.note({rounding->kind, rounding->name, rounding->doubt, rounding->why},
+                           rounding->file, rounding->line);
+    result.doubts = doubts_about(log, verdict.judgement, options.ignore);
+    for (linearizability::Omission& doubt : result.doubts)
+        if (is_exact_undecided && doubt.name == "spelling")
+            doubt.why = "may decide the verdict, and --budget was too small to try --exact";
+    for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
 }
 
 }  // namespace
@@ -229,13 +259,16 @@ bool is_history(std::string_view text) {
     return linearizability::detect_format(text).has_value();
 }
 
+// Checks one history for `whitewater check`, prints the result, and writes the files that the
+// options ask for. If something that the reader ignored could change the verdict, the result is
+// undecided.
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
     // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
     // value means none.
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
-    for (const linearizability::Logged& each : log.operations)
-        log.quotes_times |= !each.call_time_text.empty() || !each.end_time_text.empty();
+    for (const linearizability::Logged& operation : log.operations)
+        log.quotes_times |= !operation.call_time_text.empty() || !operation.end_time_text.empty();
     const std::optional<Log> exact = unify_value_spellings(log, options);
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
@@ -248,28 +281,22 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
         return scenarios::Verdict::usage;
     }
     HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
-    const LogVerdict& verdict = result.found;
-    if (verdict.judgement != linearizability::Judgement::undecided) {
-        const bool is_exact_undecided = exact && !try_exact_spelling(*exact, verdict, options, log);
-        if (const auto& rounding = result.times.partial_rounding)
-            log.omissions.note({rounding->kind, rounding->name, rounding->doubt, rounding->why},
-                               rounding->file, rounding->line);
-        result.doubts = doubts_about(log, verdict.judgement, options.ignore);
-        for (linearizability::Omission& doubt : result.doubts)
-            if (is_exact_undecided && doubt.name == "spelling")
-                doubt.why = "may decide the verdict, and --budget was too small to try --exact";
-        for (const auto& field : doubtful_fields(log, verdict, options))
-            result.doubts.push_back(field);
-    }
+    const LogVerdict& verdict = result.judged;
+    if (verdict.judgement != linearizability::Judgement::undecided)
+        add_doubts(log, exact, options, result);
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
         !log.has_whole_operations && log.format != linearizability::Format::etcd_report)
         print_err(
             "{}: the lines are not in the order of their times, so the events were "
             "sorted\n",
             log.file);
-    options.json ? print_json(result, options) : print_headline(result);
-    if (!options.json && verdict.judgement == linearizability::Judgement::not_linearizable)
-        print_violation(log, verdict);
+    if (options.json) {
+        print_json(result, options);
+    } else {
+        print_headline(result);
+        if (verdict.judgement == linearizability::Judgement::not_linearizable)
+            print_violation(log, verdict);
+    }
     if (!options.html_file.empty() && has_answers)
         write_file(options.html_file, to_html(verdict.timeline));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);

@@ -49,15 +49,15 @@ std::string edge_text(const History& history, const Edge& edge) {
 // Counts the key's failed cas operations outside the violation's conflicting answers. The violation
 // relies on these having had no effect.
 std::size_t failed_cas(const History& history, const Violation& violation) {
-    const auto failed = [](const Operation& one) {
-        return one.response.outcome == Outcome::failed ||
-               one.response.outcome == Outcome::failed_seeing;
+    const auto has_failed = [](const Operation& operation) {
+        return operation.response.outcome == Outcome::failed ||
+               operation.response.outcome == Outcome::failed_seeing;
     };
     std::size_t count = 0;
-    for (const Operation& one : history.operations())
-        count += one.request.key == violation.key && failed(one) ? 1 : 0;
+    for (const Operation& operation : history.operations())
+        count += operation.request.key == violation.key && has_failed(operation) ? 1 : 0;
     for (const OperationId id : violation.core)
-        count -= failed(history.operations()[*history.find(id)]) ? 1 : 0;
+        count -= has_failed(history.operations()[*history.find(id)]) ? 1 : 0;
     return count;
 }
 
@@ -67,20 +67,22 @@ std::size_t failed_cas(const History& history, const Violation& violation) {
 std::string hint_at_failed_write(const Log& log, StoreModel model, std::size_t culprit,
                                  const Deadline& deadline) {
     const History history = store_history(log, model).value();
-    const Operation& wrong = history.operations()[culprit];
-    const Operation* failed = shows_value(wrong) ? failed_write_shown_by(history, wrong) : nullptr;
-    if (failed == nullptr) return {};
-    const auto index = static_cast<std::size_t>(failed - history.operations().data());
-    Log doubting = log;
-    doubting.operations[index].ending = Ending::info;
-    const History other = store_history(doubting, model).value();
-    const auto verdict = until(deadline.explanation(),
-                               [&](const SearchBudget& search) { return judge(other, search); });
+    const Operation& wrong_answer = history.operations()[culprit];
+    const Operation* failed_write =
+        shows_value(wrong_answer) ? failed_write_shown_by(history, wrong_answer) : nullptr;
+    if (failed_write == nullptr) return {};
+    const auto index = static_cast<std::size_t>(failed_write - history.operations().data());
+    Log retried_log = log;
+    retried_log.operations[index].ending = Ending::info;
+    const History retried_history = store_history(retried_log, model).value();
+    const auto verdict = until(deadline.explanation(), [&](const SearchBudget& search) {
+        return judge(retried_history, search);
+    });
     if (verdict.judgement != Judgement::ok) return {};
     return fmt::format(
         "If {}, which was recorded as failed {}, had taken effect, this history would be "
         "linearizable. After a timeout, nobody knows that, so record it as info.",
-        describe(*failed), when_ended(log.operations[index]));
+        describe(*failed_write), when_ended(log.operations[index]));
 }
 
 // Returns a hint if Knossos would accept this wrong answer, or else an empty string.
@@ -113,37 +115,40 @@ std::string advice_on(const History& history, const std::string& key) {
     return fmt::format("record a history in which {}", fmt::join(wishes, " and "));
 }
 
+// Checks the log as a history of a key-value store or a register, within the budget of time, and
+// translates the result back: the checker numbers operations from 1, but the log's indices begin at
+// 0. For a violation, it adds hints at mistakes in the recording that could explain it.
 template <StoreModel model>
 Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     const Result<History> history = store_history(log, model);
     if (!history) return history.errors();
     const Deadline deadline(options.budget);
-    const linearizability::Verdict found = until(deadline.verdict, [&](const SearchBudget& search) {
-        return check(history.value(), search);
-    });
+    const linearizability::Verdict result =
+        until(deadline.verdict,
+              [&](const SearchBudget& search) { return check(history.value(), search); });
     LogVerdict verdict;
-    verdict.judgement = found.judgement;
-    verdict.path = name_of(found.path);
-    verdict.steps = found.steps;
+    verdict.judgement = result.judgement;
+    verdict.path = name_of(result.path);
+    verdict.steps = result.steps;
     verdict.is_out_of_time = deadline.has_passed();
-    if (!found.undecided_keys.empty())
-        verdict.advice = advice_on(history.value(), found.undecided_keys.front());
-    for (const OperationId id : found.order) verdict.order.push_back(id.value - 1);
-    if (found.violation || options.timeline_of == TimelineOf::everything)
-        verdict.timeline = timeline_of(history.value(), found);
-    if (!found.violation) return verdict;
-    verdict.is_core_minimal = found.violation->is_core_minimal;
-    verdict.settled = found.violation->superseded_count;
-    verdict.failed_cas = failed_cas(history.value(), *found.violation);
-    for (const OperationId id : found.violation->core) verdict.core.push_back(id.value - 1);
-    for (const Edge& edge : found.violation->edges)
+    if (!result.undecided_keys.empty())
+        verdict.advice = advice_on(history.value(), result.undecided_keys.front());
+    for (const OperationId id : result.order) verdict.order.push_back(id.value - 1);
+    if (result.violation || options.timeline_of == TimelineOf::everything)
+        verdict.timeline = timeline_of(history.value(), result);
+    if (!result.violation) return verdict;
+    verdict.is_core_minimal = result.violation->is_core_minimal;
+    verdict.settled = result.violation->superseded_count;
+    verdict.failed_cas = failed_cas(history.value(), *result.violation);
+    for (const OperationId id : result.violation->core) verdict.core.push_back(id.value - 1);
+    for (const Edge& edge : result.violation->edges)
         verdict.edges.push_back(edge_text(history.value(), edge));
     const Operation& culprit = history.value().operations()[verdict.core.front()];
     verdict.hint = hint_at_failed_write(log, model, verdict.core.front(), deadline);
     if (!log.initial && verdict.hint.empty())
         verdict.hint = hint_at_start(log, model, culprit, deadline);
-    if (const std::string more = hint_at_knossos(log, culprit); !more.empty())
-        verdict.hint += (verdict.hint.empty() ? "" : " ") + more;
+    if (const std::string knossos_hint = hint_at_knossos(log, culprit); !knossos_hint.empty())
+        verdict.hint += (verdict.hint.empty() ? "" : " ") + knossos_hint;
     return verdict;
 }
 
@@ -160,6 +165,8 @@ constexpr std::array<std::pair<const char*, JudgeFunction>, 8> judges = {{
     {"multi-register", judge_registers},
 }};
 
+// Checks the log with the model of this name, in any letter case. Returns an error if we have no
+// such model, which names another tool if one is known for it.
 Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOptions& options) {
     model = in_lower_case(model);
     // Elle's names for models that we have.
@@ -176,15 +183,19 @@ Result<LogVerdict> judge_named(const Log& log, std::string model, const JudgeOpt
                  fmt::format("there is no model '{}'; choose one of {}", model, model_names()));
 }
 
+// Checks a log for which the user gave no --model. Transactions that can be rewritten as plain
+// operations go to the checker for key-value stores. If they don't pass there, an explanation in
+// terms of lists is preferred. Any other log gets the model that it names, or that its operations
+// suggest.
 Result<LogVerdict> judge_unnamed(const Log& log, const JudgeOptions& options) {
     if (const std::optional<Log> plain =
             log.model.empty() ? as_plain_operations(log) : std::nullopt) {
         Result<LogVerdict> verdict = judge_named(*plain, "kv", options);
         if (!verdict || verdict.value().judgement == Judgement::ok) return verdict;
-        std::optional<LogVerdict> of_lists = judge_lists(log);
-        if (!of_lists) return verdict;
-        of_lists->model = "kv";
-        return *of_lists;
+        std::optional<LogVerdict> list_verdict = judge_lists(log);
+        if (!list_verdict) return verdict;
+        list_verdict->model = "kv";
+        return *list_verdict;
     }
     const Result<std::string> model = suggested_model(log);
     if (!model) return model.errors();

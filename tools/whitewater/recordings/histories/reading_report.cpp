@@ -25,8 +25,8 @@ const char* kind_of(const Omission& omission) {
 
 std::uint64_t count_of_kind(const Log& log, std::string_view kind) {
     std::uint64_t count = 0;
-    for (const Omission& each : log.omissions.all())
-        count += kind_of(each) == kind ? each.count : 0;
+    for (const Omission& omission : log.omissions.all())
+        count += kind_of(omission) == kind ? omission.count : 0;
     return count;
 }
 
@@ -54,22 +54,24 @@ bool is_named_in(const std::vector<std::string>& names, const Omission& omission
 
 std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
                                    const std::vector<std::string>& ignore) {
-    const Doubt least =
+    const Doubt least_relevant =
         judgement == Judgement::not_linearizable ? Doubt::of_violation : Doubt::of_any_verdict;
     std::vector<Omission> doubts;
-    for (const Omission& each : log.omissions.all())
-        if (each.doubt >= least && !is_named_in(ignore, each)) doubts.push_back(each);
+    for (const Omission& omission : log.omissions.all())
+        if (omission.doubt >= least_relevant && !is_named_in(ignore, omission))
+            doubts.push_back(omission);
     return doubts;
 }
 
 std::string format_and_ignored_text(const Log& log) {
-    const std::vector<Omission>& all = log.omissions.all();
+    const std::vector<Omission>& omissions = log.omissions.all();
     std::string ignored;
     for (const char* kind : kinds_of_omissions) {
-        const auto first = std::find_if(all.begin(), all.end(), [kind](const Omission& each) {
-            return kind_of(each) == std::string_view(kind);
-        });
-        if (first == all.end()) continue;
+        const auto first =
+            std::find_if(omissions.begin(), omissions.end(), [kind](const Omission& omission) {
+                return kind_of(omission) == std::string_view(kind);
+            });
+        if (first == omissions.end()) continue;
         ignored += fmt::format("{}{} (first: {})", ignored.empty() ? "" : ", ",
                                counted(count_of_kind(log, kind), kind), first_text(log, *first));
     }
@@ -85,20 +87,22 @@ std::string doubt_text(const Log& log, const Omission& doubt) {
                        as_argument(doubt.name));
 }
 
+// Builds the field "ignored" of the JSON output: how many lines, operations, and fields the reader
+// left out, and where each name first occurs. "matters" marks those that are among `doubts`.
 nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>& doubts) {
     nlohmann::ordered_json ignored;
     for (const char* kind : kinds_of_omissions)
         ignored[fmt::format("{}s", kind)] = count_of_kind(log, kind);
     ignored["first"] = nlohmann::ordered_json::array();
-    for (const Omission& each : log.omissions.all()) {
+    for (const Omission& omission : log.omissions.all()) {
         const bool matters = std::any_of(doubts.begin(), doubts.end(), [&](const Omission& doubt) {
-            return doubt.name == each.name && doubt.doubt == each.doubt;
+            return doubt.name == omission.name && doubt.doubt == omission.doubt;
         });
-        ignored["first"].push_back({{"kind", kind_of(each)},
-                                    {"name", each.name},
-                                    {"count", each.count},
-                                    {"file", each.file},
-                                    {"line", each.line},
+        ignored["first"].push_back({{"kind", kind_of(omission)},
+                                    {"name", omission.name},
+                                    {"count", omission.count},
+                                    {"file", omission.file},
+                                    {"line", omission.line},
                                     {"matters", matters}});
     }
     return ignored;

@@ -42,23 +42,28 @@ std::string key_of(const Logged& operation) {
 // of "07" is right, and has nothing to do with the number 7.
 std::set<std::string> keys_with_joined_digits(const Log& log) {
     std::set<std::string> keys;
-    for (const Logged& each : log.operations)
-        if (const Datum& added =
-                each.argument.is_list_of(2) ? each.argument.items[1] : each.argument;
-            each.f == "append" && (added.kind == Datum::Kind::integer || log.style == "csv"))
-            keys.insert(key_of(each));
+    for (const Logged& operation : log.operations) {
+        if (operation.f != "append") continue;
+        const Datum& argument = operation.argument;
+        const Datum& added = argument.is_list_of(2) ? argument.items[1] : argument;
+        if (added.kind == Datum::Kind::integer || log.style == "csv")
+            keys.insert(key_of(operation));
+    }
     return keys;
 }
 
+// Calls `change` for each key and each scalar value of the log, with the role "key " or "value ".
+// It returns true if it has changed the datum. Skips the keys whose values are digits joined by
+// appends.
 void change_all(Log& log, const auto& change) {
     const std::set<std::string> joined = keys_with_joined_digits(log);
     if (log.initial) change_each_scalar(*log.initial, *log.store, change);
-    for (Logged& each : log.operations) {
-        if (!joined.empty() && joined.contains(key_of(each))) continue;
-        Datum key{each.key_kind, each.call_line, 0, 0, each.key, {}};
-        if (each.has_key && change(key, "key ")) each.key = key.text;
-        change_each_scalar(each.argument, *log.store, change);
-        change_each_scalar(each.result, *log.store, change);
+    for (Logged& operation : log.operations) {
+        if (!joined.empty() && joined.contains(key_of(operation))) continue;
+        Datum key{operation.key_kind, operation.call_line, 0, 0, operation.key, {}};
+        if (operation.has_key && change(key, "key ")) operation.key = key.text;
+        change_each_scalar(operation.argument, *log.store, change);
+        change_each_scalar(operation.result, *log.store, change);
     }
 }
 
@@ -85,39 +90,57 @@ bool is_string(const Datum& value, const Log& log) {
 // Returns false if no value can have two spellings, as when all are strings or all are plain
 // integers. That is the usual case, and saves building a map of all values.
 bool may_have_spellings(Log& log) {
-    unsigned forms[2] = {};  // of words, and of numbers: 1 for strings, 2 for others, or both
+    // The forms that have occurred, as bits. A number such as 07 or 7.0 counts as both, because
+    // another number may be equal to it.
+    constexpr unsigned quoted_form = 1;
+    constexpr unsigned bare_form = 2;
+    constexpr unsigned both_forms = quoted_form | bare_form;
+    unsigned forms_of_words = 0;
+    unsigned forms_of_numbers = 0;
     change_all(log, [&](const Datum& value, const char*) {
         const bool is_number =
             value.kind == Datum::Kind::integer || looks_like_a_number(value.text);
         const bool is_plain = value.text.find_first_not_of("0123456789") == std::string::npos &&
                               (value.text.size() < 2 || value.text[0] != '0');
-        forms[is_number ? 1 : 0] |= is_string(value, log) ? 1 : is_plain || !is_number ? 2 : 3;
+        unsigned& forms = is_number ? forms_of_numbers : forms_of_words;
+        if (is_string(value, log))
+            forms |= quoted_form;
+        else if (is_number && !is_plain)
+            forms |= both_forms;
+        else
+            forms |= bare_form;
         return false;
     });
-    return forms[0] == 3 || forms[1] == 3;
+    return forms_of_words == both_forms || forms_of_numbers == both_forms;
 }
 
 }  // namespace
 
+// Finds the values that the log spells in two ways, such as 7 and "7", and rewrites each to its
+// first spelling. Only the user knows whether they are equal. So this also returns a copy in which
+// they differ, and the caller reports a doubt if the two get different verdicts. With --exact,
+// `log` itself becomes that copy. Returns nullopt if there is nothing to compare.
 std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& options) {
     if (!may_have_spellings(log)) return std::nullopt;
-    std::map<std::string, Datum> first;  // by meaning
-    std::map<std::string, Datum> other;  // the second spelling
+    // These are by meaning, such as "value 7".
+    std::map<std::string, Datum> first_spellings;
+    std::map<std::string, Datum> second_spellings;
     change_all(log, [&](const Datum& value, const std::string& role) {
         // Skip the value of --init, which has no line: `--init 0` may also mean "0". Skip names of
         // operations, so that the :w of a transaction isn't merged with a value "w".
         if (value.line == 0 || is_known_operation(in_lower_case(value.text))) return false;
         const auto& [meaning, known] =
-            *first.try_emplace(role + canonical_spelling(value), value).first;
+            *first_spellings.try_emplace(role + canonical_spelling(value), value).first;
         const bool differs = value.kind != known.kind || value.text != known.text;
         if (differs && !(is_string(value, log) && is_string(known, log)))
-            other.emplace(meaning, value);
+            second_spellings.emplace(meaning, value);
         return false;
     });
-    if (other.empty()) return std::nullopt;
+    if (second_spellings.empty()) return std::nullopt;
     Log exact = log;
     change_all(exact, [&](Datum& value, const std::string& role) {
-        if (value.kind == Datum::Kind::text || !other.contains(role + canonical_spelling(value)))
+        if (value.kind == Datum::Kind::text ||
+            !second_spellings.contains(role + canonical_spelling(value)))
             return false;
         const char* type = looks_like_a_number(to_text(value)) ? " (number)" : " (keyword)";
         value.text = log.store->keep(spelling_of(value) + type);
@@ -130,14 +153,14 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
     }
     change_all(log, [&](Datum& value, const std::string& role) {
         const std::string meaning = role + canonical_spelling(value);
-        if (other.contains(meaning)) value = first.at(meaning);
-        return other.contains(meaning);
+        if (second_spellings.contains(meaning)) value = first_spellings.at(meaning);
+        return second_spellings.contains(meaning);
     });
-    const auto& [meaning, example] = *other.begin();
+    const auto& [meaning, example] = *second_spellings.begin();
     const Place place = log.place_of(example.line);
-    const std::string_view why =
-        log.store->keep(fmt::format("decides the verdict: if {} and {} are different, add --exact",
-                                    spelling_of(first.at(meaning)), spelling_of(example)));
+    const std::string_view why = log.store->keep(
+        fmt::format("decides the verdict: if {} and {} are different, add --exact",
+                    spelling_of(first_spellings.at(meaning)), spelling_of(example)));
     exact.omissions.note({Ignored::Kind::field, "spelling", Doubt::of_any_verdict, why}, place.file,
                          place.line);
     return exact;

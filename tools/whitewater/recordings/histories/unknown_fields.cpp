@@ -23,12 +23,13 @@ bool is_seldom_switched(const Log& log, const UnknownField& field) {
     std::map<std::uint32_t, std::uint32_t> latest;  // by client
     std::set<std::uint32_t> values;
     std::size_t switches = 0;
-    for (const Logged& each : log.operations) {
-        const std::uint32_t value = field.values[each.number];
-        const std::uint32_t before = value == 0 ? 0 : std::exchange(latest[each.process], value);
-        if (before == value) continue;
+    for (const Logged& operation : log.operations) {
+        const std::uint32_t value = field.values[operation.number];
+        const std::uint32_t previous =
+            value == 0 ? 0 : std::exchange(latest[operation.process], value);
+        if (previous == value) continue;
         values.insert(value);
-        if (values.size() > 2 || (before != 0 && ++switches > most_switches)) return false;
+        if (values.size() > 2 || (previous != 0 && ++switches > most_switches)) return false;
     }
     return switches > 0;
 }
@@ -39,21 +40,23 @@ bool marks_violating_operation(const Log& log, const UnknownField& field,
                                const LogVerdict& verdict) {
     constexpr std::size_t most_values = 4;
     std::set<std::uint32_t> values;
-    for (const Logged& each : log.operations)
-        if (each.ending == Ending::ok && values.size() <= most_values)
-            values.insert(field.values[each.number]);
-    const auto has_it = [&](std::size_t i) { return field.values[log.operations[i].number] != 0; };
+    for (const Logged& operation : log.operations)
+        if (operation.ending == Ending::ok && values.size() <= most_values)
+            values.insert(field.values[operation.number]);
+    const auto has_field = [&](std::size_t i) {
+        return field.values[log.operations[i].number] != 0;
+    };
     return values.size() > 1 && values.size() <= most_values &&
            (field.is_boolean || values.contains(0)) &&
-           std::any_of(verdict.core.begin(), verdict.core.end(), has_it);
+           std::any_of(verdict.core.begin(), verdict.core.end(), has_field);
 }
 
 // Numbers the events without gaps, so that a small part takes little time.
 void renumber_events(Log& part) {
     std::map<std::uint32_t, std::uint32_t*> events;
-    for (Logged& each : part.operations) {
-        events[each.called] = &each.called;
-        if (each.ending) events[each.ended] = &each.ended;
+    for (Logged& operation : part.operations) {
+        events[operation.called] = &operation.called;
+        if (operation.ending) events[operation.ended] = &operation.ended;
     }
     part.events = 0;
     for (const auto& [old, event] : events) *event = part.events++;
@@ -66,7 +69,8 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
                                                 std::chrono::milliseconds budget) {
     using linearizability::Judgement;
     std::map<std::uint32_t, std::vector<Logged>> parts;
-    for (const Logged& each : log.operations) parts[field.values[each.number]].push_back(each);
+    for (const Logged& operation : log.operations)
+        parts[field.values[operation.number]].push_back(operation);
     Log part;
     part.format = log.format;
     part.initial = log.initial;
@@ -85,20 +89,23 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
     return worst;
 }
 
-// Returns what the field may mean, such as "may be a part of the key". Returns "" if it can't
-// change the verdict.
+// Returns what an unknown field may mean if that could change the verdict, or else "". The field's
+// values decide, not its name. It may be the real time, the result of reads that seem empty, a flag
+// on a violating operation, or a part of the key. To test the last, this checks the history again,
+// with the operations of each value apart.
 std::string_view possible_meaning_of(const UnknownField& field, const Log& log,
                                      const LogVerdict& verdict, std::chrono::milliseconds budget) {
     const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
     if (field.may_be_time)
         return "may be the time (--field time=NAME), and then the lines are not in the order of "
                "the events";
-    const auto shows_value = [](const Logged& each) {
-        return (is_read_operation(each.f) || each.f == "txn") && each.ending == Ending::ok &&
-               !shows_nothing(each);
+    const auto shows_value = [](const Logged& operation) {
+        return (is_read_operation(operation.f) || operation.f == "txn") &&
+               operation.ending == Ending::ok && !shows_nothing(operation);
     };
-    if (field.is_in_empty_read && !field.is_in_full_read && !field.is_boolean &&
-        (!field.is_of_calls || log.has_whole_operations) &&
+    const bool is_only_in_empty_reads = field.is_in_empty_read && !field.is_in_full_read;
+    const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
+    if (is_only_in_empty_reads && !field.is_boolean && comes_with_answers &&
         (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
         return "may be what the operation read (--field result=NAME)";
     if (fails && marks_violating_operation(log, field, verdict))
@@ -118,12 +125,12 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
                                       const CheckHistoryOptions& options) {
     std::vector<Omission> doubts;
     for (const UnknownField& field : log.unknown_fields)
-        for (Omission each : log.omissions.all()) {
-            if (each.kind != Ignored::Kind::field || each.name != field.name ||
-                each.doubt != Doubt::none || is_named_in(options.ignore, each))
+        for (Omission omission : log.omissions.all()) {
+            if (omission.kind != Ignored::Kind::field || omission.name != field.name ||
+                omission.doubt != Doubt::none || is_named_in(options.ignore, omission))
                 continue;
-            each.why = possible_meaning_of(field, log, verdict, options.budget);
-            if (!each.why.empty()) doubts.push_back(each);
+            omission.why = possible_meaning_of(field, log, verdict, options.budget);
+            if (!omission.why.empty()) doubts.push_back(omission);
         }
     return doubts;
 }

@@ -38,8 +38,8 @@ constexpr std::array<UnsupportedWorkload, 8> unsupported_workloads = {{
 
 // Returns true if every value is [key value].
 bool has_keys_in_values(const Log& log) {
-    return std::all_of(log.operations.begin(), log.operations.end(), [](const Logged& each) {
-        return !each.has_key && (each.argument.is_list_of(2) || each.f == "cas");
+    return std::all_of(log.operations.begin(), log.operations.end(), [](const Logged& operation) {
+        return !operation.has_key && (operation.argument.is_list_of(2) || operation.f == "cas");
     });
 }
 
@@ -56,14 +56,14 @@ bool is_collection(const Datum& value) {
 const Logged* read_of_collection(const Log& log) {
     const bool has_keys = has_keys_in_values(log);
     const Logged* first = nullptr;
-    for (const Logged& each : log.operations) {
-        const bool reads = each.f == "read" || each.f == "get" || each.f == "r";
-        const Datum& whole = reads ? each.result : each.argument;
+    for (const Logged& operation : log.operations) {
+        const bool reads = operation.f == "read" || operation.f == "get" || operation.f == "r";
+        const Datum& whole = reads ? operation.result : operation.argument;
         const Datum& value = has_keys ? last_of_pair(whole) : whole;
-        if (value.is_nil() || (reads && each.ending != Ending::ok)) continue;
-        if (!reads && is_collection(value) && is_known_operation(each.f)) return nullptr;
+        if (value.is_nil() || (reads && operation.ending != Ending::ok)) continue;
+        if (!reads && is_collection(value) && is_known_operation(operation.f)) return nullptr;
         if (reads && !is_collection(value)) return nullptr;
-        if (reads && first == nullptr) first = &each;
+        if (reads && first == nullptr) first = &operation;
     }
     return first;
 }
@@ -76,6 +76,8 @@ Diagnostic unsupported_model_error(const Log& log, const Logged& operation,
             ""};
 }
 
+// Returns the error for an operation that none of our models has. If it belongs to a well-known
+// workload of Jepsen, such as a counter, the error names the tool that can check it.
 Diagnostic no_model_error(const Log& log, const Logged& operation) {
     const std::string name = fmt::format(" {} ", operation.f);
     const bool is_set = operation.f == "add" && read_of_collection(log) != nullptr;
@@ -92,19 +94,23 @@ Diagnostic no_model_error(const Log& log, const Logged& operation) {
         ""};
 }
 
+// Returns the name of `model`, which the names of the operations suggest. But Jepsen's banks,
+// lists, and sets also have an operation "read". If all reads return collections that nobody wrote,
+// this returns an error instead, because checking such a history as a register would raise a false
+// alarm.
 Result<std::string> model_of_store(const Log& log, StoreModel model) {
+    const char* const model_name = model == StoreModel::kv ? "kv" : "cas-register";
     const bool may_be_other = log.format != Format::json_lines && log.format != Format::etcd_report;
     const Logged* read = may_be_other && !log.initial ? read_of_collection(log) : nullptr;
-    if (read == nullptr) return std::string(model == StoreModel::kv ? "kv" : "cas-register");
-    const bool appends = std::any_of(log.operations.begin(), log.operations.end(),
-                                     [](const Logged& each) { return each.f == "append"; });
-    const bool is_map = last_of_pair(read->result).kind == Datum::Kind::map;
-    Diagnostic error = unsupported_model_error(log, *read,
-                                               is_map    ? "bank"
-                                               : appends ? "list"
-                                                         : "set");
+    if (read == nullptr) return std::string(model_name);
+    const bool appends =
+        std::any_of(log.operations.begin(), log.operations.end(),
+                    [](const Logged& operation) { return operation.f == "append"; });
+    const char* workload = appends ? "list" : "set";
+    if (last_of_pair(read->result).kind == Datum::Kind::map) workload = "bank";
+    Diagnostic error = unsupported_model_error(log, *read, workload);
     error.message += ". If it is a register, add --model ";
-    error.message += model == StoreModel::kv ? "kv" : "cas-register";
+    error.message += model_name;
     return error;
 }
 

@@ -39,10 +39,10 @@ Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
 // redone theirs, and a failed step of the scenario says nothing about safety.
 void add_crashes(const sim::Trace& trace, Judgement& judged) {
     if (!judged.findings.empty()) return;
-    for (const Finding& each : scenarios::findings_of(trace))
-        if ((each.verdict == Verdict::safety || each.verdict == Verdict::internal_error) &&
-            !raft::check_named(each.name))
-            judged.findings.push_back(each);
+    for (const Finding& finding : scenarios::findings_of(trace))
+        if ((finding.verdict == Verdict::safety || finding.verdict == Verdict::internal_error) &&
+            !raft::check_named(finding.name))
+            judged.findings.push_back(finding);
 }
 
 std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
@@ -68,8 +68,8 @@ std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
 // the same one, but count it only as advice.
 std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& judged) {
     std::optional<Finding> reported = finding_of_header(trace);
-    for (const Finding& each : judged.advice)
-        if (reported && reported->name == each.name) return std::nullopt;
+    for (const Finding& finding : judged.advice)
+        if (reported && reported->name == finding.name) return std::nullopt;
     return reported;
 }
 
@@ -80,6 +80,9 @@ std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
     return judged ? cause_lines(judged.value().explanation, trace) : "";
 }
 
+// Prints the verdict on a trace for people: vacuous, failed with its findings and their cause, or
+// passed. A trace can pass although its run failed, because some checks need more than the trace.
+// The text then says so.
 void print_text(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
     const std::optional<Finding> reported = failure_of_run(trace, judged);
     const bool failed = !judged.findings.empty() || reported.has_value();
@@ -98,11 +101,12 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
     const std::string exemptions = notes_on(trace, judged);
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
-        for (const Finding& each : scenarios::distinct_findings(judged.findings))
-            print_out(
-                "  {}: {}{}{}\n", name_of(each.verdict), printable(each.name),
-                scenarios::is_told(each, judged.explanation) ? "" : ": " + printable(each.sentence),
-                gravity_and_event(each));
+        for (const Finding& finding : scenarios::distinct_findings(judged.findings))
+            print_out("  {}: {}{}{}\n", name_of(finding.verdict), printable(finding.name),
+                      scenarios::is_told(finding, judged.explanation)
+                          ? ""
+                          : ": " + printable(finding.sentence),
+                      gravity_and_event(finding));
         if (explanation.empty()) print_lines(cause_of_failure(trace, file));
         print_wrapped(exemptions + explanation);
         if (explanation.empty())
@@ -121,6 +125,8 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
     print_lines(explanation);
 }
 
+// Prints the verdict on a trace as one line of JSON, for --json. "verdict" is that of this check,
+// and "verdict_of_run" is the one that the trace's header reports.
 void print_json(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
     using Ordered = nlohmann::ordered_json;
     Ordered line;
@@ -157,8 +163,8 @@ std::string gravity_and_event(const Finding& finding) {
 
 std::string advice_lines(const std::vector<Finding>& advice) {
     std::string text;
-    for (const Finding& each : advice)
-        text += fmt::format("  advice: {}: {}\n", each.id, printable(each.sentence));
+    for (const Finding& finding : advice)
+        text += fmt::format("  advice: {}: {}\n", finding.id, printable(finding.sentence));
     return text;
 }
 
@@ -171,8 +177,10 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMod
     }
     add_crashes(trace, judged.value());
     report_refuted_steps(judged.value().explanation, file);
-    format == ResultFormat::json ? print_json(trace, file, judged.value())
-                                 : print_text(trace, file, judged.value());
+    if (format == ResultFormat::json)
+        print_json(trace, file, judged.value());
+    else
+        print_text(trace, file, judged.value());
     return verdict_of(trace, judged.value());
 }
 

@@ -129,12 +129,12 @@ class CallsAfterErrors {
 
 // Returns all nodes and clients that take part in an event.
 NodeSet addresses_in(const Trace& trace) {
-    NodeSet all;
+    NodeSet addresses;
     for (const Record& record : trace.records) {
-        all.insert(record.node);
-        all.insert(record.peer);
+        addresses.insert(record.node);
+        addresses.insert(record.peer);
     }
-    return all;
+    return addresses;
 }
 
 // Suggests a similar name or, if there is none, lists all kinds.
@@ -147,14 +147,19 @@ std::string unknown_kind(const std::string& kind, const std::vector<std::string_
 
 }  // namespace
 
+// Returns for each event of the trace whether the filter selects it. An event must pass every
+// option: the level of detail, the nodes, the kinds, and the span of time. With --why, only the
+// chain of causes is selected, at any level of detail.
 std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
                                   const EventFormatter& formatter) {
-    std::vector<bool> kinds(256, filter.kinds.empty());
+    constexpr std::size_t possible_kinds = 256;  // a kind has one byte
+    std::vector<bool> is_kind_wanted(possible_kinds, filter.kinds.empty());
     for (const sim::Schema::KindRow& row : trace.schema.kinds)
         if (std::find(filter.kinds.begin(), filter.kinds.end(), row.name) != filter.kinds.end())
-            kinds[static_cast<std::size_t>(row.kind)] = true;
-    std::vector<bool> result = filter.why ? causes_with_side_effects(trace, *filter.why, formatter)
-                                          : std::vector<bool>(trace.records.size(), true);
+            is_kind_wanted[static_cast<std::size_t>(row.kind)] = true;
+    std::vector<bool> selected = filter.why
+                                     ? causes_with_side_effects(trace, *filter.why, formatter)
+                                     : std::vector<bool>(trace.records.size(), true);
     RepeatedMessages messages(trace);
     CallsAfterErrors after_errors;
     for (const Record& record : trace.records) {
@@ -167,13 +172,15 @@ std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
                                  filter.nodes.contains(record.node) ||
                                  filter.nodes.contains(record.peer);
         const bool is_wanted = has_detail && is_at_nodes &&
-                               kinds[static_cast<std::size_t>(record.kind)] &&
+                               is_kind_wanted[static_cast<std::size_t>(record.kind)] &&
                                record.time >= filter.from && record.time <= filter.to;
-        if (!is_wanted) result[record.seq - 1] = false;
+        if (!is_wanted) selected[record.seq - 1] = false;
     }
-    return result;
+    return selected;
 }
 
+// Returns an error for each event number, node, or kind in the filter that the trace doesn't have.
+// Without these errors, a typo would silently select nothing.
 std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& filter,
                                       const std::string& file) {
     std::vector<Diagnostic> errors;

@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include <string>
+#include <vector>
 
 #include "scenarios/language/quantity.hpp"
 #include "sim/trace/names.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/options.hpp"
-#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -18,10 +18,10 @@ namespace po = boost::program_options;
 namespace {
 
 // Splits lists and joins repeated options: --node n1,n2 --node c1 gives three parts.
-Words items_of(const po::variables_map& given, const char* name) {
-    Words parts;
+std::vector<std::string> items_of(const po::variables_map& given, const char* name) {
+    std::vector<std::string> parts;
     if (given.count(name) == 0) return parts;
-    for (const std::string& list : given[name].as<Words>()) {
+    for (const std::string& list : given[name].as<std::vector<std::string>>()) {
         std::size_t begin = 0;
         while (begin <= list.size()) {
             const std::size_t end = std::min(list.find(',', begin), list.size());
@@ -36,7 +36,7 @@ Words items_of(const po::variables_map& given, const char* name) {
 
 void add_filter_options(po::options_description& options) {
     const auto list = [](const char* name) {
-        return po::value<Words>()->composing()->value_name(name);
+        return po::value<std::vector<std::string>>()->composing()->value_name(name);
     };
     options.add_options()(
         "all,a", "include every event, even timers, disk traffic, and repeated heartbeats")(
@@ -49,6 +49,8 @@ void add_filter_options(po::options_description& options) {
         "why", text_value("EVENT"), "include only the event with this number and what led to it");
 }
 
+// Fills `filter` from the options that select events, such as --from and --node. Returns an error
+// for each invalid value, so that the user sees all mistakes at once.
 std::vector<Diagnostic> read_filter_options(const po::variables_map& given, EventFilter& filter) {
     std::vector<Diagnostic> errors;
     const auto read_time = [&](const std::string& name, Time& time) {

@@ -7,7 +7,10 @@
 
 namespace whitewater::tools {
 
-std::vector<Diagnostic> use_traces_of_folders(Words& files) {
+// Lets users name a failure's folder where a command expects a trace. Replaces each such folder in
+// `files` with its trace, preferably that of the shrunk run. Returns an error for each folder
+// without one.
+std::vector<Diagnostic> use_traces_of_folders(std::vector<std::string>& files) {
     using namespace scenarios::failure_files;
     std::vector<Diagnostic> errors;
     for (std::string& file : files) {

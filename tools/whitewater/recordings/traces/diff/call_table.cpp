@@ -40,14 +40,23 @@ std::vector<std::string> messages_that_waited(const ComparedRun& run, sim::Seq i
 
 }  // namespace
 
+// Follows the event's causes back for as long as they are at the same server and instant, but not
+// beyond the end of a message. The result is what made the server act, such as a delivery or a
+// timer.
 sim::Seq input_of(const sim::Trace& trace, sim::Seq event) {
-    const auto at = [&trace](sim::Seq seq) -> const sim::Record& { return trace.records[seq - 1]; };
-    while (at(event).cause != 0 && at(event).cause < event && !scenarios::ends_message(at(event)) &&
-           at(at(event).cause).node == at(event).node && at(at(event).cause).time == at(event).time)
-        event = at(event).cause;
+    while (true) {
+        const sim::Record& effect = trace.records[event - 1];
+        if (effect.cause == 0 || effect.cause >= event || scenarios::ends_message(effect)) break;
+        const sim::Record& cause = trace.records[effect.cause - 1];
+        if (cause.node != effect.node || cause.time != effect.time) break;
+        event = effect.cause;
+    }
     return event;
 }
 
+// Returns the lines with which `whitewater diff` shows how a server reacted to the same input in
+// the runs A and B: what it did in both, and what it did in only one. Returns none if it did the
+// same.
 std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
                                     const Difference& input) {
     std::vector<std::string> rows;
@@ -56,12 +65,12 @@ std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
     };
     add("  waiting", messages_that_waited(a, input.a));
     add("  input", {a.describe(input.a)});
-    const Words of_a = actions_after(a, input.a);
-    const Words of_b = actions_after(b, input.b);
-    const Words only_a = without_lines(of_a, of_b);
-    const Words only_b = without_lines(of_b, of_a);
+    const std::vector<std::string> actions_a = actions_after(a, input.a);
+    const std::vector<std::string> actions_b = actions_after(b, input.b);
+    const std::vector<std::string> only_a = without_lines(actions_a, actions_b);
+    const std::vector<std::string> only_b = without_lines(actions_b, actions_a);
     if (only_a.empty() && only_b.empty()) return {};
-    add("  both", without_lines(of_a, only_a));
+    add("  both", without_lines(actions_a, only_a));
     add("* only A", only_a);
     add("* only B", only_b);
     return rows;

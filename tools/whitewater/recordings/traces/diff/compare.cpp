@@ -27,33 +27,35 @@ struct EventPair {
     std::uint32_t order() const { return a == 0 || b == 0 ? a + b : std::min(a, b); }
 };
 
-// Returns the events of both traces, sorted by time. Causes come before their effects.
+// Pairs each event of A with the event of B that has the same name, if there is one. A name is a
+// hash that identifies an event in both runs (names.hpp). Returns the pairs and the unpaired
+// events, sorted by time, so that causes come before their effects.
 std::vector<EventPair> paired_events(const Trace& a, const Trace& b, const EventNames& names_a,
                                      const EventNames& names_b) {
-    ProbeTable in_b;
-    in_b.reserve(b.records.size());
-    for (std::uint32_t i = 0; i < b.records.size(); ++i) in_b.insert(names_b.names[i], i);
+    ProbeTable b_by_name;
+    b_by_name.reserve(b.records.size());
+    for (std::uint32_t i = 0; i < b.records.size(); ++i) b_by_name.insert(names_b.names[i], i);
     std::vector<bool> is_paired(b.records.size(), false);
     std::vector<EventPair> pairs;
     pairs.reserve(a.records.size() + b.records.size());
     for (const Record& record : a.records) {
         EventPair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
-        const std::uint32_t at =
-            in_b.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
-        if (at != ProbeTable::absent && !is_paired[at]) {
-            const Record& other = b.records[at];
-            is_paired[at] = true;
-            pair.b = at + 1;
-            pair.time = std::min(pair.time, other.time);
+        const std::uint32_t index_in_b =
+            b_by_name.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
+        if (index_in_b != ProbeTable::absent && !is_paired[index_in_b]) {
+            const Record& partner = b.records[index_in_b];
+            is_paired[index_in_b] = true;
+            pair.b = index_in_b + 1;
+            pair.time = std::min(pair.time, partner.time);
         }
         pairs.push_back(pair);
     }
     for (const Record& record : b.records)
         if (!is_paired[record.seq - 1])
             pairs.push_back({record.time, 0, static_cast<std::uint32_t>(record.seq)});
-    in_b = {};
-    std::stable_sort(pairs.begin(), pairs.end(), [](const EventPair& one, const EventPair& other) {
-        return one.time != other.time ? one.time < other.time : one.order() < other.order();
+    b_by_name = {};  // frees its memory before the sort needs more
+    std::stable_sort(pairs.begin(), pairs.end(), [](const EventPair& left, const EventPair& right) {
+        return left.time != right.time ? left.time < right.time : left.order() < right.order();
     });
     return pairs;
 }
@@ -87,6 +89,8 @@ class Comparer {
         reached_nodes_.fill(no_root_difference);
     }
 
+    // Goes through the events of both runs in the order of time. A difference that no earlier one
+    // can have led to is a root, and any other is a consequence of a root.
     Comparison compare() {
         const std::vector<EventPair> pairs = paired_events(a_.trace, b_.trace, a_.names, b_.names);
         result_.differences.reserve(pairs.size());
@@ -158,6 +162,8 @@ class Comparer {
                is_by_network(b_.at(pair.b)) && is_same_a_[a_.at(pair.a).msg];
     }
 
+    // Records a difference. It is a new root if no earlier difference can have led to it, or if the
+    // network alone caused it. A step or a fault of the scenario is never a root.
     void differ(const EventPair& pair) {
         Difference difference{kind_of(pair), pair.a, pair.b, root_behind(pair)};
         if (is_step_or_fault(pair)) {
@@ -199,6 +205,8 @@ class Comparer {
         return std::min(cause, reached_nodes_[place_of(record).value]);
     }
 
+    // Notes that the root difference `root` has spread to these events and to their nodes.
+    // Everything that such a node does later may be a consequence of it.
     void reach(const EventPair& pair, std::uint32_t root) {
         for (const auto& [side, seq] : {std::pair(&a_, pair.a), std::pair(&b_, pair.b)}) {
             if (seq == 0) continue;

@@ -20,6 +20,9 @@ namespace {
 
 using NamedValue = std::pair<std::string, std::string>;  // name and value
 
+// Returns the fields of an event as names and values, followed by the changes of state that it
+// made. They form one column of the table that compares two runs. `seq` is 0 if this run lacks the
+// event.
 std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
     if (seq == 0) return {};
     const Record& record = run.at(seq);
@@ -56,8 +59,8 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
 }
 
 std::string value_in(const std::vector<NamedValue>& fields, const std::string& name) {
-    for (const auto& [each, value] : fields)
-        if (each == name) return value;
+    for (const auto& [field_name, value] : fields)
+        if (field_name == name) return value;
     return fields.empty() ? "" : "-";
 }
 
@@ -67,6 +70,9 @@ std::string padded(const std::string& text, std::size_t width) {
 
 }  // namespace
 
+// Returns the lines of a table that shows one event in the runs A and B, with a star before each
+// field that differs. If the difference is in no field that the table shows, returns one line that
+// says where to look.
 std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
                                      const Difference& difference) {
     constexpr std::size_t widest = 56;  // keeps a line below 140 characters

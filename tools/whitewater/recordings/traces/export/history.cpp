@@ -24,7 +24,7 @@ void begin_history_line(const Record& event, const char* what, std::string& out)
     sim::append_hex(out, event.op.value);
 }
 
-// These append the line of an event. They return what is wrong with it, or an empty string.
+// Appends the line for the call of an operation. Returns what is wrong with the event, or "".
 std::string append_call(const Record& event, std::string_view text, std::string& out) {
     constexpr std::array functions = {"get", "put", "remove", "append", "cas"};
     const auto request = kv::parse_request(text);
@@ -42,8 +42,9 @@ std::string append_call(const Record& event, std::string_view text, std::string&
     return {};
 }
 
-// A refusal becomes "fail" only if the operation certainly had no effect. If another server may
-// still receive it, it becomes "info".
+// Appends the line for the end of an operation. Returns what is wrong with the event, or "". A
+// refusal becomes "fail" only if the operation certainly had no effect. If another server may still
+// receive it, it becomes "info".
 std::string append_end(const Record& event, std::string_view text, std::string& out) {
     using enum kv::ResultWord;
     if (!is_client(event.node)) return "ends an operation, but not at a client";
@@ -60,21 +61,25 @@ std::string append_end(const Record& event, std::string_view text, std::string& 
 
 }  // namespace
 
+// Writes the calls and answers of the trace's clients as a history in JSON Lines, which `whitewater
+// check` can read. Returns an error if the trace has no such operations, or a malformed one.
 std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
                                         const TextOut& out) {
     if (name_of(static_cast<sim::Kind>(TraceKind::invoke), trace.schema) != "invoke")
         return about(file,
                      "this trace is not of the key-value store, so it has no known operations");
+    constexpr std::size_t flush_size = 65'536;
     std::string lines = "{\"meta\":{\"model\":\"kv\"}}\n";
     bool has_calls = false;
     for (const Record& event : trace.records) {
         const bool is_call = has_kind(event, TraceKind::invoke);
         if (!is_call && !has_kind(event, TraceKind::result)) continue;
         has_calls |= is_call;
-        const std::string wrong =
-            (is_call ? append_call : append_end)(event, trace.text_of(event.seq), lines);
-        if (!wrong.empty()) return about(file, fmt::format("event {} {}", event.seq, wrong));
-        if (lines.size() < 65'536) continue;
+        const std::string_view text = trace.text_of(event.seq);
+        const std::string mistake =
+            is_call ? append_call(event, text, lines) : append_end(event, text, lines);
+        if (!mistake.empty()) return about(file, fmt::format("event {} {}", event.seq, mistake));
+        if (lines.size() < flush_size) continue;
         out(lines);
         lines.clear();
     }

@@ -32,7 +32,8 @@ class PerfettoStates {
                    PerfettoEvents& events)
         : formatter_(formatter), filter_(filter), events_(events) {}
 
-    // Begins or ends the slices that this event affects. `text` is the event's text.
+    // Begins or ends the slices that this event affects. A slice is a bar in Perfetto's timeline: a
+    // sync of a disk, an operation of a client, or a server's role. `text` is the event's text.
     void follow(const Record& record, std::string_view text) {
         const std::string label(word_in(names().of(record.kind).label.words, record.label));
         const Time now = record.time;
@@ -46,10 +47,11 @@ class PerfettoStates {
         if (record.kind == Kind::file_synced || record.kind == Kind::file_error)
             end(syncs_.extract({record.node, record.label, record.cause}), now,
                 record.kind == Kind::file_synced ? "durable" : "failed");
-        if (record.kind == Kind::crash)
-            for (auto at = syncs_.lower_bound({record.node, 0, 0});
-                 at != syncs_.end() && at->second.point.node == record.node;)
-                end(syncs_.extract(at++), now, "cut short by a crash");
+        if (record.kind == Kind::crash) {
+            auto open = syncs_.lower_bound({record.node, 0, 0});
+            while (open != syncs_.end() && open->second.point.node == record.node)
+                end(syncs_.extract(open++), now, "cut short by a crash");
+        }
         const Key operation{nobody, 0, record.op.value};
         if (formatter_.kind_of(record) == "invoke") begin(operations_, operation, record, text);
         if (formatter_.kind_of(record) == "result")
@@ -61,6 +63,8 @@ class PerfettoStates {
         update_role(record.node, now);
     }
 
+    // Applies a change of a server's state. A new role or term begins a new slice, and a new index
+    // of its log, such as the commit index, becomes a point of a counter.
     void follow(const Fact& fact, Time now) {
         if (!is_node(fact.entity)) return;
         const std::string_view field = names().fields().word(fact.field);
@@ -142,10 +146,10 @@ class PerfettoStates {
         const Open& open = slice.mapped();
         const NodeId id = open.point.node;
         taken_lanes_[id][open.point.lane] = false;
-        if (!(is_node(id) ? is_shown(id, "sync_begun", "sync_done") ||
-                                is_shown(id, "file_call", "file_synced")
-                          : is_shown(id, "invoke", "result")))
-            return;
+        const bool is_wanted = is_node(id) ? is_shown(id, "sync_begun", "sync_done") ||
+                                                 is_shown(id, "file_call", "file_synced")
+                                           : is_shown(id, "invoke", "result");
+        if (!is_wanted) return;
         const std::string args = fmt::format(R"({{"event":{},"ending":{}}})", open.event,
                                              json_string(printable(ending)));
         write(open.point, now, {open.name, is_node(id) ? "disk" : "operation", args});
@@ -225,17 +229,17 @@ void write_event(const Record& record, const EventFormatter& formatter,
                               args_of(record, formatter.describe(record))};
     if (record.kind != Kind::send && !scenarios::ends_message(record)) {
         using enum PerfettoEvents::Scope;
-        const Track own = record.kind == Kind::disk_write || record.kind == Kind::file_call
-                              ? Track::disk
-                              : Track::happenings;
-        return events.instant({record.node, own, record.time},
+        const Track own_track = record.kind == Kind::disk_write || record.kind == Kind::file_call
+                                    ? Track::disk
+                                    : Track::happenings;
+        return events.instant({record.node, own_track, record.time},
                               kind == "violation" ? all_tracks : track, label);
     }
     const TrackPoint point{record.node, Track::messages, record.time};
     events.slice(point, microseconds(1), label);
-    for (auto at = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
-         at != arrows.end() && at->first == record.seq; ++at)
-        events.arrow_begin(point, at->second);
+    for (auto arrow = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
+         arrow != arrows.end() && arrow->first == record.seq; ++arrow)
+        events.arrow_begin(point, arrow->second);
     if (std::binary_search(arrows.begin(), arrows.end(), Arrow{record.msg, record.seq}))
         events.arrow_end(point, record.seq);
 }
@@ -253,6 +257,9 @@ void write_names(NodeId id, std::size_t lanes, PerfettoEvents& events) {
                     lane == 0 ? what : fmt::format("{} {}", what, lane + 1));
 }
 
+// Writes the elements of Perfetto's list "traceEvents" in one pass over the trace. Every event and
+// change of state updates the open slices, even if the filter leaves it out, so that those stay
+// correct.
 void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffer& buffer) {
     const EventFormatter formatter(trace);
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);

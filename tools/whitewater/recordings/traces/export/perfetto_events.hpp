@@ -56,7 +56,7 @@ class PerfettoEvents {
     void counter(const TrackPoint& point, std::string_view field, std::uint64_t value) {
         write('C', point, {std::string(field), "", fmt::format(R"({{"value":{}}})", value)});
     }
-    // These begin and end the arrow `id`. Each call attaches to the last slice written at `spot`.
+    // These begin and end the arrow `id`. Each call attaches to the last slice written at `point`.
     void arrow_begin(const TrackPoint& point, std::uint64_t id) {
         write('s', point, {"message", "message"}, fmt::format(R"(,"id":{})", id));
     }

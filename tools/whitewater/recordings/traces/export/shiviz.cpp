@@ -33,30 +33,36 @@ std::vector<NodeId> hosts_in(const Trace& trace) {
     return hosts;
 }
 
-// Calls `visit` with each event that is `counted`, and with the clock after it.
+// Computes a vector clock for each event that is `counted`, and calls `visit` with both. An event
+// whose cause is on another host first takes over what that host knew. The other events pass their
+// knowledge on, too, but don't advance the clock, so that each host's numbers have no gaps.
 template <class Visit>
 void for_each_clock(const Trace& trace, const std::vector<NodeId>& hosts,
                     const std::vector<bool>& counted, Visit visit) {
     const auto is_from_elsewhere = [&trace](const Record& record) {
         return record.cause != 0 && trace.records[record.cause - 1].node != record.node;
     };
-    std::map<Seq, VectorClock> kept;  // the clocks of events that cause events on other hosts
+    std::map<Seq, VectorClock>
+        clocks_of_causes;  // the clocks of events that cause events on other hosts
     for (const Record& record : trace.records)
-        if (is_from_elsewhere(record)) kept.try_emplace(record.cause);
-    std::vector<VectorClock> known(hosts.size(), VectorClock(hosts.size(), 0));  // by host
+        if (is_from_elsewhere(record)) clocks_of_causes.try_emplace(record.cause);
+    std::vector<VectorClock> clocks_of_hosts(hosts.size(),
+                                             VectorClock(hosts.size(), 0));  // by host
     for (const Record& record : trace.records) {
         const auto host = static_cast<std::size_t>(
             std::find(hosts.begin(), hosts.end(), record.node) - hosts.begin());
-        VectorClock& clock = known[host];
+        VectorClock& clock = clocks_of_hosts[host];
         if (is_from_elsewhere(record)) {
-            const VectorClock& before = kept.at(record.cause);
-            for (std::size_t i = 0; i < clock.size(); ++i) clock[i] = std::max(clock[i], before[i]);
+            const VectorClock& clock_of_cause = clocks_of_causes.at(record.cause);
+            for (std::size_t i = 0; i < clock.size(); ++i)
+                clock[i] = std::max(clock[i], clock_of_cause[i]);
         }
         if (counted[record.seq - 1]) {
             ++clock[host];
             visit(record, clock);
         }
-        if (const auto needed = kept.find(record.seq); needed != kept.end()) needed->second = clock;
+        if (const auto needed = clocks_of_causes.find(record.seq); needed != clocks_of_causes.end())
+            needed->second = clock;
     }
 }
 
@@ -74,14 +80,17 @@ std::string one_word(std::string_view name) {
 // Replaces U+2028 and U+2029 with spaces. JavaScript ends lines there, so ShiViz could take the
 // rest of a text for another event.
 std::string one_line(std::string text) {
-    for (const std::string_view end : {"\xE2\x80\xA8", "\xE2\x80\xA9"})
-        for (std::size_t at = text.find(end); at != std::string::npos; at = text.find(end, at))
-            text.replace(at, end.size(), "   ");
+    for (const std::string_view separator : {"\xE2\x80\xA8", "\xE2\x80\xA9"})
+        for (std::size_t position = text.find(separator); position != std::string::npos;
+             position = text.find(separator, position))
+            text.replace(position, separator.size(), "   ");
     return text;
 }
 
 }  // namespace
 
+// Writes the selected events as a log for the viewer ShiViz: one line for each, with its vector
+// clock, from which ShiViz draws the arrows between hosts.
 void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& out) {
     const EventFormatter formatter(trace);
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);

@@ -23,6 +23,47 @@ bool hashes_differ(const Hash& a, const Hash& b) {
 
 }  // namespace
 
+// How the logs of real servers are judged
+//
+// Each server writes its own log, and their clocks may differ by any amount. So the files are never
+// merged by time, and their order doesn't matter for a comparison of servers. judge.cpp follows
+// each server through its own lines. It hands this class only facts that stay true once they are
+// true, so that they can be compared in any order. Each Raft group has its own Agreement.
+//
+//     who led a term           Two servers that both led one term violate Election Safety.
+//     what an entry contains   Two entries with the same index and term must have the same data,
+//     and
+//                              the same term before them (Log Matching).
+//     what is committed        Two servers that commit or apply one index must have the same entry,
+//                              data, and state there (State Machine Safety).
+//
+// A value that a line leaves out is unknown, and an unknown value never differs from another. So a
+// sparse log can hide a violation, but can't cause a false alarm.
+//
+// Leader Completeness seems to need an order: was the entry committed before the election? Terms
+// give that order. If a server in term T says that an entry is committed, then it was committed in
+// T or earlier. The lowest such T of all servers is the entry's bound. Every leader of a term above
+// the bound must have the entry. A leader of the bound's own term, or of an earlier one, isn't
+// judged by that entry, whatever the timestamps say.
+//
+// We also know only a part of each leader's log: the unbroken run of entries that it has logged as
+// appended since its last start, snapshot, or unreadable line. That part is taken at the end of its
+// leadership. Of the committed entries that the leader must have, finish() picks the last one whose
+// index lies in that part, and compares the two terms there. By Log Matching, that covers the
+// earlier ones. If no such index lies in the part, the leader isn't judged, even if its log seems
+// too short.
+//
+// For example, with three files:
+//
+//     n1   leads term 2, appends index 5 with term 2, and commits index 5 in term 2
+//     n2   appends index 5 with term 2, and commits index 5 only in term 4
+//     n3   leads term 3, and appends index 5 with term 3
+//
+// The entry at index 5 has the bound 2, the lower of 2 and 4. n3 led term 3, which is above the
+// bound, and has an entry of another term at index 5. That violates Leader Completeness. Without
+// n1's file, the bound is 4. For all we know then, the entry was committed after n3's term, so n3
+// passes.
+
 void Agreement::add_leader(const ServerEvent& event) {
     const ServerEvent& first = *leaders_.emplace(event.term, &event).first->second;
     verdict_.count(Check::election_safety);
@@ -33,13 +74,15 @@ void Agreement::add_leader(const ServerEvent& event) {
                              verdict_.name(first), verdict_.name(event), event.term.value));
 }
 
-// Log Matching: an index and a term identify an entry, its data, and the entry before it.
+// Checks Log Matching: all servers that append an entry with this index and term must have the same
+// data in it, and an entry of the same term before it. `parent` is that term, or 0 if it is
+// unknown. The first report of the entry is kept, and later ones fill in what it left out.
 void Agreement::add_entry(const ServerEvent& event, Term parent) {
     appends_.emplace_back(event.server, event.entry.index, appends_.size(), event.entry.term);
-    const auto [found, is_new] =
+    const auto [position, is_new] =
         entries_.emplace(event.entry, KnownEntry{&event, parent, event.data});
     if (is_new) return;
-    KnownEntry& known = found->second;
+    KnownEntry& known = position->second;
     if (known.event->server != event.server) verdict_.count(Check::log_matching);
     const bool has_other_data = hashes_differ(known.data, event.data);
     if (has_other_data || differ(known.parent, parent))
@@ -54,13 +97,16 @@ void Agreement::add_entry(const ServerEvent& event, Term parent) {
     if (known.parent == Term{}) known.parent = parent;
 }
 
+// Records that a server has committed or applied `entry`, and checks that against the first report
+// for the same index. If they agree, the new report fills in what was unknown, and may show that
+// the entry was committed in an earlier term than we knew.
 void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
     const bool is_applied = event.kind == ServerEvent::Kind::apply;
     const CommittedEntry reported{&event, entry, event.term, is_applied ? event.data : Hash{},
                                   is_applied ? event.state : Hash{}};
-    const auto [found, is_new] = committed_.emplace(entry.index, reported);
+    const auto [position, is_new] = committed_.emplace(entry.index, reported);
     if (is_new) return;
-    CommittedEntry& known = found->second;
+    CommittedEntry& known = position->second;
     state_machine_safety(known, reported);
     if (differ(known.entry.term, entry.term)) return;
     known.by = std::min(known.by, reported.by);
@@ -103,7 +149,7 @@ void Agreement::add_leadership(const ServerEvent& elected, Index base, Index las
 void Agreement::finish() {
     find_needed_entries();
     std::sort(appends_.begin(), appends_.end());
-    for (const Leadership& each : leaderships_) leader_completeness(each);
+    for (const Leadership& leadership : leaderships_) leader_completeness(leadership);
 }
 
 // Finds for each leader the committed entry that its log must have. A leader has everything that
@@ -111,22 +157,25 @@ void Agreement::finish() {
 // within the known part of its log.
 void Agreement::find_needed_entries() {
     std::vector<std::pair<Term, Index>> commits;
-    for (const auto& [index, each] : committed_)
-        if (each.entry.term != Term{}) commits.emplace_back(each.by, index);
+    for (const auto& [index, committed] : committed_)
+        if (committed.entry.term != Term{}) commits.emplace_back(committed.by, index);
     std::sort(commits.begin(), commits.end());
     std::multimap<Term, Leadership*> by_term;
-    for (Leadership& each : leaderships_) by_term.emplace(each.elected->term, &each);
-    std::set<Index> earlier;
+    for (Leadership& leadership : leaderships_)
+        by_term.emplace(leadership.elected->term, &leadership);
+    std::set<Index> committed_earlier;
     auto commit = commits.begin();
     for (const auto& [term, leader] : by_term) {
         for (; commit != commits.end() && commit->first < term; ++commit)
-            earlier.insert(earlier.end(), commit->second);
-        const auto after = earlier.upper_bound(leader->last);
-        if (after != earlier.begin() && *std::prev(after) > leader->base)
-            leader->needed = &committed_.at(*std::prev(after));
+            committed_earlier.insert(committed_earlier.end(), commit->second);
+        const auto beyond_log = committed_earlier.upper_bound(leader->last);
+        if (beyond_log != committed_earlier.begin() && *std::prev(beyond_log) > leader->base)
+            leader->needed = &committed_.at(*std::prev(beyond_log));
     }
 }
 
+// Checks that a leader had the committed entry that find_needed_entries() chose for it. Its own
+// entry at that index is the last one that it appended there before its leadership ended.
 void Agreement::leader_completeness(const Leadership& leader) {
     if (leader.needed == nullptr) return;
     const CommittedEntry& committed = *leader.needed;

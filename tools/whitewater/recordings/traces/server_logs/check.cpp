@@ -33,19 +33,19 @@ std::string check_coverage_text(const ServerLogVerdict& judged) {
         "checked: {} of {}; not checked: ", raft::check_count - judged.not_checked.size(),
         raft::check_count);
     std::size_t others = 0;
-    for (const NotChecked& each : judged.not_checked) {
-        if (each.reason == beyond_server_logs)
+    for (const NotChecked& skipped : judged.not_checked) {
+        if (skipped.reason == beyond_server_logs)
             ++others;
         else
-            text += fmt::format("{} ({}), ", name_of(each.check), each.reason);
+            text += fmt::format("{} ({}), ", name_of(skipped.check), skipped.reason);
     }
     return text + fmt::format("{} that need more than server logs", others);
 }
 
 std::vector<scenarios::Finding> advice_of(const ServerLogVerdict& judged) {
     std::vector<scenarios::Finding> advice;
-    for (const raft::Violation& each : judged.findings.advice())
-        advice.push_back(scenarios::finding_of(each));
+    for (const raft::Violation& violation : judged.findings.advice())
+        advice.push_back(scenarios::finding_of(violation));
     return advice;
 }
 
@@ -73,6 +73,8 @@ std::string place_of(const IgnoredInLogs& ignored, const ServerLogs& logs) {
     return fmt::format("{}:{}", logs.files[ignored.file], ignored.line);
 }
 
+// Prints in which style the logs were read, and how many lines and fields were left out. Each
+// ignored thing that could change the verdict gets its own line, with the option that accepts it.
 void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
     std::vector<std::string> parts;
     if (logs.lines.count > 0)
@@ -88,9 +90,9 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (logs.index_shift > 0) style += ", with indexes from 0";
     print_out("  read as server logs{}; ignored {}\n", style,
               fmt::format("{}", fmt::join(parts, ", ")));
-    for (const IgnoredInLogs& each : doubts_of(logs, judged))
-        print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(each, logs),
-                  printable(each.what), printable(scenarios::shell_word(each.name)));
+    for (const IgnoredInLogs& doubt : doubts_of(logs, judged))
+        print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(doubt, logs),
+                  printable(doubt.what), printable(scenarios::shell_word(doubt.name)));
 }
 
 // Returns the field "ignored", in the same form as for a history.
@@ -107,22 +109,25 @@ nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdi
     };
     add(logs.lines);
     add(logs.fields);
-    for (const IgnoredInLogs& each : doubts_of(logs, judged)) add(each);
+    for (const IgnoredInLogs& doubt : doubts_of(logs, judged)) add(doubt);
     return {{"lines", logs.lines.count},
             {"operations", 0},
             {"fields", logs.fields.count},
             {"first", first}};
 }
 
+// Prints the verdict on the logs of a cluster for people, with its violations. It also says what
+// was ignored and which checks couldn't run, because a pass covers only what the servers have
+// logged.
 void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
-    const std::string what =
+    const std::string subject =
         fmt::format("{}: {}, {}", fmt::join(logs.files, ", "),
                     counted(logs.servers.size(), "server"), counted(logs.events.size(), "event"));
     const Verdict verdict = verdict_of(logs, judged);
-    print_out("{}  {}\n", verdict == Verdict::safety ? "FAILED" : name_of(verdict), what);
-    for (const scenarios::Finding& each : scenarios::findings_of(judged.findings))
-        print_out("  safety: {}: {}{}\n", each.name, printable(each.sentence),
-                  gravity_and_event(each));
+    print_out("{}  {}\n", verdict == Verdict::safety ? "FAILED" : name_of(verdict), subject);
+    for (const scenarios::Finding& finding : scenarios::findings_of(judged.findings))
+        print_out("  safety: {}: {}{}\n", finding.name, printable(finding.sentence),
+                  gravity_and_event(finding));
     if (logs.events.empty() && logs.lines.count == 0)
         return print_out("  {} empty: no operations of clients, and no events of servers\n",
                          logs.files.size() == 1 ? "the file is" : "the files are");
@@ -133,6 +138,7 @@ void print_text(const ServerLogs& logs, const ServerLogVerdict& judged) {
     print_wrapped(advice_lines(advice_of(judged)));
 }
 
+// Prints the verdict on the logs of a cluster as one line of JSON, for --json.
 void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     using Json = nlohmann::ordered_json;
     const Verdict verdict = verdict_of(logs, judged);
@@ -150,10 +156,10 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["advice"] = json_of(advice_of(judged), logs);
     line["not_checked"] = Json::array();
     std::vector<scenarios::Exemption> exemptions;
-    for (const NotChecked& each : judged.not_checked) {
-        const std::string check(name_of(each.check));
-        line["not_checked"].push_back({{"check", check}, {"reason", each.reason}});
-        exemptions.push_back({"not_checked." + check, check, std::string(each.reason)});
+    for (const NotChecked& skipped : judged.not_checked) {
+        const std::string check(name_of(skipped.check));
+        line["not_checked"].push_back({{"check", check}, {"reason", skipped.reason}});
+        exemptions.push_back({"not_checked." + check, check, std::string(skipped.reason)});
     }
     line["exemptions"] = exemptions_json(exemptions);
     print_json_lines(scenarios::json_line(line));
@@ -163,7 +169,10 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
 
 Verdict check_server_logs(const ServerLogs& logs, raft::Gravity fail_on, ResultFormat format) {
     const ServerLogVerdict judged = judge_server_logs(logs, fail_on);
-    format == ResultFormat::json ? print_json(logs, judged) : print_text(logs, judged);
+    if (format == ResultFormat::json)
+        print_json(logs, judged);
+    else
+        print_text(logs, judged);
     return verdict_of(logs, judged);
 }
 

@@ -4,6 +4,9 @@
 
 namespace whitewater::tools {
 
+// Turns one step of etcd's trace for TLA+ into our events. A step shows the server's whole state,
+// so this compares it with that server's previous step, and adds an event for each change of role,
+// term, log, vote, or commit index. Returns false if the step lacks a field.
 bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, ServerLogFile& file) {
     using EventKind = ServerEvent::Kind;
     const linearizability::Datum* state = step.find("state");
@@ -38,8 +41,10 @@ bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, Se
         add(now.is_leader ? EventKind::leader : EventKind::other_role);
         if (before.is_leader) add(EventKind::snapshot);
     } else if (now.is_leader && now.last_index != before.last_index) {
-        now.last_index > before.last_index ? add(EventKind::append, now.last_index)
-                                           : add(EventKind::truncate, now.last_index + 1);
+        if (now.last_index > before.last_index)
+            add(EventKind::append, now.last_index);
+        else
+            add(EventKind::truncate, now.last_index + 1);
     }
     if (now.vote != "0" && (now.vote != before.vote || now.term != before.term)) {
         event.candidate = file.server_named(now.vote);

@@ -37,9 +37,10 @@ LogText id_before(LogText text, LogText mark) {
 
 // Returns the 5 of term=5, "term":5, \"term\":\"5\", "term 5", or term5; or else "".
 LogText value_of_key(LogText text, LogText key) {
-    for (std::size_t at = text.find(key); at != LogText::npos; at = text.find(key, at + 1)) {
-        LogText rest = text.substr(at + key.size());
-        if (rest.empty() || (at > 0 && is_name_character(text[at - 1]))) continue;
+    for (std::size_t start = text.find(key); start != LogText::npos;
+         start = text.find(key, start + 1)) {
+        LogText rest = text.substr(start + key.size());
+        if (rest.empty() || (start > 0 && is_name_character(text[start - 1]))) continue;
         if (is_name_character(rest[0]) && std::isdigit(rest[0]) == 0) continue;
         rest.remove_prefix(std::min(rest.find_first_not_of("\\\":= "), rest.size()));
         return rest.substr(0, rest.find_first_of("\\\" ,/]}\t\r"));
@@ -62,16 +63,24 @@ LogText entered_role(LogText line) {
     return {};
 }
 
+// Returns "leader" for "1 became leader at term 2", or "" if the line is no such message of etcd's
+// raft.
 LogText etcd_role(LogText line) {
     const LogText role = word_after(line, " became ");
     const bool is_role = role == "follower" || role == "leader" || role.ends_with("candidate");
-    return is_role && (contains(line, " at t") || id_before(line, " became ").size() > 8) ? role
-                                                                                          : "";
+    if (!is_role) return "";
+    // If the line is cut off before its term, only a long ID shows that it comes from etcd.
+    constexpr std::size_t longest_short_id = 8;
+    const bool is_of_etcd =
+        contains(line, " at t") || id_before(line, " became ").size() > longest_short_id;
+    return is_of_etcd ? role : "";
 }
 
+// Returns the first date in the line as microseconds since 1970, or 0 if it has none.
 std::int64_t time_of_line(LogText line) {
-    for (std::size_t at = line.find("20"); at != LogText::npos; at = line.find("20", at + 1))
-        if (LogText rest = line.substr(at); const auto time = linearizability::take_date(rest))
+    for (std::size_t year = line.find("20"); year != LogText::npos;
+         year = line.find("20", year + 1))
+        if (LogText rest = line.substr(year); const auto time = linearizability::take_date(rest))
             return *time;
     return 0;
 }
@@ -107,18 +116,28 @@ bool is_known_message(LogText message) {
            contains(message, "] cast MsgVote for ");
 }
 
+// Returns the name of the library, other than hashicorp/raft, that wrote the line. `message` is the
+// result of as_etcd_message() for it.
+LogText library_of_line(LogText line, LogText message) {
+    if (contains(line, kraft_transition)) return "KRaft";
+    return message == line ? "etcd's raft" : "raft-rs";
+}
+
 }  // namespace
 
 bool is_library_line(LogText written) {
     return is_known_message(as_etcd_message(written));
 }
 
+// Returns the line's value of the field that the user gave for `name` with --field, or "". A group
+// is also found without that option.
 LogText LibraryLineReader::renamed_field(LogText name) const {
     for (const auto& [ours, theirs] : file_.options.renamings)
         if (ours == name) return value_of_key(line_, LogText(theirs).substr(theirs.rfind('.') + 1));
     // TiKV has thousands of groups, and a server of each has its own ID.
     const bool is_of_tikv = contains(line_, "raft_id") && contains(line_, "region_id");
-    return name == "group" ? value_of_key(line_, is_of_tikv ? "region_id" : name) : "";
+    if (name != "group") return "";
+    return value_of_key(line_, is_of_tikv ? "region_id" : name);
 }
 
 LogText LibraryLineReader::group_of_line() const {
@@ -130,6 +149,9 @@ LogText LibraryLineReader::group_of_line() const {
     return renamed_field("group");
 }
 
+// Looks for a message of a known Raft library in one line of a server's log, and adds its event.
+// Returns false if there is none. It also notes what could make the verdict wrong: a second
+// cluster, several messages in one line, or a last line that was cut off.
 bool LibraryLineReader::take(LogText line) {
     const std::string plain = plain_log_text(line);
     line_ = plain;
@@ -138,6 +160,7 @@ bool LibraryLineReader::take(LogText line) {
         if (file_.logs.cluster.empty()) file_.logs.cluster = cluster;
         if (file_.logs.cluster != cluster) note_possible_new_run();
     }
+    // hashicorp/raft logs this when it starts. Its versions differ in the case of the first letter.
     if (contains(line_, "nitial configuration")) {
         file_.add_gap();  // the line doesn't say which server starts
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
@@ -151,21 +174,23 @@ bool LibraryLineReader::take(LogText line) {
     for (const LogText mark : {"became ", "entering ", "Completed transition"})
         if (line_.find(mark) != line_.rfind(mark))
             file_.doubt(file_.this_line(damaged_lines, "several messages"));
-    const bool is_kraft = contains(line_, kraft_transition);
-    file_.logs.styles.insert(is_hashicorp       ? "hashicorp/raft"
-                             : is_kraft         ? "KRaft"
-                             : message != line_ ? "raft-rs"
-                                                : "etcd's raft");
+    file_.logs.styles.insert(is_hashicorp ? "hashicorp/raft" : library_of_line(line_, message));
     // The file may end within "raft_id: 12", which would then name another server.
     if (file_.may_be_cut_off && message != line_ && linearizability::is_digit(line_.back()))
         file_.note_false_alarm_risk(
             file_.this_line("cut-off", "no end, so its last value may be incomplete"));
     ServerEvent event;
     event.group = file_.group_named(std::string(group_of_line()));
-    is_hashicorp ? take_hashicorp(event) : take_etcd(event, message);
+    if (is_hashicorp)
+        take_hashicorp(event);
+    else
+        take_etcd(event, message);
     return true;
 }
 
+// Adds the event for a message in the words of etcd's raft: a restart, a new role, a vote, or the
+// name of a leader. A candidate votes for itself. A server that names a leader only shows that the
+// leader led that term at some time, so such an event has no place among the leader's own.
 void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     // "newRaft" means that the server has restarted. The "became follower" just before it already
     // belongs to the new start, and may have a lower term than before the crash.
@@ -181,8 +206,8 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
                                ? id_before(message, " at term ")
                                : word_after(message, " elected leader ");
     if (role.empty() && voted_for.empty() && leader.empty()) return;
-    const LogText id =
-        !leader.empty() ? leader : id_before(message, role.empty() ? " [logterm" : " became ");
+    const LogText after_id = role.empty() ? " [logterm" : " became ";
+    const LogText id = leader.empty() ? id_before(message, after_id) : leader;
     const std::optional<raft::Term> term = logged_term(word_after(message, " at term "));
     if (id.empty() && file_.line == 1) return;  // the file begins within this line
     if (id.empty() || !term) return file_.doubt_damage();
@@ -190,16 +215,18 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     event.term = *term;
     event.is_out_of_order = !leader.empty();
     event.candidate = voted_for.empty() ? event.server : file_.server_named(std::string(voted_for));
-    const bool votes = role == "candidate" || !voted_for.empty();
-    event.kind = votes                                 ? ServerEvent::Kind::vote
-                 : role == "leader" || !leader.empty() ? ServerEvent::Kind::leader
-                                                       : ServerEvent::Kind::other_role;
+    if (role == "candidate" || !voted_for.empty())
+        event.kind = ServerEvent::Kind::vote;
+    else if (role == "leader" || !leader.empty())
+        event.kind = ServerEvent::Kind::leader;
+    else
+        event.kind = ServerEvent::Kind::other_role;
     // Two signs of a second run in the same file: a server that has logged before is back in term
     // 0, or it is a candidate in a term that it has already led.
-    if (*term == raft::Term{}
-            ? file_.before(event) != nullptr
-            : role == "candidate" && *term == servers_[{event.server, event.group}].led)
-        note_possible_new_run();
+    const bool is_back_in_term_zero = *term == raft::Term{} && file_.before(event) != nullptr;
+    const bool campaigns_in_own_term = *term != raft::Term{} && role == "candidate" &&
+                                       *term == servers_[{event.server, event.group}].led;
+    if (is_back_in_term_zero || campaigns_in_own_term) note_possible_new_run();
     add(event);
 }
 
@@ -223,8 +250,9 @@ void LibraryLineReader::note_fields() {
     };
     std::string line(line_);
     if (contains(line, "raft_id: "))  // slog writes "shard: 5"
-        for (std::size_t at = line.find(": "); at != std::string::npos; at = line.find(": ", at))
-            line.replace(at, 2, "=");
+        for (std::size_t colon = line.find(": "); colon != std::string::npos;
+             colon = line.find(": ", colon))
+            line.replace(colon, 2, "=");
     LineRecordReader{.renamings = file_.options.renamings,
                      .take = take_fields,
                      .damage = [] {},
@@ -235,10 +263,14 @@ void LibraryLineReader::note_fields() {
         if (!is_of_library(tag.name)) note_tag(tag, file_);
 }
 
+// Adds the event for a message of hashicorp/raft: "entering ROLE state", or "election won". The
+// second has a term but no server, so it is only remembered until "entering leader state" names the
+// winner. Also notes signs of a second run in the same file, and leaders whose term stays unknown.
 void LibraryLineReader::take_hashicorp(ServerEvent event) {
     const LogText role = entered_role(line_);
     event.term = logged_term(value_of_key(line_, "term")).value_or(raft::Term{});
-    event.kind = role.empty() || role == "leader" ? ServerEvent::Kind::leader : ServerEvent::Kind::other_role;
+    event.kind = role.empty() || role == "leader" ? ServerEvent::Kind::leader
+                                                  : ServerEvent::Kind::other_role;
     if (role.empty()) {
         if (event.term != raft::Term{})
             unmatched_election_wins_.insert({{event.group, event.term}, file_.line});
@@ -252,9 +284,11 @@ void LibraryLineReader::take_hashicorp(ServerEvent event) {
     event.follows_gap =
         name.empty() || name.starts_with("[::]") || name.starts_with("0.0.0.0") || name[0] == ':';
     const bool has_prefix = contains(line_, " | ") || line_.starts_with("[pod/");
-    if (event.follows_gap)
-        name += (name.empty() ? "" : " in ") +
-                (has_prefix ? std::string(word_after(line_, "")) : file_.logs.files.back());
+    if (event.follows_gap) {
+        if (!name.empty()) name += " in ";
+        const LogText first_word = word_after(line_, "");
+        name += has_prefix ? std::string(first_word) : file_.logs.files.back();
+    }
     event.server = file_.server_named(name);
     Server& server = servers_[{event.server, event.group}];
     const ServerEvent* before = file_.before(event);
@@ -281,8 +315,10 @@ void LibraryLineReader::note_second_election_win(const ServerEvent& win) {
                                     "one; give each its own file, or add --field node=NAME"));
 }
 
-// "election won" has the term but no server, and "entering leader state" has the server but no
-// term. In a merged log, the lines of other servers may come between them.
+// Sets the term of a new leader of hashicorp/raft, and returns false if it is unknown. "election
+// won" has the term but no server, and "entering leader state" has the server but no term. In a
+// merged log, the lines of other servers may come between them. So if several wins are open, the
+// server's last candidacy decides.
 bool LibraryLineReader::find_term_of_leader(ServerEvent& event) {
     event.term = servers_[{event.server, event.group}].candidacy;
     const auto win = unmatched_election_wins_.size() == 1
@@ -295,6 +331,9 @@ bool LibraryLineReader::find_term_of_leader(ServerEvent& event) {
     return event.term != raft::Term{};
 }
 
+// Adds the event of the current line to the file, unless its term may have been cut off. On the
+// way, it collects signs that a violation would be a false alarm: lines in reverse order, a term
+// that falls repeatedly, and fields that may name a Raft group.
 void LibraryLineReader::add(ServerEvent event) {
     if (file_.may_have_truncated_term(event)) return;
     if (event.is_out_of_order) {
@@ -307,15 +346,17 @@ void LibraryLineReader::add(ServerEvent event) {
         return;
     }
     Server& server = servers_[{event.server, event.group}];
-    const std::int64_t before = std::exchange(server.time, time_of_line(line_));
-    if (before != 0 && server.time != before) time_trend_ += server.time > before ? 1 : -1;
-    const ServerEvent* last = file_.before(event);
-    if (event.kind == ServerEvent::Kind::presence && last != nullptr) event.term = last->term;
+    const std::int64_t previous_time = std::exchange(server.time, time_of_line(line_));
+    if (previous_time != 0 && server.time != previous_time)
+        time_trend_ += server.time > previous_time ? 1 : -1;
+    const ServerEvent* previous_event = file_.before(event);
+    if (event.kind == ServerEvent::Kind::presence && previous_event != nullptr)
+        event.term = previous_event->term;
     // A server's term went down. If its time went back, too, the lines are only out of order, as
     // after `cat etcd.log etcd.log.1`. If it happens twice, as in terms 9, 4, 10, 5, two groups are
     // more likely than a server that forgets its term twice.
-    if (last != nullptr && event.term < last->term) {
-        event.follows_gap |= server.time < before;
+    if (previous_event != nullptr && event.term < previous_event->term) {
+        event.follows_gap |= server.time < previous_time;
         if (!event.follows_gap && ++server.term_decreases > 1) note_possible_new_run();
     }
     if (event.kind == ServerEvent::Kind::leader) server.led = event.term;
@@ -331,6 +372,9 @@ void LibraryLineReader::note_possible_new_run() {
                         "runs, or several groups (--field group=NAME)"));
 }
 
+// Ends a file. Notes if its times mostly fell, because its lines are then probably in reverse
+// order. Each "election won" that no server has claimed goes to the file's only server. If there
+// are several, the winner is unknown, which keeps the logs from passing.
 void LibraryLineReader::finish() {
     line_ = {};
     if (time_trend_ < 0)

@@ -15,16 +15,17 @@ namespace {
 std::size_t length_of_value(std::string_view text) {
     const bool is_quoted = text.starts_with('"') || text.starts_with('\'');
     int depth = 0;
-    for (std::size_t at = 0; at < text.size(); ++at) {
-        const std::string_view c = text.substr(at, 1);
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const std::string_view character = text.substr(i, 1);
         if (is_quoted) {
-            if (at > 0 && c[0] == text[0]) return at + 1;
-            at += c == "\\" ? 1 : 0;
+            if (i > 0 && character[0] == text[0]) return i + 1;
+            i += character == "\\" ? 1 : 0;
             continue;
         }
-        if (depth == 0 && contains(" \t\r)]}", c) && !text.substr(at).starts_with(" { ")) return at;
-        if (contains("([{", c)) ++depth;
-        if (contains(")]}", c)) --depth;
+        if (depth == 0 && contains(" \t\r)]}", character) && !text.substr(i).starts_with(" { "))
+            return i;
+        if (contains("([{", character)) ++depth;
+        if (contains(")]}", character)) --depth;
     }
     return is_quoted || depth > 0 ? std::string_view::npos : text.size();
 }
@@ -34,34 +35,39 @@ struct LogfmtPairs {
     bool is_damaged = false;   // true if a value may be incomplete
 };
 
-// Returns all pairs such as term=2 or msg="a b" among the line's words.
+// Returns all pairs such as term=2 or msg="a b" among the line's words, and skips any other text.
+// Marks the result as damaged if a value may be incomplete, because half a value could cause a
+// wrong verdict.
 LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::DataStore& store) {
     LogfmtPairs pairs;
     // Rust's tracing puts the pairs of its spans first: raft{node=1 term=1}: event=leader term=2
     const std::size_t end_of_spans = line.find("}: ") + 1;
-    for (std::size_t at = line.find('='), end = 0; at != std::string_view::npos;
-         at = line.find('=', end)) {
-        std::size_t start = at++;
-        while (start > end && is_name_character(line[start - 1])) --start;
-        std::string_view name = line.substr(start, at - 1 - start);
-        if (at < end_of_spans) name = store.keep("span." + std::string(name));
-        const std::size_t length = length_of_value(line.substr(at));
-        if (length == std::string_view::npos) return {pairs.items, true};
-        end = at + length;
-        std::string_view word = line.substr(at, length);
+    std::size_t value_end = 0;  // of the last value
+    for (std::size_t equals = line.find('='); equals != std::string_view::npos;
+         equals = line.find('=', value_end)) {
+        std::size_t name_start = equals;
+        while (name_start > value_end && is_name_character(line[name_start - 1])) --name_start;
+        std::string_view name = line.substr(name_start, equals - name_start);
+        const std::size_t value_start = equals + 1;
+        if (value_start < end_of_spans) name = store.keep("span." + std::string(name));
+        const std::size_t length = length_of_value(line.substr(value_start));
+        if (length == std::string_view::npos) return {.items = pairs.items, .is_damaged = true};
+        value_end = value_start + length;
+        std::string_view word = line.substr(value_start, length);
         word = word.starts_with('\'') ? word.substr(1, length - 2)
                                       : word.substr(0, word.find_last_not_of(",;") + 1);
-        Datum value = linearizability::datum_of_word(word, number, at + 1);
+        Datum value = linearizability::datum_of_word(word, number, value_start + 1);
         if (word.starts_with('"')) {
             linearizability::DataParser parser(line, linearizability::Syntax::edn, store, number);
-            parser.skip(at);
+            parser.skip(value_start);
             pairs.is_damaged |= !parser.next(value);
         } else if (linearizability::is_same_word(name, "data")) {  // as in data=put x 1
-            const std::string_view next = line.substr(end, line.find(' ', end + 1) - end);
+            const std::string_view next =
+                line.substr(value_end, line.find(' ', value_end + 1) - value_end);
             pairs.is_damaged |= next.size() > 1 && !contains(next, "=");
         }
         pairs.items.insert(pairs.items.end(),
-                           {linearizability::datum_of_word(name, number, start + 1), value});
+                           {linearizability::datum_of_word(name, number, name_start + 1), value});
     }
     return pairs;
 }
@@ -70,18 +76,26 @@ LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::Dat
 
 std::string plain_log_text(std::string_view line) {
     std::string plain;
-    for (std::size_t at = line.find('\x1B'); at != std::string_view::npos; at = line.find('\x1B')) {
-        plain += line.substr(0, at);
-        line.remove_prefix(std::min(line.find('m', at), line.size() - 1) + 1);
+    // A color begins with the escape character, and ends with an m.
+    for (std::size_t color = line.find('\x1B'); color != std::string_view::npos;
+         color = line.find('\x1B')) {
+        plain += line.substr(0, color);
+        line.remove_prefix(std::min(line.find('m', color), line.size() - 1) + 1);
     }
     plain += line;
-    for (std::size_t at = plain.find("\u00A0"); at != std::string::npos;
-         at = plain.find("\u00A0", at))
-        plain.replace(at, 2, " \x1B");  // removing one byte at a time would take quadratic time
+    // A non-breaking space has two bytes. The second is only marked here, because removing one byte
+    // at a time would take quadratic time.
+    for (std::size_t space = plain.find("\u00A0"); space != std::string::npos;
+         space = plain.find("\u00A0", space))
+        plain.replace(space, 2, " \x1B");
     std::erase(plain, '\x1B');
     return plain;
 }
 
+// Passes each record in a line of a server's log to `take`, and returns true if one was an event.
+// It tries JSON objects first, and then logfmt. A record that is no event may wrap another line,
+// which is read in turn. Calls `damage` for text that looks like an event but can't be read,
+// because it could hide a violation.
 bool LineRecordReader::read(std::string_view line, int depth) {
     bool has_event = false;
     bool is_json = false;

@@ -20,9 +20,10 @@ constexpr std::size_t nowhere = std::string_view::npos;
 
 // Returns the position of the next `{` that a key follows.
 std::size_t start_of_object(std::string_view line, std::size_t from) {
-    for (std::size_t at = line.find('{', from); at != nowhere; at = line.find('{', at + 1)) {
-        const std::size_t key = line.find_first_not_of(" \t", at + 1);
-        if (key != nowhere && line[key] == '"') return at;
+    for (std::size_t brace = line.find('{', from); brace != nowhere;
+         brace = line.find('{', brace + 1)) {
+        const std::size_t key = line.find_first_not_of(" \t", brace + 1);
+        if (key != nowhere && line[key] == '"') return brace;
     }
     return nowhere;
 }
@@ -31,15 +32,15 @@ std::size_t start_of_object(std::string_view line, std::size_t from) {
 std::size_t end_of_object(std::string_view line, std::size_t start) {
     std::size_t depth = 0;
     bool is_in_string = false;
-    for (std::size_t at = start; at < line.size(); ++at) {
-        const char c = line[at];
+    for (std::size_t i = start; i < line.size(); ++i) {
+        const char c = line[i];
         if (c == '"') is_in_string = !is_in_string;
         if (is_in_string) {
-            if (c == '\\') ++at;
+            if (c == '\\') ++i;
         } else if (c == '{') {
             ++depth;
         } else if (c == '}' && --depth == 0) {
-            return at + 1;
+            return i + 1;
         }
     }
     return nowhere;
@@ -60,12 +61,13 @@ bool is_of_other_format(std::string_view line) {
     if (start == nowhere) return contains(line, "\"type\"") || contains(line, "\"e\"");
     LineObjectReader objects(line, 1);
     for (Datum object; objects.next(object);) {
-        const auto is = [&object](std::string_view key, std::string_view value) {
-            const Datum* const found = object.find(key);
-            return found != nullptr && found->text == value;
+        const auto has_field = [&object](std::string_view key, std::string_view value) {
+            const Datum* const field = object.find(key);
+            return field != nullptr && field->text == value;
         };
-        if (is("e", "invoke") || (is("type", "invoke") && object.find("process") != nullptr) ||
-            is("format", "whitewater-trace"))
+        if (has_field("e", "invoke") ||
+            (has_field("type", "invoke") && object.find("process") != nullptr) ||
+            has_field("format", "whitewater-trace"))
             return true;
     }
     return false;
@@ -75,20 +77,25 @@ bool is_of_other_format(std::string_view line) {
 
 // This also finds an event whose quotes are escaped, or that has single quotes.
 bool resembles_event(std::string_view written) {
+    constexpr std::string_view key = "event";
+    constexpr std::size_t longest_rest = 32;  // enough for the quotes and the name of any event
     if (!has_word(written, "node")) return false;
     const std::string lower = linearizability::in_lower_case(written);
     const std::string_view text = lower;
-    for (std::size_t at = text.find("event"); at != nowhere; at = text.find("event", at + 1)) {
-        const std::string_view rest = text.substr(at + 5, 32);
-        const std::size_t name = std::min(rest.find_first_not_of("\\\"': "), rest.size());
-        const std::string_view value = rest.substr(name);
-        if (rest.find_first_of("\"'") < name &&
+    for (std::size_t start = text.find(key); start != nowhere; start = text.find(key, start + 1)) {
+        const std::string_view rest = text.substr(start + key.size(), longest_rest);
+        const std::size_t value_start = std::min(rest.find_first_not_of("\\\"': "), rest.size());
+        const std::string_view value = rest.substr(value_start);
+        if (rest.find_first_of("\"'") < value_start &&
             server_event_named(value.substr(0, value.find_first_of("\\\"',}"))))
             return true;
     }
     return false;
 }
 
+// Parses the next JSON object of the line, and returns false if none is left. Loggers put their own
+// text around objects, so anything else is skipped. If skipped text looks like a part of an event,
+// is_damaged() says so afterwards.
 bool LineObjectReader::next(Datum& object) {
     constexpr int most_failures = 8;  // each may cost a pass over the line
     while (at_ < line_.size()) {
@@ -120,6 +127,9 @@ bool may_have_event(std::string_view text, const linearizability::Renamings& ren
     return !renamings.empty() || has_word(text, "event") || has_word(text, "node");
 }
 
+// Finds out how a file logs Raft's events, so that the right reader gets it. Events in our own
+// format win over the messages of a known library, and those over records that only resemble
+// events. It stops at the first of our own events.
 LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings) {
     LogStyle style = LogStyle::none;
     const auto note = [&style](LogStyle seen) { style = std::max(style, seen); };
@@ -149,7 +159,9 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
     return style;
 }
 
-// A history has an invocation among its first lines, so even a long one is ruled out quickly.
+// Returns true if the text is blank, or has events of a Raft server and is neither a trace nor a
+// history. A history has an invocation among its first lines, so even a long one is ruled out
+// quickly.
 bool is_server_log(std::string_view text, const linearizability::Renamings& renamings) {
     text = linearizability::without_byte_order_mark(text);
     if (text.find_first_not_of(" \t\r\n") == nowhere) return true;

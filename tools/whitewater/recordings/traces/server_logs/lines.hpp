@@ -16,8 +16,8 @@ inline bool contains(std::string_view text, std::string_view part) {
 }
 // Returns true if the text contains `word` in any letter case, even within a longer word.
 inline bool has_word(std::string_view text, std::string_view word) {
-    for (std::size_t at = 0; at + word.size() <= text.size(); ++at)
-        if (linearizability::is_same_word(text.substr(at, word.size()), word)) return true;
+    for (std::size_t start = 0; start + word.size() <= text.size(); ++start)
+        if (linearizability::is_same_word(text.substr(start, word.size()), word)) return true;
     return false;
 }
 inline bool is_name_character(char c) {

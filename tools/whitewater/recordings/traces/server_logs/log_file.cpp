@@ -78,7 +78,7 @@ bool ServerLogFile::may_ignore(std::string_view name) const {
 bool ServerLogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list) const {
     constexpr std::size_t most_doubts = 20;
     if (may_ignore(ignored.name)) return false;
-    const auto is_same = [&](const IgnoredInLogs& each) { return each.name == ignored.name; };
+    const auto is_same = [&](const IgnoredInLogs& noted) { return noted.name == ignored.name; };
     if (const auto same = std::find_if(list.begin(), list.end(), is_same); same != list.end())
         ++same->count;
     else if (list.size() < most_doubts)
@@ -92,23 +92,26 @@ void ServerLogFile::doubt_damage() {
         add_gap();
 }
 
-// Rotated files of a server follow each other, such as terms 1 to 4 and 4 to 9. Files with terms 1
-// to 4 and 1 to 9 may be from two runs, which have their own leaders.
+// Compares the file with the earlier ones, after its last line. Rotated files of a server follow
+// each other, such as terms 1 to 4 and 4 to 9. But files with terms 1 to 4 and 1 to 9 may be from
+// two runs, which have their own leaders, so a violation may be a false alarm. Also notes if only
+// some events name a Raft group.
 void ServerLogFile::finish() {
     for (const auto& [server, span] : spans_) {
-        const ServerEvent& last = logs.events[span.second];
+        const auto& [first_term, last_event] = span;
+        const ServerEvent& last = logs.events[last_event];
         line = last.line;
         if (last.group == 0 && last.kind != ServerEvent::Kind::start &&
             !logs.first_line_without_group)
             logs.first_line_without_group =
                 this_line("no-group", "an event without a group, although others have one");
         for (const auto& [from, to] : logs.term_ranges_of_files[server])
-            if (span.first < to && from < last.term)
+            if (first_term < to && from < last.term)
                 note_false_alarm_risk(
                     this_line("several-runs",
                               "terms that this server also has in another file, so these may be "
                               "several runs"));
-        logs.term_ranges_of_files[server].emplace_back(span.first, last.term);
+        logs.term_ranges_of_files[server].emplace_back(first_term, last.term);
     }
     if (logs.first_line_without_group && !logs.groups.empty())
         doubt(*logs.first_line_without_group);

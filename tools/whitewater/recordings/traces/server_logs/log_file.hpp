@@ -13,9 +13,9 @@ namespace whitewater::tools {
 
 class ServerLogFile {
   public:
-    ServerLogFile(const std::string& name, ServerLogs& all, const LogOptions& given)
-        : logs(all), options(given) {
-        all.files.push_back(name);
+    ServerLogFile(const std::string& name, ServerLogs& cluster_logs, const LogOptions& log_options)
+        : logs(cluster_logs), options(log_options) {
+        logs.files.push_back(name);
     }
 
     // Returns the position of a server or a group, and adds it if it is new.

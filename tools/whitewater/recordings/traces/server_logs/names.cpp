@@ -36,7 +36,7 @@ std::optional<ServerEvent::Kind> server_event_named(std::string_view name) {
 }
 
 std::optional<ServerEvent::Kind> server_event_of(const Datum& name,
-                                       const linearizability::Renamings& renamings) {
+                                                 const linearizability::Renamings& renamings) {
     return server_event_named(standard_name_of(name, renamings, server_event_named));
 }
 
@@ -52,7 +52,8 @@ const linearizability::FieldFinder::Field* misnamed_event(linearizability::Field
         const std::optional<ServerEvent::Kind> kind = server_event_named(field.value->text);
         if (!kind || kind == ServerEvent::Kind::other_role) continue;
         if (record.find({"node"}) == nullptr) break;
-        return kind == ServerEvent::Kind::start || record.find({"term"}) != nullptr ? &field : nullptr;
+        return kind == ServerEvent::Kind::start || record.find({"term"}) != nullptr ? &field
+                                                                                    : nullptr;
     }
     return nullptr;
 }

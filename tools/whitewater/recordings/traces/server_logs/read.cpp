@@ -85,7 +85,8 @@ class EventLineReader {
                      "term, vote, and commit");
             return true;
         }
-        const std::optional<ServerEvent::Kind> kind = server_event_of(*name, file_.options.renamings);
+        const std::optional<ServerEvent::Kind> kind =
+            server_event_of(*name, file_.options.renamings);
         const Datum* const node = record_.take({"node"});
         const bool is_ours = node != nullptr || record_.find({"term"}) != nullptr;
         if (kind && is_ours) {
@@ -100,6 +101,9 @@ class EventLineReader {
         return kind || is_ours;
     }
 
+    // Notes a record that seems to have the name of an event under another key than "event",
+    // because it could hide a violation. A leader is only remembered, since a real event may name
+    // it, too. Always returns false: the record is no event.
     bool note_misnamed_event() {
         const auto* const field = misnamed_event(record_);
         if (field == nullptr) return false;
@@ -120,12 +124,16 @@ class EventLineReader {
     // Nothing marks the end of a line of logfmt, so index=12 may be the beginning of index=123.
     bool may_be_cut_off() const { return file_.may_be_cut_off && records_.is_logfmt; }
 
+    // Reads the fields that an event of this kind needs from the current record, and adds the event
+    // to the file. A missing or wrong field sets `problem_`, except in a last line that may be cut
+    // off, which is dropped instead.
     void take_event(ServerEvent::Kind kind, const Datum* node) {
         ServerEvent event;
         event.kind = kind;
         event.server = server_in(node, "node");
         const Datum* term = record_.take({"term"});
-        if (kind != ServerEvent::Kind::start || term != nullptr) event.term = {number_in(term, "term")};
+        if (kind != ServerEvent::Kind::start || term != nullptr)
+            event.term = {number_in(term, "term")};
         if (kind == ServerEvent::Kind::vote) take_vote(event);
         if (kind >= ServerEvent::Kind::append) take_entry(event);
         event.group = take_group(node);
@@ -152,19 +160,22 @@ class EventLineReader {
         event.is_durable = durable->integer != 0;
     }
 
-    // If a log counts from 0, its commit index is -1 at first. All indexes are then kept 1 higher.
+    // Reads the index of the event's entry and, for an append or an apply, its term and data. Our
+    // indexes count from 1. An entry 0, or a commit index of -1, shows that these logs count from
+    // 0. From then on, all indexes are kept 1 higher, even those that were read before.
     void take_entry(ServerEvent& event) {
         ServerLogs& logs = file_.logs;
         const Datum* datum = record_.take({"index"});
         const bool is_commit = event.kind == ServerEvent::Kind::commit;
-        const bool is_none = is_commit && datum != nullptr && datum->integer == -1;
-        const std::uint64_t index = is_none ? 0 : number_in(datum, "index");
-        if (logs.index_shift == 0 && !problem_ && (is_none || (index == 0 && !is_commit))) {
+        const bool commits_nothing = is_commit && datum != nullptr && datum->integer == -1;
+        const std::uint64_t index = commits_nothing ? 0 : number_in(datum, "index");
+        if (logs.index_shift == 0 && !problem_ && (commits_nothing || (index == 0 && !is_commit))) {
             logs.index_shift = 1;
-            for (ServerEvent& each : logs.events) ++each.entry.index.value;
+            for (ServerEvent& earlier : logs.events) ++earlier.entry.index.value;
         }
-        event.entry.index = {is_none ? 0 : index + logs.index_shift};
-        if (event.kind != ServerEvent::Kind::append && event.kind != ServerEvent::Kind::apply) return;
+        event.entry.index = {commits_nothing ? 0 : index + logs.index_shift};
+        if (event.kind != ServerEvent::Kind::append && event.kind != ServerEvent::Kind::apply)
+            return;
         datum = record_.take({"entry_term", "entry.term"});
         if (datum != nullptr || event.kind == ServerEvent::Kind::append)
             event.entry.term = {number_in(datum, "entry_term")};
@@ -223,6 +234,10 @@ class EventLineReader {
 
 }  // namespace
 
+// Reads one file of a server's log line by line, and adds its events to `logs`. The whole file is
+// read either as the messages of a known library, or as our own events. Other lines are counted as
+// ignored. Returns an error for a malformed event, or if the file seems to have events but none can
+// be read.
 std::optional<Diagnostic> add_server_log(std::string_view text, const std::string& name,
                                          ServerLogs& logs, const LogOptions& options) {
     ServerLogFile file(name, logs, options);

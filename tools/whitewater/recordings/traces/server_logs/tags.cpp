@@ -91,6 +91,10 @@ bool names_group(std::string_view name, std::string_view value) {
     return std::find(nouns.begin(), nouns.end(), noun) != nouns.end();
 }
 
+// Finds the names with values in a log line that may tell Raft groups apart, such as shard-5 or
+// [db5]. Two groups may each have a leader of term 3, which must not be reported as a violation. A
+// name that groups usually have counts anywhere. Any other counts only before the library's
+// message, where loggers put labels.
 std::vector<LogTag> tags_of(std::string_view line) {
     constexpr std::size_t longest_context = 200;
     constexpr std::size_t most_tags = 32;

@@ -19,6 +19,15 @@ bool is_date_or_fraction(const Datum& value) {
            (value.text.find('.') != std::string_view::npos && linearizability::exact_time(value));
 }
 
+// Returns a hash of the value. An integer is its own hash, so that small numbers can be recognized.
+std::uint64_t hash_of_logged_value(const Datum& value) {
+    if (value.kind == Datum::Kind::integer) return static_cast<std::uint64_t>(value.integer);
+    return value.is_word() ? hash_text(value.text) : hash_text(to_text(value));
+}
+
+// Records one value of an unknown field, as evidence for judge_unknown_fields(). The field may be
+// an entry's data if it has two values for the same entry. It may name a Raft group if servers
+// share its values, and each value has a leader.
 void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent& event) {
     constexpr std::size_t enough_values = 4'096;
     field.is_in_start |= event.kind == ServerEvent::Kind::start;
@@ -33,13 +42,12 @@ void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent
     const bool may_be_content =
         lacks_content && !is_measure && !field.is_logger_metadata && !field.differs;
     if (!may_be_content && field.groups.size() == enough_values) return;
-    const std::uint64_t hash = value.kind == Datum::Kind::integer
-                                   ? static_cast<std::uint64_t>(value.integer)
-                               : value.is_word() ? hash_text(value.text)
-                                                 : hash_text(to_text(value));
-    if (may_be_content)
-        field.differs = field.contents.try_emplace({event.group, event.kind, event.entry}, hash)
-                            .first->second != hash;
+    const std::uint64_t hash = hash_of_logged_value(value);
+    if (may_be_content) {
+        const auto first_content =
+            field.contents.try_emplace({event.group, event.kind, event.entry}, hash).first;
+        field.differs = first_content->second != hash;
+    }
     if (field.groups.size() == enough_values) return;
     UnknownFieldValues::Group& group =
         field.groups.try_emplace(hash, UnknownFieldValues::Group{event.server}).first->second;
@@ -75,15 +83,15 @@ void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, Server
 UnknownFieldValues* note_field(std::string_view name, const Datum& value, ServerLogFile& file) {
     constexpr std::size_t most_names = 1'000;
     ServerLogs& logs = file.logs;
-    auto found = logs.unknown.find(name);
-    if (found == logs.unknown.end()) {
+    auto known = logs.unknown.find(name);
+    if (known == logs.unknown.end()) {
         if (logs.unknown.size() == most_names) return nullptr;
         const UnknownFieldValues field{file.this_field(name), is_date_or_fraction(value)};
-        found = logs.unknown.emplace(name, field).first;
+        known = logs.unknown.emplace(name, field).first;
         // A field "group" of the event itself is known. Any other is a label of a log shipper.
-        found->second.is_named_like_group = name != "group" && names_group(name, text_of(value));
+        known->second.is_named_like_group = name != "group" && names_group(name, text_of(value));
     }
-    UnknownFieldValues& field = found->second;
+    UnknownFieldValues& field = known->second;
     if (!field.is_time && !is_blank(value)) note_value(field, value, logs.events.back());
     return &field;
 }
@@ -109,6 +117,9 @@ void note_unknown_fields(const std::vector<Datum>& fields, ServerLogFile& file) 
     }
 }
 
+// Reports each unknown field that could change the verdict, because it may be an entry's data, or
+// may name a Raft group.
+//
 // A field may name a group if several of its values, and more than half, have a leader. That rules
 // out "caller", of which few values have one. It also must not belong to single servers, as "pid"
 // does: no two servers share a value, and each has its own from its start.
@@ -123,9 +134,9 @@ void judge_unknown_fields(ServerLogFile& file) {
             "(--field data={0} or state={0})",
             name);
         if (field.differs && !field.is_logger_metadata) file.doubt(ignored);
-        std::size_t led = 0;
+        std::size_t values_with_leader = 0;
         for (const auto& [value, group] : field.groups)
-            led += group.has_leader || !file.logs.has_leader ? 1 : 0;
+            values_with_leader += group.has_leader || !file.logs.has_leader ? 1 : 0;
         const bool is_numbering =
             !field.groups.empty() && field.groups.rbegin()->first < small_number_limit;
         const bool is_of_server =
@@ -134,7 +145,8 @@ void judge_unknown_fields(ServerLogFile& file) {
             "the field \"{0}\", which may mean that these are several Rafts (--field group={0})",
             name);
         ignored.may_name_group = true;
-        const bool acts_like_group = led > 1 && 2 * led > field.groups.size() && !is_of_server;
+        const bool acts_like_group =
+            values_with_leader > 1 && 2 * values_with_leader > field.groups.size() && !is_of_server;
         if (acts_like_group || (field.is_named_like_group && field.groups.size() > 1))
             file.note_false_alarm_risk(ignored);
     }

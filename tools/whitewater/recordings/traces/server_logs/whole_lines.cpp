@@ -19,30 +19,34 @@ struct ContainerLine {
     bool is_continued = false;  // true if the next line of its stream continues it
 };
 
-// Reads {"log":"TEXT\n","stream":"stderr"} or TIME stderr F TEXT. A line that goes on lacks the \n,
-// or has P in place of F.
+// Finds the program's text in a line that Docker or CRI has wrapped:
+// {"log":"TEXT\n","stream":"stderr"} or TIME stderr F TEXT. Both cut long lines into parts. A part
+// that goes on lacks the \n, or has P in place of F. Returns nullopt for any other line.
 std::optional<ContainerLine> container_line(std::string_view line) {
     constexpr std::string_view opening = R"({"log":")";
     constexpr std::string_view closing = R"(","stream":")";
     // Docker cuts lines at this size; a shorter one is whole even without \n.
     constexpr std::size_t longest_part = 16'384;
+    constexpr std::size_t stream_size = std::string_view("stderr").size();
+    constexpr std::size_t tag_size = std::string_view(" stderr P ").size();
     if (line.starts_with(opening)) {
         const std::size_t end = line.rfind(closing);
         if (end == std::string_view::npos || end < opening.size()) return std::nullopt;
         const bool is_continued = end >= longest_part && !line.substr(0, end).ends_with("\\n");
-        return ContainerLine{line.substr(end + closing.size(), 6), opening.size(), end,
+        return ContainerLine{line.substr(end + closing.size(), stream_size), opening.size(), end,
                              is_continued};
     }
     if (!line.starts_with("20")) return std::nullopt;
     const std::size_t time_ends = std::min(line.find(' '), line.size());
-    const std::string_view tag = line.substr(time_ends, 10);  // such as " stderr P "
+    const std::string_view tag = line.substr(time_ends, tag_size);
     if (!tag.starts_with(" std") || !(tag.ends_with(" P ") || tag.ends_with(" F ")))
         return std::nullopt;
-    return ContainerLine{tag.substr(1, 6), time_ends + tag.size(), line.size(),
+    return ContainerLine{tag.substr(1, stream_size), time_ends + tag.size(), line.size(),
                          tag.ends_with(" P ")};
 }
 
-// Returns "ab" for {"MESSAGE":[97,98]}; nullopt if the line has no such list.
+// Returns "ab" for {"MESSAGE":[97,98]}, which is how `journalctl -o json` writes a line with
+// colors. Returns nullopt if the line has no such list.
 std::optional<std::string> message_of_bytes(std::string_view line) {
     constexpr std::string_view mark = "MESSAGE\":";
     const std::size_t start = line.find(mark);

@@ -62,12 +62,12 @@ class Columns {
         if (node.running == Running::not_yet) node.running = Running::up;
     }
 
-    // Returns a row such as "[L3] .3   x   ", with brackets around the node `at`.
-    std::string cells(NodeId at) const {
+    // Returns a row such as "[L3] .3   x   ", with brackets around the node `marked`.
+    std::string cells(NodeId marked) const {
         std::string text;
         for (const auto& [id, node] : nodes_)
-            text += fmt::format("{}{:<{}}{}", id == at ? '[' : ' ', cell(node), width_,
-                                id == at ? ']' : ' ');
+            text += fmt::format("{}{:<{}}{}", id == marked ? '[' : ' ', cell(node), width_,
+                                id == marked ? ']' : ' ');
         return text;
     }
 

@@ -62,18 +62,21 @@ class EventPrinter {
           seq_width_(std::max<std::size_t>(5, std::to_string(trace.records.size()).size())),
           out_(out) {}
 
+    // Writes one row for each selected event. It follows the other events, too, because the columns
+    // show the current role and term of each node. With --why, a row also shows what its event has
+    // changed.
     void write() {
         head(options_.why ? count_of_causes() : "");
-        std::size_t fact = follow_facts(0, 0);
+        std::size_t next_fact = follow_facts(0, 0);
         std::size_t shown = 0;
         for (const Record& record : trace_.records) {
             columns_.follow(record);
             if (options_.why) follow_faults(record);
-            const std::size_t first = fact;
-            fact = follow_facts(fact, record.seq);
+            const std::size_t first_fact = next_fact;
+            next_fact = follow_facts(next_fact, record.seq);
             if (!selected_[record.seq - 1]) continue;
             event(record);
-            if (options_.why) changes(first, fact);
+            if (options_.why) changes(first_fact, next_fact);
             if (options_.why && record.kind == sim::Kind::drop) loss_reasons(record);
             ++shown;
             out_.flush_if_large();
@@ -82,13 +85,15 @@ class EventPrinter {
         line(fmt::format("{} of {} events", shown, trace_.records.size()));
     }
 
+    // Writes the short answer to --why: one row for each reason, beside the roles and terms that
+    // the nodes had at its event.
     void write(const Reasons& reasons) {
         head(fmt::format("why event {}", *options_.why));
-        std::size_t fact = follow_facts(0, 0);
+        std::size_t next_fact = follow_facts(0, 0);
         auto reason = reasons.lines.begin();
         for (const Record& record : trace_.records) {
             columns_.follow(record);
-            fact = follow_facts(fact, record.seq);
+            next_fact = follow_facts(next_fact, record.seq);
             for (; reason != reasons.lines.end() && reason->event == record.seq; ++reason)
                 row(record, printable(reason->sentence));
             if (reason == reasons.lines.end()) break;
@@ -100,16 +105,18 @@ class EventPrinter {
     }
 
   private:
-    std::size_t follow_facts(std::size_t fact, Seq seq) {
-        for (; fact < trace_.facts.size() && trace_.facts[fact].seq == seq; ++fact) {
-            const Fact& each = trace_.facts[fact];
-            columns_.follow(each);
+    // Applies the changes of state that the event `seq` has made, which begin at `index` among the
+    // trace's facts. Returns the index of the first fact after them.
+    std::size_t follow_facts(std::size_t index, Seq seq) {
+        for (; index < trace_.facts.size() && trace_.facts[index].seq == seq; ++index) {
+            const Fact& fact = trace_.facts[index];
+            columns_.follow(fact);
             if (!options_.why) continue;
-            Seq& setter = last_set_by_[{each.entity, each.field}];
-            if (setter != 0) set_before_[fact] = setter;
+            Seq& setter = last_set_by_[{fact.entity, fact.field}];
+            if (setter != 0) set_before_[index] = setter;
             setter = seq;
         }
-        return fact;
+        return index;
     }
 
     // Tracks what can lose a message: active network faults, and crashed nodes.
@@ -134,6 +141,8 @@ class EventPrinter {
         out_.text() += '\n';
     }
 
+    // Writes what comes before the events: which run this is, any `subject`, a legend, and the
+    // headings of the columns.
     void head(const std::string& subject) {
         line(fmt::format("scenario {}", printable(trace_.scenario_file)));
         line(fmt::format("seed {}  whitewater {}  fingerprint {:016x}", trace_.seed,
@@ -155,7 +164,8 @@ class EventPrinter {
     std::string count_of_causes() const {
         const auto shown = std::count(selected_.begin(), selected_.end(), true);
         const std::uint64_t events = shown == 0 ? 0 : static_cast<std::uint64_t>(shown) - 1;
-        const bool is_long = events > 200 && options_.from == Time{0};
+        constexpr std::uint64_t many_events = 200;
+        const bool is_long = events > many_events && options_.from == Time{0};
         return fmt::format("why event {}: {} led to it{}", *options_.why, counted(events, "event"),
                            is_long ? "; use --from to see only the latest" : "");
     }
@@ -227,8 +237,8 @@ class EventPrinter {
     std::map<std::uint64_t, Seq> active_faults_;  // by ordinal: the event with which each began
     std::map<NodeId, Seq> down_since_;
     std::size_t seq_width_;
-    std::map<std::pair<NodeId, std::uint8_t>, Seq>
-        last_set_by_;                        // of the current value of each field
+    // By node and field: the event that has set the current value.
+    std::map<std::pair<NodeId, std::uint8_t>, Seq> last_set_by_;
     std::map<std::size_t, Seq> set_before_;  // by fact: the event that had set the old value
     TextBuffer out_;
 };

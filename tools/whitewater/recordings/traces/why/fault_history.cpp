@@ -13,6 +13,8 @@ namespace whitewater::tools {
 using sim::Record;
 using sim::Seq;
 
+// Indexes the trace in one pass: from which event to which each fault was in force, and how each
+// message ended. A fault that is never undone lasts until the last event.
 FaultHistory::FaultHistory(const sim::Trace& trace) : trace_(trace) {
     std::map<std::uint64_t, std::size_t> position_by_ordinal;
     for (const Record& record : trace.records) {
@@ -53,6 +55,9 @@ std::optional<Hindrance> FaultHistory::hindrance_of(const Record& sent) const {
     return std::nullopt;
 }
 
+// Returns why a message was lost. The trace names only the kind of cause, such as a cut link. So
+// this looks for a fault of that kind on the message's link, preferably one that was still in force
+// at the loss.
 Hindrance FaultHistory::hindrance_of_lost(const Record& sent, const Record& drop) const {
     const auto cause = static_cast<sim::DropCause>(drop.b);
     if (cause == sim::DropCause::loss) return {Hindrance::Fate::lost_by_chance};
@@ -72,8 +77,8 @@ Hindrance FaultHistory::hindrance_of_lost(const Record& sent, const Record& drop
     return {Hindrance::Fate::dropped, earlier_fault};
 }
 
-// A rule may hit only some of its messages, so the time of the arrival has to confirm it.
-// `arrival` is 0 if the message never arrives.
+// Returns true if the fault has delayed the message. A rule may hit only some of its messages, so
+// the time of the arrival has to confirm it. `arrival` is 0 if the message never arrives.
 bool FaultHistory::has_delayed(const EventSpan& fault, const Record& sent, Seq arrival) const {
     const std::string_view verb = verb_of(fault);
     const bool adds_time = verb == "slow" || verb == "delay";
@@ -86,6 +91,8 @@ bool FaultHistory::has_delayed(const EventSpan& fault, const Record& sent, Seq a
     return (event(arrival).time - sent.time).us >= static_cast<std::int64_t>(added_us);
 }
 
+// Returns the event that began the fault which has crashed the server, or 0 if the server stopped
+// by itself.
 Seq FaultHistory::fault_behind(const Record& crash) const {
     if (crash.cause != 0 && event(crash.cause).kind == sim::Kind::fault_on) {
         // After an error of its disk, it is the server that decides to stop.
@@ -107,8 +114,11 @@ Seq FaultHistory::fault_behind(const Record& crash) const {
     return latest;
 }
 
+// Returns the faults that paused the server within the span, or hit its disk, clock, or state
+// machine. They may explain why it was late. A fault that acts only at an instant counts if it
+// begins or ends in the span.
 std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) const {
-    std::vector<Seq> found;
+    std::vector<Seq> hits;
     for (const EventSpan& fault : faults_) {
         if (!fault.overlaps(span) || !is_on_machine(fault, server)) continue;
         const FaultRow& row = sim::row_of(event(fault.first));
@@ -116,15 +126,17 @@ std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) 
             continue;
         // A clock that has jumped runs as before, until it jumps back.
         const bool has_ended = event(fault.last).kind == sim::Kind::fault_off;
-        const bool has_edge =
+        const bool begins_or_ends_in_span =
             span.contains(fault.first) || (has_ended && span.contains(fault.last));
         const bool is_instant = row.label == "clock_step" || row.words.starts_with("rots");
-        if (has_edge || !is_instant) found.push_back(fault.first);
+        if (begins_or_ends_in_span || !is_instant) hits.push_back(fault.first);
     }
-    return found;
+    return hits;
 }
 
-// Only an election that Whitewater forces makes faults later, as effects of other events.
+// Returns the step of the scenario that has made a fault or a request, or 0. That is usually its
+// direct cause. Only `elect` and the check after the last step make faults later, as effects of
+// other events.
 Seq FaultHistory::step_behind(Seq seq) const {
     const Seq cause = event(seq).cause;
     if (cause != 0 && kv::step_kind(event(cause))) return cause;
@@ -139,9 +151,10 @@ bool FaultHistory::is_part_of_elect(Seq fault) const {
     return step != 0 && kv::step_kind(event(step)) == kv::StepKind::elect;
 }
 
-bool FaultHistory::are_alike(Seq one, Seq other) const {
-    if (one == 0 || other == 0 || event(one).label != event(other).label) return false;
-    return step_behind(one) != 0 && step_behind(one) == step_behind(other);
+bool FaultHistory::are_alike(Seq fault, Seq other_fault) const {
+    if (fault == 0 || other_fault == 0 || event(fault).label != event(other_fault).label)
+        return false;
+    return step_behind(fault) != 0 && step_behind(fault) == step_behind(other_fault);
 }
 
 std::string FaultHistory::name_with_line(Seq seq) const {

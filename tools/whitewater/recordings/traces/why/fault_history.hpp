@@ -34,7 +34,7 @@ class FaultHistory {
     // Returns true if the step `elect` has made this fault, so that the user hasn't written it.
     bool is_part_of_elect(sim::Seq fault) const;
     // Returns true if one step has made both faults, and they are of one kind.
-    bool are_alike(sim::Seq one, sim::Seq other) const;
+    bool are_alike(sim::Seq fault, sim::Seq other_fault) const;
     // Returns "'partition n1 | n2 n3' (line 3)" for a fault or a request of the administrator.
     std::string name_with_line(sim::Seq seq) const;
 

@@ -39,6 +39,9 @@ std::string words_for_messages(const sim::Trace& trace, const std::set<Seq>& sen
 
 }  // namespace
 
+// Finds out what lost or delayed each wanted message that was sent within the span, and groups the
+// messages by that cause. If a message was lost because its receiver was down, the receiver's crash
+// is the obstacle.
 void Obstacles::add_messages(EventSpan span, const EventTest& is_wanted) {
     NodeSet unreachable;
     for (Seq seq = span.first; seq <= span.last; ++seq) {
@@ -63,6 +66,9 @@ void Obstacles::add_messages(EventSpan span, const EventTest& is_wanted) {
     for (const NodeId server : unreachable) add_server(server, span);
 }
 
+// Adds what kept the server from working within the span: each crash since its last start before
+// the span, and the faults of its machine, such as a pause. Leaves out the faults that `elect` has
+// made.
 void Obstacles::add_server(NodeId server, EventSpan span) {
     std::vector<Seq> crashes;
     for (Seq seq = 1; seq <= span.last; ++seq) {
@@ -97,6 +103,9 @@ Seq Obstacles::fault_of(const Obstacle& obstacle) const {
     return event.kind == sim::Kind::crash ? faults_.fault_behind(event) : event.seq;
 }
 
+// Puts each obstacle into one sentence, in the order in which they were added. One step, such as
+// chaos, may make many faults of a kind. Only the first of those gets a sentence, which says how
+// many there were.
 std::vector<Reason> Obstacles::reasons() const {
     std::vector<Reason> reasons;
     std::vector<std::set<Seq>> alike_faults;  // of each reason

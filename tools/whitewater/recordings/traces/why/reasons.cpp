@@ -34,6 +34,52 @@ EventTest heartbeats_between(NodeId leader, NodeId follower) {
     };
 }
 
+// Explains one event of a trace in at most ten lines, for `whitewater show --why`.
+//
+// A trace gives each event one cause, but a server starts an election because something did not
+// happen. Its causes lead through its timer to a heartbeat that arrived, and never to the fault
+// that dropped the next ones. So this class asks which messages would have prevented the event, and
+// what became of them. It collects *steps*, which are events of the protocol, and *obstacles*,
+// which are the faults that hit those messages or their servers.
+//
+// If a server becomes a pre-candidate, a candidate, or the leader, the search goes like this:
+//
+//  1. Go back to the start of its candidacy, before any rounds that it has lost since.
+//  2. Find the old leader: the winner of the highest term before that start.
+//  3. Find the *silence*. It begins right after the old leader sent the last heartbeat that this
+//     server received, or else at that leader's election. It ends at the start of the candidacy.
+//     Entries and snapshots count as heartbeats.
+//  4. Name what lost or delayed the heartbeats that the old leader sent to this server in the
+//     silence. Also name the crashes, pauses, and faults of disks, clocks, and state machines that
+//     these two servers had in it. Faults of other links and servers, or that ended earlier, are
+//     left out.
+//  5. If the old leader had stepped down, explain that, too. If it saw a higher term, search in the
+//     same way for the candidacy that brought that term. Otherwise, name any request to remove it,
+//     and what kept each follower from answering it.
+//  6. Only if the event is a victory, also name what hit the servers that voted for the winner, or
+//     its links with them, during the candidacy. Servers that didn't vote for it are left out.
+//
+// For example, n1 leads term 2, and these events follow:
+//
+//     400   1.00 s   n1 sends n3 a heartbeat, which arrives at 1.01 s
+//     410   1.02 s   the link from n1 to n3 is cut, and then loses three heartbeats
+//     420   1.03 s   n2 is paused
+//     500   1.20 s   n3 becomes a candidate
+//
+// For event 500, the silence lasts from event 401 to 500. The answer has two lines: the cut drops
+// three messages from n1 to n3, and n3 becomes a candidate 190 ms after its last heartbeat. The
+// pause isn't named, because n2 is neither the old leader nor the candidate.
+//
+// For a truncation, the missing messages are those that should have brought the removed entry to
+// the next leader. For a client's timeout, they are those of its operation, and those between the
+// servers that should have answered. Any other event gets the messages in its chain of causes, back
+// to a step of the scenario, a client's call, or a timer. If that timer began a candidacy, the
+// search above runs.
+//
+// If there are too many lines, the steps keep up to five, and the obstacles get the rest in the
+// order in which they were found. The earliest steps are dropped, and further obstacles are only
+// counted. No run is repeated, so a named fault was in the way, but the event might have happened
+// without it.
 class ReasonFinder {
   public:
     explicit ReasonFinder(const sim::Trace& trace)
@@ -43,6 +89,9 @@ class ReasonFinder {
           faults_(trace),
           obstacles_(trace, faults_) {}
 
+    // Returns the lines that explain the event. Elections, truncations, and timeouts happen because
+    // some message didn't arrive, so each has its own search. Any other event has a chain of
+    // causes.
     Reasons explain(const Record& event) {
         const bool is_timeout = has_kind(event, TraceKind::result) &&
                                 kv::ResultWord{event.label} == kv::ResultWord::timeout;
@@ -67,7 +116,9 @@ class ReasonFinder {
         steps_.try_emplace(event.seq, words + addition);
     }
 
-    // The steps of the protocol may take half of the lines, unless the faults leave more.
+    // Merges the obstacles and the steps of the protocol into at most `most_reasons` lines, in the
+    // order of their events. The steps may take half of the lines, or more if the obstacles leave
+    // room. The earliest steps are dropped first, and obstacles that don't fit are only counted.
     Reasons within_limit() {
         std::vector<Reason> lines = obstacles_.reasons();
         const std::size_t faults = lines.size();
@@ -91,8 +142,8 @@ class ReasonFinder {
             const Record& cause = trace_.records[seq - 1];
             if (cause.kind == sim::Kind::send) {
                 add_step(cause);
-                const auto is_it = [seq](const Record& sent) { return sent.seq == seq; };
-                obstacles_.add_messages({seq, event.seq}, is_it);
+                const auto is_this_message = [seq](const Record& sent) { return sent.seq == seq; };
+                obstacles_.add_messages({seq, event.seq}, is_this_message);
             }
             if (kv::step_kind(cause) || has_kind(cause, TraceKind::invoke)) return add_step(cause);
             if (cause.kind == sim::Kind::timer_fired) return explain_timer(cause, event);
@@ -109,6 +160,8 @@ class ReasonFinder {
         explain_candidacy(*candidacy);
     }
 
+    // Explains why a server began to campaign. It finds the last heartbeat that the server got from
+    // the previous leader, and adds the faults that hit the later ones, or one of the two servers.
     // `last` is any change of role that belongs to the candidacy, such as its victory.
     void explain_candidacy(const Record& last) {
         const Record& start = search_.start_of_candidacy(last);
@@ -122,21 +175,26 @@ class ReasonFinder {
         if (election == nullptr) return add_step(start, "; no server has led yet");
 
         const NodeId leader = election->node;
-        const Record* heard = search_.last_in({election->seq, start.seq}, [&](const Record& event) {
-            return event.kind == sim::Kind::deliver && event.node == candidate &&
-                   event.peer == leader && may_be_heartbeat(event);
-        });
-        add_step(start, words_for_silence(start, *election, heard));
+        const Record* last_heartbeat =
+            search_.last_in({election->seq, start.seq}, [&](const Record& event) {
+                return event.kind == sim::Kind::deliver && event.node == candidate &&
+                       event.peer == leader && may_be_heartbeat(event);
+            });
+        add_step(start, words_for_silence(start, *election, last_heartbeat));
         // Later heartbeats may have been lost while the last one was still on its way.
-        const EventSpan silence{heard == nullptr ? election->seq : heard->msg + 1, start.seq};
+        const EventSpan silence{last_heartbeat == nullptr ? election->seq : last_heartbeat->msg + 1,
+                                start.seq};
         add_orders({election->seq, start.seq}, start);
-        const Record* end = search_.end_of_leadership(*election, start.seq);
+        const Record* end_of_leadership = search_.end_of_leadership(*election, start.seq);
         // A leader that stands again has no heartbeats of its own to miss.
-        const EventSpan span =
-            leader == candidate && end != nullptr ? EventSpan{end->seq, start.seq} : silence;
+        const EventSpan span = leader == candidate && end_of_leadership != nullptr
+                                   ? EventSpan{end_of_leadership->seq, start.seq}
+                                   : silence;
         obstacles_.add_messages(span, heartbeats_between(leader, candidate));
-        obstacles_.add_server(leader, {span.first, end == nullptr ? span.last : end->seq});
-        if (end != nullptr) explain_end_of_leadership(*election, *end);
+        obstacles_.add_server(
+            leader,
+            {span.first, end_of_leadership == nullptr ? span.last : end_of_leadership->seq});
+        if (end_of_leadership != nullptr) explain_end_of_leadership(*election, *end_of_leadership);
         obstacles_.add_server(candidate, span);
     }
 
@@ -162,8 +220,8 @@ class ReasonFinder {
                            kv::earlier(start.time - heard->time));
     }
 
-    // Adds the transfer of leadership, or the operation of an adapter, that has made a server
-    // stand.
+    // Adds the request that has told a server to campaign, if there was one: a transfer of
+    // leadership, or an operation of its adapter. `start` is the beginning of its candidacy.
     void add_orders(EventSpan span, const Record& start) {
         const Record* input = search_.last_in(span, [&start](const Record& event) {
             const bool is_order = event.kind == sim::Kind::deliver && event.node == start.node &&
@@ -178,7 +236,9 @@ class ReasonFinder {
         });
     }
 
-    // The administrator asks one leader after the other, until the successor has won.
+    // Adds the message timeout_now, and the request for a transfer that led to it. The
+    // administrator asks one leader after the other until the successor has won, so the request may
+    // be from an earlier term.
     void add_transfer(const Record& order) {
         const NodeId successor = order.node;
         const Record* victory = search_.last_in({1, order.seq}, [successor](const Record& event) {
@@ -200,6 +260,9 @@ class ReasonFinder {
         steps_[request->seq] = "the administrator asks for " + faults_.name_with_line(request->seq);
     }
 
+    // Explains why the winner of `election` stopped leading at the event `end`. It crashed, or saw
+    // the higher term of a rival, whose candidacy is then explained, or it stepped down within its
+    // own term.
     void explain_end_of_leadership(const Record& election, const Record& end) {
         const EventSpan reign{election.seq, end.seq};
         obstacles_.add_server(end.node, {end.seq, end.seq});
@@ -240,6 +303,9 @@ class ReasonFinder {
         obstacles_.add_server(peer, span);
     }
 
+    // Explains why a server removed an entry from its log. A later leader lacked the entry, so this
+    // adds where the entry was made, what kept it from reaching that leader, and why that leader
+    // was elected.
     void explain_truncation(const Record& truncation) {
         const EventSpan past{1, truncation.seq};
         const Record* removed = search_.last_in(past, [&truncation](const Record& event) {
@@ -266,6 +332,10 @@ class ReasonFinder {
         explain_candidacy(*new_election);
     }
 
+    // Explains why a client got no answer in time. It adds the faults that hit the operation's
+    // messages and the servers that the client asked. If the request did arrive, it also adds why
+    // the leader couldn't answer: its leadership ended, or something kept the other servers from
+    // answering it.
     void explain_timeout(const Record& timeout) {
         const auto is_of_operation = [&](const Record& event) { return event.op == timeout.op; };
         const Record& call = *search_.first_in({1, timeout.seq}, is_of_operation);
