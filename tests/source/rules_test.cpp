@@ -264,6 +264,57 @@ TEST(BugNumbers, AreNotOtherNumbers) {
         EXPECT_EQ(found(bug_numbers, "raft/log.cpp", planted(text)), "") << text;
 }
 
+// Returns the clashes between `text`, in the file `path`, and a struct Vote in raft/vote.hpp.
+std::string clashes_with_vote(const std::string& text, const std::string& path = "kv/a.cpp") {
+    return to_text(shared_type_names(
+        {{"raft/vote.hpp", "namespace raft {\nstruct Vote {};\n}\n"}, {path, text}}));
+}
+
+TEST(TypeNames, MustDifferInAllNamespaces) {
+    EXPECT_EQ(clashes_with_vote("namespace kv {\nnamespace {\n\nclass Vote {};\n}\n}\n"),
+              "kv/a.cpp:4: 'Vote' also names a type in raft/vote.hpp:2: rename the newer one\n");
+    for (const char* text :
+         {"enum class Vote : int { yes };", "enum Vote { yes };", "using Vote = int;",
+          "class Vote final : public Base {};", "class [[nodiscard]] Vote {};",
+          "struct alignas(64) Vote {};", "template <class T = Box<int>>\nstruct Vote {};",
+          "void f() { if (x) {} }\nstruct Vote {};", "using Vote = std::vector<raft::Vote>;",
+          "extern \"C\" {\nstruct Vote {};\n}"})
+        EXPECT_NE(clashes_with_vote(text), "") << text;
+}
+
+TEST(TypeNames, MayRecurWhereNoTypeJoinsANamespace) {
+    for (const char* text :
+         {"struct Vote;", "using raft::Vote;", "using Vote = raft::Vote;", "// struct Vote {};",
+          "struct Ballot { struct Vote {}; };", "struct Ballot::Vote {};", "struct Vote::Part {};",
+          "void f() { using Vote = int; }", "template <>\nstruct Vote<int> {};",
+          "template <class Vote>\nvoid f() {}", "struct Vote last_vote() {}"})
+        EXPECT_EQ(clashes_with_vote(text), "") << text;
+}
+
+TEST(TypeNames, AreComparedWithinOneProgram) {
+    const std::string vote = "struct Vote {};";
+    EXPECT_NE(clashes_with_vote(vote, "tools/server/a.cpp"), "");
+    for (const char* path : {"kv/compat/a.hpp", "tests/kv/a.cpp", "tools/kits/cpp/a.hpp"})
+        EXPECT_EQ(clashes_with_vote(vote, path), "") << path;
+    EXPECT_EQ(
+        shared_type_names({{"tools/kits/cpp/a.hpp", vote}, {"tools/kits/cpp/b.hpp", vote}}).size(),
+        1U);
+}
+
+TEST(TypeNames, CountARepeatedAliasOnce) {
+    const SourceFile first{"kv/a.cpp", "using Id = int;"};
+    EXPECT_EQ(to_text(shared_type_names({first, {"kv/b.cpp", "using Id =\n    int;"}})), "");
+    EXPECT_NE(to_text(shared_type_names({first, {"kv/b.cpp", "using Id = long;"}})), "");
+}
+
+TEST(TypeNames, AllowAnOldClashButNoFurtherType) {
+    const std::string guest = "class Guest {};";
+    std::vector<SourceFile> files = {{"raft/a.hpp", guest}, {"tools/whitewater/a.hpp", guest}};
+    EXPECT_EQ(to_text(shared_type_names(files)), "");
+    files.push_back({"kv/a.hpp", guest});
+    EXPECT_NE(to_text(shared_type_names(files)), "");
+}
+
 TEST(OpeningSentence, IsRequired) {
     for (const char* text : {"", "#include <vector>\n", "\n// Too late.\n", "// No full stop\n",
                              "# A scenario's comment.\n", "//\n// A sentence.\n"})

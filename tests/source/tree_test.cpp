@@ -59,6 +59,9 @@ TEST(Tree, UsesNoBannedWord) {
 TEST(Tree, HasNoVagueNames) {
     EXPECT_EQ(broken(vague_names), "");
 }
+TEST(Tree, GivesEachTypeItsOwnName) {
+    EXPECT_EQ(to_text(shared_type_names(tree())), "");
+}
 TEST(Tree, HasNoBooleanParameters) {
     EXPECT_EQ(broken(boolean_parameters), "");
 }
