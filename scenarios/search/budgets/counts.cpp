@@ -8,22 +8,25 @@
 namespace whitewater::scenarios {
 
 std::span<const Budget> all_budgets() {
-    static constexpr auto all = [] {
+    static constexpr auto joined = [] {
         std::array<Budget, budgets.size() + duties::table.size()> both{};
         std::copy(duties::table.begin(), duties::table.end(),
                   std::copy(budgets.begin(), budgets.end(), both.begin()));
         return both;
     }();
-    return all;
+    return joined;
 }
 
-bool BudgetSum::add(const Count& of_run) {
+// The number of bad runs that even a budget of 0% allows.
+constexpr std::uint64_t tolerated_bad_runs = 3;
+
+bool BudgetSum::add(const Count& single_run) {
     ++runs;
-    if (of_run.cost.needless > 0) ++bad_runs;
-    total.needless += of_run.cost.needless;
-    total.all += of_run.cost.all;
-    if (of_run.cost.needless <= worst.cost.needless) return false;
-    worst = of_run;
+    if (single_run.cost.needless > 0) ++bad_runs;
+    total.needless += single_run.cost.needless;
+    total.all += single_run.cost.all;
+    if (single_run.cost.needless <= worst.cost.needless) return false;
+    worst = single_run;
     return true;
 }
 
@@ -34,7 +37,7 @@ bool BudgetSum::can_judge(const Budget& budget) const {
 // One bad run is never enough. Even a budget of 0% allows three bad runs, and one more per 1,000,
 // because a long campaign meets every coincidence.
 bool BudgetSum::is_over(const Budget& budget) const {
-    if (budget.percent == 0) return bad_runs > 3 + runs / 1'000;
+    if (budget.percent == 0) return bad_runs > tolerated_bad_runs + runs / 1'000;
     return exceeds({total.needless - worst.cost.needless, total.all}, budget);
 }
 
@@ -42,7 +45,7 @@ bool BudgetSum::is_far_over(const Budget& budget) const {
     BudgetSum half = *this;
     half.bad_runs /= 2;
     half.total.needless -= (total.needless - worst.cost.needless) / 2;
-    return half.bad_runs > 3 && half.is_over(budget);
+    return half.bad_runs > tolerated_bad_runs && half.is_over(budget);
 }
 
 }  // namespace whitewater::scenarios

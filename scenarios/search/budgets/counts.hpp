@@ -13,6 +13,7 @@ namespace whitewater::scenarios {
 // Returns the limits on wasted work (`budgets`), and then those on neglected tasks (duties/).
 std::span<const Budget> all_budgets();
 
+// The cases of one budget in one run.
 struct Count {
     Cost cost;
     NodeId server{};  // where the first bad case occurred; nobody: unknown
@@ -29,7 +30,7 @@ struct BudgetSum {
     std::uint64_t bad_runs = 0;
 
     // Adds the count of one run. Returns true if it is worse than all earlier ones.
-    bool add(const Count& of_run);
+    bool add(const Count& single_run);
     // Returns whether there are enough cases to judge.
     bool can_judge(const Budget& budget) const;
 

@@ -34,6 +34,8 @@ const RaftDesign raft_designs[] = {
 
 }  // namespace
 
+// Feeds the events of a run to the model and its watchers. An event's details arrive after the
+// event, so it holds each event back until its details or the next event come.
 class RunMeter::Duties {
   public:
     Duties(const Setup& setup, std::set<Feature> lacking, raft::Traits traits)
@@ -94,8 +96,8 @@ class RunMeter::Duties {
 // doesn't say when a request is repeated, or to which server.
 class RunMeter::MeteredServer final : public raft::Consensus {
   public:
-    MeteredServer(Duties& all, NodeId id, std::unique_ptr<raft::Consensus> inner)
-        : duties_(all), id_(id), inner_(std::move(inner)) {}
+    MeteredServer(Duties& run_duties, NodeId id, std::unique_ptr<raft::Consensus> inner)
+        : duties_(run_duties), id_(id), inner_(std::move(inner)) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
         inner_->start(now, disk, effects);
@@ -140,30 +142,35 @@ void RunMeter::on_details(sim::Details details) {
     duties_->finish(details);
 }
 
+// Returns the counts of wasted work, and then those of the duties. A budget gets an empty count if
+// the run can't be judged by it: the Raft doesn't report enough, or has a design that it doesn't fit.
 BudgetCounts RunMeter::counts() const {
-    BudgetCounts all;
-    for (const Cost& cost : costs_.costs()) all.push_back({cost});
-    for (const Count& count : duties_->model.counts())
-        all.push_back(duties_->model.is_reported(raft::Evidence::roles) ? count : Count{});
+    const duties::Model& model = duties_->model;
+    BudgetCounts measured;
+    for (const Cost& cost : costs_.costs()) measured.push_back({cost});
+    for (const Count& count : model.counts())
+        measured.push_back(model.is_reported(raft::Evidence::roles) ? count : Count{});
     // Each budget counts entries or kinds of messages, and a whole server, such as etcd, shows
     // neither.
-    if (!duties_->model.is_reported(raft::Evidence::log)) all.assign(all.size(), {});
+    if (!model.is_reported(raft::Evidence::log)) measured.assign(measured.size(), {});
     // The budgets assume that all servers have the same timeouts. Skip a run in which one differs.
-    if (duties_->model.raft.has_own_election()) all.assign(all.size(), {});
-    for (const RaftDesign& design : raft_designs)
-        for (std::size_t i = 0; i < all.size() && design.is_used(duties_->model); ++i)
-            if (design.exempt_budgets.contains(all_budgets()[i].name)) all[i] = {};
-    return all;
+    if (model.raft.has_own_election()) measured.assign(measured.size(), {});
+    for (const RaftDesign& design : raft_designs) {
+        if (!design.is_used(model)) continue;
+        for (std::size_t i = 0; i < measured.size(); ++i)
+            if (design.exempt_budgets.contains(all_budgets()[i].name)) measured[i] = {};
+    }
+    return measured;
 }
 
 std::vector<Exemption> RunMeter::exemptions() const {
-    std::vector<Exemption> all;
+    std::vector<Exemption> for_designs;
     for (const RaftDesign& design : raft_designs)
         if (design.is_used(duties_->model))
-            all.push_back({design.id,
+            for_designs.push_back({design.id,
                            fmt::format("the budgets {}", fmt::join(design.exempt_budgets, ", ")),
                            design.reason});
-    return all;
+    return for_designs;
 }
 
 }  // namespace whitewater::scenarios

@@ -6,97 +6,114 @@ namespace whitewater::scenarios::duties {
 namespace {
 
 // Returns true if the server's election may be its response to a TimeoutNow.
-bool may_follow_timeout_now(const TrackedServer& s) {
-    return s.candidacy.timeout_now_term != 0 && s.candidacy.timeout_now_term >= s.term_before;
+bool may_follow_timeout_now(const TrackedServer& server) {
+    return server.candidacy.timeout_now_term != 0 && server.candidacy.timeout_now_term >= server.term_before;
 }
 
-void on_timeout(Model& at, TrackedServer& s) {
-    Candidacy& own = s.candidacy;
-    at.count("late_elections", s);
-    if (!may_follow_timeout_now(s))
-        at.count("needless_votes", s,
-                 {s.answered_leader < at.now() && at.is_within_timeout(s, s.answered_leader)});
+// Judges the beginning of an election or a pre-vote, and notes it. The server must not have just
+// heard from its leader, must not know that it is no voter, and should draw a new timeout for each
+// attempt.
+void on_campaign_begun(Model& model, TrackedServer& server) {
+    // With a narrower range of timeouts, two equal ones may be chance.
+    constexpr Duration wide_range = milliseconds(100);
+    Candidacy& candidacy = server.candidacy;
+    model.count_done("late_elections", server);
+    if (!may_follow_timeout_now(server)) {
+        const bool has_live_leader = server.answered_leader < model.now() &&
+                                     model.is_within_timeout(server, server.answered_leader);
+        model.count_case("needless_votes", server, {.is_neglected = has_live_leader});
+    }
     // A server that is no voter may be the only one whose log can win (§4.2.2).
-    at.count("non_voter_elections", s,
-             {!s.is_voter() && s.committed >= std::max(s.members_index, s.last_change) &&
-              !own.may_block_candidate});
-    const Duration pause = at.now() - own.began;
-    if (own.attempts >= 2 && at.raft.election.max - at.raft.election.min >= milliseconds(100) &&
-        at.time_since(s, own.began - own.pause) > pause)
-        at.count("same_timeouts", s, {pause == own.pause});
-    own.pause = pause;
-    own.began = s.quiet_since = at.now();
-    own.supporters = NodeSet::of(s.id);
-    if (at.is_unblocked(s) && s.synced < at.now()) own.may_block_candidate = false;
-    ++own.attempts;
+    const bool knows_it_is_no_voter = !server.is_voter() && server.committed >= std::max(server.members_index, server.last_change);
+    model.count_case("non_voter_elections", server, {.is_neglected = knows_it_is_no_voter && !candidacy.may_block_candidate});
+
+    const Duration pause = model.now() - candidacy.began;
+    const Time previous_pause_began = candidacy.began - candidacy.pause;
+    if (candidacy.attempts >= 2 && model.raft.election.max - model.raft.election.min >= wide_range &&
+        model.time_since(server, previous_pause_began) > pause)
+        model.count_case("same_timeouts", server, {.is_neglected = pause == candidacy.pause});
+    candidacy.pause = pause;
+    candidacy.began = server.quiet_since = model.now();
+    candidacy.supporters = NodeSet::of(server.id);
+    if (model.is_unblocked(server) && server.synced < model.now()) candidacy.may_block_candidate = false;
+    ++candidacy.attempts;
 }
 
-void on_own_vote(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    Candidacy& own = s.candidacy;
-    const TrackedMessage* cause = s.cause_of(event.record);
-    if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == s.term_before)
-        own.transfer_term = s.term;
+// Handles a server's vote for itself, which begins a real election. With PreVote, a majority must
+// have granted its pre-vote before, unless a TimeoutNow told it to start.
+void on_own_vote(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    Candidacy& candidacy = server.candidacy;
+    const TrackedMessage* cause = server.cause_of(event.record);
+    if (cause != nullptr && cause->kind == MessageKind::timeout_now && cause->term == server.term_before)
+        candidacy.transfer_term = server.term;
     // In one step, n1 may apply the change that makes it the only voter, and win its pre-vote.
-    if (at.raft.pre_vote && at.has(Feature::majorities) && !may_follow_timeout_now(s) &&
-        s.members_index >= s.last_change)
-        at.count("ignored_pre_vote", s,
-                 {!s.members.is_met_by(own.possible_supporters | NodeSet::of(s.id))});
-    if (!own.is_pre_vote) on_timeout(at, s);
-    own.is_pre_vote = false;
-    own.possible_supporters = own.supporters = NodeSet::of(s.id);
+    if (model.raft.pre_vote && model.has(Feature::majorities) && !may_follow_timeout_now(server) &&
+        server.members_index >= server.last_change) {
+const bool may_have_won_pre_vote = server.members.is_met_by(candidacy.possible_supporters | NodeSet::of(server.id));
+model.count_case("ignored_pre_vote", server, {.is_neglected = !may_have_won_pre_vote});
+}
+    if (!candidacy.is_pre_vote) on_campaign_begun(model, server);
+    candidacy.is_pre_vote = false;
+    candidacy.possible_supporters = candidacy.supporters = NodeSet::of(server.id);
 }
 
-void on_vote_granted(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    Candidacy& own = s.candidacy;
-    const TrackedMessage& m = *event.message;
-    const bool is_pre_vote = m.kind == MessageKind::pre_vote_reply;
-    if (s.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
-    if (m.term != s.term + (is_pre_vote ? 1 : 0) || m.sent <= own.began) return;
-    if (is_pre_vote && (m.request == nullptr || m.request->sent < own.began)) return;
+// Notes a vote or a pre-vote that certainly belongs to the candidate's present attempt. Once a
+// majority has granted theirs, the candidate must go on at once, as a real candidate or as the
+// leader.
+void on_vote_granted(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    Candidacy& candidacy = server.candidacy;
+    const TrackedMessage& message = *event.message;
+    const bool is_pre_vote = message.kind == MessageKind::pre_vote_reply;
+    if (server.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
+    if (message.term != server.term + (is_pre_vote ? 1 : 0) || message.sent <= candidacy.began) return;
+    if (is_pre_vote && (message.request == nullptr || message.request->sent < candidacy.began)) return;
     // Don't expect a reaction if the candidate's request may have timed out, as after a jump of its
     // clock.
-    if (at.now() - own.began > at.raft.election.min / 2 || s.clock.last_ran_fast >= own.began)
+    if (model.now() - candidacy.began > model.raft.election.min / 2 || server.clock.last_ran_fast >= candidacy.began)
         return;
-    own.supporters.insert(event.record.peer);
-    if (at.has(Feature::majorities) && s.members.is_met_by(own.supporters))
-        at.expect_in_role("ignored_votes", s, at.immediate_limit, [] { return false; });
+    candidacy.supporters.insert(event.record.peer);
+    if (model.has(Feature::majorities) && server.members.is_met_by(candidacy.supporters))
+        model.expect_state_change("ignored_votes", server);
 }
 
-void on_message_to_candidate(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    Candidacy& own = s.candidacy;
-    const TrackedMessage& m = *event.message;
-    const bool is_unknown = m.kind == MessageKind::other;
-    if (m.kind == MessageKind::timeout_now || (is_unknown && at.has(Feature::transfers)))
-        own.timeout_now_term = std::max({own.timeout_now_term, m.term, m.term == 0 ? s.term : 0});
-    if (is_unknown || (m.kind == MessageKind::pre_vote_reply && m.answer != TrackedMessage::Answer::no))
-        own.possible_supporters.insert(event.record.peer);
+// Notes a received message that may justify an election: a TimeoutNow, a granted pre-vote, or a
+// message of an unknown kind, which could be either. Expects a follower to start an election at
+// once if it is the only server that the leader has sent TimeoutNow.
+void on_message_to_candidate(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    Candidacy& candidacy = server.candidacy;
+    const TrackedMessage& message = *event.message;
+    const bool is_unknown = message.kind == MessageKind::other;
+    if (message.kind == MessageKind::timeout_now || (is_unknown && model.has(Feature::transfers)))
+        candidacy.timeout_now_term = std::max({candidacy.timeout_now_term, message.term, message.term == 0 ? server.term : 0});
+    if (is_unknown || (message.kind == MessageKind::pre_vote_reply && message.answer != TrackedMessage::Answer::no))
+        candidacy.possible_supporters.insert(event.record.peer);
     if (!event.can_handle_now) return;
-    if (m.answers_vote() && m.answer == TrackedMessage::Answer::yes) on_vote_granted(at, event);
+    if (message.answers_vote() && message.answer == TrackedMessage::Answer::yes) on_vote_granted(model, event);
     // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
     const bool is_only_successor =
-        at[event.record.peer].leading.got_timeout_now == NodeSet::of(s.id);
-    if (m.kind == MessageKind::timeout_now && m.term == s.term && s.is_voter() &&
-        is_only_successor && !s.is_replacement && s.role == Role::follower &&
-        s.members_index >= s.last_change)
-        at.expect_in_role("late_transfers", s, at.immediate_limit, [] { return false; });
+        model[event.record.peer].leading.got_timeout_now == NodeSet::of(server.id);
+    if (message.kind == MessageKind::timeout_now && message.term == server.term && server.is_voter() &&
+        is_only_successor && !server.is_replacement && server.role == Role::follower &&
+        server.members_index >= server.last_change)
+        model.expect_state_change("late_transfers", server);
 }
 
 }  // namespace
 
-void watch_candidates(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
+void watch_candidates(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
     if (event.is(Trigger::changes_role) || event.is(Trigger::changes_term))
-        if (!s.leads()) look_at_election_timer(at, s);
-    if (event.is(Trigger::gets)) return on_message_to_candidate(at, event);
-    if (event.is(Trigger::votes) && event.record.peer == s.id) return on_own_vote(at, event);
+        if (!server.leads()) look_at_election_timer(model, server);
+    if (event.is(Trigger::gets)) return on_message_to_candidate(model, event);
+    if (event.is(Trigger::votes) && event.record.peer == server.id) return on_own_vote(model, event);
     if (!event.is(Trigger::sends) || event.message->kind != MessageKind::pre_vote) return;
-    if (s.candidacy.began == at.now()) return;
-    if (!at.raft.pre_vote && at.has(Feature::no_pre_vote)) at.count("ignored_pre_vote", s, {true});
-    on_timeout(at, s);
-    s.candidacy.is_pre_vote = true;
+    if (server.candidacy.began == model.now()) return;
+    if (!model.raft.pre_vote && model.has(Feature::no_pre_vote)) model.count_neglected("ignored_pre_vote", server);
+    on_campaign_begun(model, server);
+    server.candidacy.is_pre_vote = true;
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -5,173 +5,196 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-auto is_answered_predicate(const Model& at, NodeId client) {
-    return [&at, client, seq = at.seq()] { return at.answer_to(client) > seq; };
+// Returns a test that becomes true once any server answers the client after the present event.
+auto is_answered_predicate(const Model& model, NodeId client) {
+    return [&model, client, seq = model.seq()] { return model.answer_to(client) > seq; };
 }
 
 // Returns true if the leader has a lease, or has enough recent replies to claim one. The round of
 // heartbeats that a follower has answered may have begun a heartbeat interval before that message.
-bool could_hold_lease(const Model& at, const TrackedServer& s) {
-    if (s.leading.lease_end > at.now() + at.immediate_limit && s.clock.changed < s.role_began)
+bool could_hold_lease(const Model& model, const TrackedServer& server) {
+    if (server.leading.lease_end > model.now() + model.immediate_limit && server.clock.changed < server.role_began)
         return true;
-    if (s.leading.asked_to_transfer != long_ago || s.members.voters().size() < 2) return false;
-    const Time began =
-        s.of_quorum(&Peer::answered_send_time, at.now()) - at.raft.heartbeat * 11 / 10;
-    const Duration timeout = at.raft.election.min;
-    const Duration length = timeout - timeout * at.raft.drift_bound.ppm / Ratio::one;
-    return began >
-               std::max({s.role_began, s.members_began, s.disturbed_until, s.slow_sync_ended}) &&
-           at.now() - began < length * 3 / 4;
+    if (server.leading.asked_to_transfer != long_ago || server.members.voters().size() < 2) return false;
+    const Time round_began =
+        server.reached_by_quorum(&Peer::answered_send_time, model.now()) - model.raft.heartbeat * 11 / 10;
+    const Duration timeout = model.raft.election.min;
+    const Duration lease_length = timeout - timeout * model.raft.drift_bound.ppm / Ratio::one;
+const Time last_interruption = std::max({server.role_began, server.members_began, server.disturbed_until, server.slow_sync_ended});
+return round_began > last_interruption && model.now() - round_began < lease_length * 3 / 4;
 }
 
-Time last_member_added(const TrackedServer& s) {
+Time last_member_added(const TrackedServer& server) {
     Time last = long_ago;
-    for (const Peer& peer : s.leading.peers) last = std::max(last, peer.added);
+    for (const Peer& peer : server.leading.peers) last = std::max(last, peer.added);
     return last;
 }
 
-void on_read(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    LeaderState& leading = s.leading;
+// Handles a read that arrives at a leader, and adds it to the open reads. A leader with a lease
+// must answer at once. With ReadIndex, the leader must begin to ask a quorum.
+void on_read(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    LeaderState& leading = server.leading;
     const NodeId client = event.record.peer;
-    const bool is_ready = event.can_handle_now && s.is_settled() && at.has(Feature::majorities);
-    if (is_ready && at.raft.reads == ReadMethod::lease && could_hold_lease(at, s))
-        at.expect_in_role("unused_leases", s, at.immediate_limit,
-                          is_answered_predicate(at, client));
+    const bool is_ready = event.can_handle_now && server.is_settled() && model.has(Feature::majorities);
+    if (is_ready && model.raft.reads == ReadMethod::lease && could_hold_lease(model, server))
+        model.expect_in_role("unused_leases", server, model.immediate_limit,
+                          is_answered_predicate(model, client));
     // A read must start a round of heartbeats at once only if no earlier round is open. Otherwise,
     // it may wait for that round to end, or for a lost RPC to time out.
-    const bool is_first = is_ready && at.raft.reads == ReadMethod::index && leading.reads.empty() &&
-                          (!at.uses_rpcs() || at.is_faultless()) &&
-                          s.of_quorum(&Peer::answered_send_time, at.now()) >
-                              std::max(leading.last_open_read, last_member_added(s));
-    if (is_first)
-        at.expect_in_role("late_reads", s, at.immediate_limit,
-                          [&s, seq = at.seq()] { return s.sent > seq; });
-    leading.reads.push_back(
-        {client, event.record.op, at.now(), is_first ? at.now() : at.now() + at.heartbeat_limit});
+    const bool must_start_round = is_ready && model.raft.reads == ReadMethod::index && leading.reads.empty() &&
+                          (!model.uses_rpcs() || model.is_faultless()) &&
+                          server.reached_by_quorum(&Peer::answered_send_time, model.now()) >
+                              std::max(leading.last_open_read, last_member_added(server));
+    if (must_start_round)
+        model.expect_in_role("late_reads", server, model.immediate_limit,
+                          [&server, seq = model.seq()] { return server.sent > seq; });
+    const Time round = must_start_round ? model.now() : model.now() + model.heartbeat_limit;
+leading.reads.push_back({.client = client, .op = event.record.op, .arrived = model.now(), .round = round});
 }
 
-void on_confirmation(Model& at, TrackedServer& s) {
-    LeaderState::Read& read = s.leading.reads.front();
-    if (!s.is_settled() || !at.has(Feature::majorities) || !at.is_unblocked(s) ||
-        s.of_quorum(&Peer::answered_send_time, at.now()) < read.round)
+// Expects the leader to answer its oldest open read once a quorum has replied to that read's round
+// of heartbeats. Each read is checked only once.
+void on_confirmation(Model& model, TrackedServer& server) {
+    LeaderState::Read& read = server.leading.reads.front();
+    if (!server.is_settled() || !model.has(Feature::majorities) || !model.is_unblocked(server) ||
+        server.reached_by_quorum(&Peer::answered_send_time, model.now()) < read.round)
         return;
-    if (std::max({s.disturbed_until, s.slow_sync_ended, s.members_began}) < read.arrived)
-        at.expect_in_role("late_reads", s, at.immediate_limit,
-                          is_answered_predicate(at, read.client));
+    if (std::max({server.disturbed_until, server.slow_sync_ended, server.members_began}) < read.arrived)
+        model.expect_in_role("late_reads", server, model.immediate_limit,
+                          is_answered_predicate(model, read.client));
     read.round = Time::never();
 }
 
-void on_read_at_follower(Model& at, TrackedServer& s) {
-    const TrackedServer& leader = at[s.heard_from];
-    if (!at.raft.follower_reads || !at.has(Feature::follower_reads)) return;
+// Notes a read that a follower should serve with the help of its leader. In a run without faults,
+// expects a successful answer within a heartbeat limit and four round trips.
+void on_read_at_follower(Model& model, TrackedServer& server) {
+    const TrackedServer& leader = model[server.heard_from];
+    if (!model.raft.follower_reads || !model.has(Feature::follower_reads)) return;
     // n1 gets the first heartbeat of n3 and then a read, and handles both in one batch. It then
     // changes its term or its leader, but it has not lost the leader that it asks.
-    const bool has_handled_heartbeat = s.highest_term_heard <= s.term && s.leader == s.heard_from;
-    if (has_handled_heartbeat) s.readers.push_back(s.received_from);
-    if (!at.is_faultless() || !leader.leads() || !leader.is_settled() ||
-        !leader.others().contains(s.id))
+    const bool has_handled_heartbeat = server.highest_term_heard <= server.term && server.leader == server.heard_from;
+    if (has_handled_heartbeat) server.readers.push_back(server.received_from);
+    if (!model.is_faultless() || !leader.leads() || !leader.is_settled() ||
+        !leader.others().contains(server.id))
         return;
-    at.expect_in_role("unused_follower_reads", s, at.heartbeat_limit + at.longest_round * 4,
-                      [&at, &s, &leader, seq = at.seq()] {
-                          return s.last_client_success > seq || !at.is_faultless() ||
-                                 leader.last_state_change > seq || s.committed < leader.committed;
+    model.expect_in_role("unused_follower_reads", server, model.heartbeat_limit + model.longest_round * 4,
+                      [&model, &server, &leader, seq = model.seq()] {
+                          return server.last_client_success > seq || !model.is_faultless() ||
+                                 leader.last_state_change > seq || server.committed < leader.committed;
                       });
 }
 
-void on_request(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    s.last_received = nullptr;
-    s.received_seq = event.can_handle_now ? at.seq() : 0;
-    s.received_from = event.record.peer;
-    const bool is_read = at.read_of(s.received_from) == event.record.op;
-    if (s.leads()) {
-        at.count("refused_requests", s);
-        if (is_read) on_read(at, event);
-        if (at.has(Feature::own_raft) && s.last() >= s.committed + at.raft.uncommitted)
-            at.expect_in_role("ignored_overload", s, {},
-                              [&s, last = s.last(), commit = s.committed] {
-                                  return s.last() == last || s.committed > commit;
+// Handles a client's request. A leader must serve a read, and must not append a command while it
+// has too many uncommitted entries. A follower that knows its leader must send something at once:
+// an answer, or the forwarded request.
+void on_request(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    server.last_received = nullptr;
+    server.received_seq = event.can_handle_now ? model.seq() : 0;
+    server.received_from = event.record.peer;
+    const bool is_read = model.read_of(server.received_from) == event.record.op;
+    if (server.leads()) {
+        model.count_done("refused_requests", server);
+        if (is_read) on_read(model, event);
+        if (model.has(Feature::own_raft) && server.last() >= server.committed + model.raft.uncommitted)
+            model.expect_in_role("ignored_overload", server, same_instant,
+                              [&server, last = server.last(), commit = server.committed] {
+                                  return server.last() == last || server.committed > commit;
                               });
         // If the client has given this operation up, we no longer know whether it was a read. It
         // may have started a round, so stop assuming that the leader has no open reads.
-        if (!at.is_current(s.received_from, event.record.op))
-            s.leading.last_open_read = Time::never();
-    } else if (event.can_handle_now && s.heard_from != nobody &&
-               at.is_within_timeout(s, s.heard_leader)) {
-        if (is_read) on_read_at_follower(at, s);
-        at.expect_in_role("ignored_requests", s, at.immediate_limit,
-                          [&s, seq = at.seq()] { return s.sent > seq; });
+        if (!model.is_current(server.received_from, event.record.op))
+            server.leading.last_open_read = Time::never();
+    } else if (event.can_handle_now && server.heard_from != nobody &&
+               model.is_within_timeout(server, server.heard_leader)) {
+        if (is_read) on_read_at_follower(model, server);
+        model.expect_in_role("ignored_requests", server, model.immediate_limit,
+                          [&server, seq = model.seq()] { return server.sent > seq; });
     }
 }
 
 // Returns true if the leader surely has room for another request. Only our Raft obeys
 // `uncommitted`. A guest may have any limit, so it must have nothing pending.
-bool has_room(const Model& at, const TrackedServer& s) {
-    if (at.has(Feature::own_raft)) return s.last() - s.committed < at.raft.uncommitted;
-    return s.last() == s.committed && s.leading.reads.empty();
+bool has_room(const Model& model, const TrackedServer& server) {
+    if (model.has(Feature::own_raft)) return server.last() - server.committed < model.raft.uncommitted;
+    return server.last() == server.committed && server.leading.reads.empty();
 }
 
-void on_answer_to_client(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    if (event.message->answer == TrackedMessage::Answer::yes) s.last_client_success = at.seq();
-    std::erase(s.readers, event.record.peer);
-    std::vector<LeaderState::Read>& reads = s.leading.reads;
-    const auto read = std::find_if(reads.begin(), reads.end(),
-                                   [&](const auto& each) { return each.op == event.record.op; });
-    if (read != reads.end()) {
-        // A leader that answers a read in the same step must have a lease, so its status must
-        // report one.
-        if (event.record.cause == s.received_seq && event.record.peer == s.received_from &&
-            event.message->answer == TrackedMessage::Answer::yes && at.raft.reads == ReadMethod::lease &&
-            s.members.voters().size() > 1 &&
-            s.of_quorum(&Peer::last_any_message, at.now()) < at.now() - at.immediate_limit)
-            at.count("wrong_status", s, {s.leading.lease_end == Time{}});
-        reads.erase(read);
-        s.leading.last_open_read = std::max(s.leading.last_open_read, at.now());
+// Returns true if the server sends this answer in the step in which it got the client's request.
+bool answers_at_once(const TrackedEvent& answer) {
+    return answer.record.cause == answer.server.received_seq &&
+           answer.record.peer == answer.server.received_from;
+}
+
+// Removes the answered read from the leader's open reads, if it is one. A leader that serves a read
+// in the same step must have a lease, so its status must report one.
+void close_read(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    std::vector<LeaderState::Read>& reads = server.leading.reads;
+    const auto read = std::find_if(reads.begin(), reads.end(), [&](const auto& open_read) { return open_read.op == event.record.op; });
+    if (read == reads.end()) return;
+    const bool is_served_at_once = answers_at_once(event) && event.message->answer == TrackedMessage::Answer::yes;
+    if (is_served_at_once && model.raft.reads == ReadMethod::lease && server.members.voters().size() > 1) {
+        const Time heard_quorum = server.reached_by_quorum(&Peer::last_any_message, model.now());
+        if (heard_quorum < model.now() - model.immediate_limit)
+            model.count_case("wrong_status", server, {.is_neglected = server.leading.lease_end == Time{}});
     }
-    if (event.message->answer != TrackedMessage::Answer::no || event.record.cause != s.received_seq ||
-        event.record.peer != s.received_from || s.highest_term_heard > s.term)
-        return;
-    if (!s.leads()) {
-        if (s.heard_from != nobody && at.is_within_timeout(s, s.heard_leader) &&
-            s.candidacy.timeout_now_term < s.term)
-            at.count("wrong_redirects", s, {event.message->leader != s.heard_from});
-    } else if (s.is_settled() && s.is_voter() && !at.may_be_transferring(s) && has_room(at, s)) {
-        at.count("refused_requests", s, {true});
+    reads.erase(read);
+    server.leading.last_open_read = std::max(server.leading.last_open_read, model.now());
+}
+
+// Notes an answer to a client, and judges it if it is an immediate refusal. A follower must name the
+// leader that it has just heard. A leader needs a reason to refuse, such as a transfer or a backlog.
+void on_answer_to_client(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    const TrackedMessage& message = *event.message;
+    if (message.answer == TrackedMessage::Answer::yes) server.last_client_success = model.seq();
+    std::erase(server.readers, event.record.peer);
+    close_read(model, event);
+    if (message.answer != TrackedMessage::Answer::no || !answers_at_once(event)) return;
+    if (server.highest_term_heard > server.term) return;  // it may already know a newer leader
+    if (!server.leads()) {
+        const bool knows_leader = server.heard_from != nobody && model.is_within_timeout(server, server.heard_leader) && server.candidacy.timeout_now_term < server.term;
+        if (knows_leader)
+            model.count_case("wrong_redirects", server, {.is_neglected = message.leader != server.heard_from});
+    } else if (server.is_settled() && server.is_voter() && !model.may_be_transferring(server) && has_room(model, server)) {
+        model.count_neglected("refused_requests", server);
     }
 }
 
 // Expects a follower to answer or refuse its pending reads when it loses its leader. Once the
 // leader may have sent a read index, the reads only wait for the follower's log, and are exempt.
-void watch_readers(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    if (event.gets_unknown_message()) s.readers.clear();
-    const bool has_other_leader = event.is(Trigger::changes_role) && event.record.peer != s.leader;
+void watch_readers(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    if (event.gets_unknown_message()) server.readers.clear();
+    const bool has_other_leader = event.is(Trigger::changes_role) && event.record.peer != server.leader;
     if (!has_other_leader && !event.is(Trigger::changes_term)) return;
-    for (const NodeId client : s.readers)
-        at.expect("abandoned_reads", s, at.heartbeat_limit,
-                  [&s, leader = s.leader, is_answered = is_answered_predicate(at, client)] {
-                      return is_answered() || s.leader == leader;
+    for (const NodeId client : server.readers)
+        model.expect("abandoned_reads", server, model.heartbeat_limit,
+                  [&server, leader = server.leader, is_answered = is_answered_predicate(model, client)] {
+                      return is_answered() || server.leader == leader;
                   });
-    s.readers.clear();
+    server.readers.clear();
 }
 
 }  // namespace
 
-void watch_clients(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    if (event.is(Trigger::gets_request)) return on_request(at, event);
-    if (event.is(Trigger::answers_client)) return on_answer_to_client(at, event);
-    if (!s.readers.empty()) watch_readers(at, event);
+// Passes requests and answers to their checks, and follows the open reads. A leader must answer a
+// read once a quorum has confirmed it, and all open reads soon after it steps down.
+void watch_clients(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    if (event.is(Trigger::gets_request)) return on_request(model, event);
+    if (event.is(Trigger::answers_client)) return on_answer_to_client(model, event);
+    if (!server.readers.empty()) watch_readers(model, event);
     // A message of an unknown kind may be a read that a follower has forwarded.
-    if (event.gets_unknown_message()) s.leading.last_open_read = Time::never();
-    if (!s.leads() || s.leading.reads.empty()) return;
-    if (event.is(Trigger::gets) && s.peer(event.record.peer).last_reply == at.now())
-        on_confirmation(at, s);
+    if (event.gets_unknown_message()) server.leading.last_open_read = Time::never();
+    if (!server.leads() || server.leading.reads.empty()) return;
+    if (event.is(Trigger::gets) && server.peer(event.record.peer).last_reply == model.now())
+        on_confirmation(model, server);
     if (!event.is(Trigger::changes_role) || Role{event.record.label} == Role::leader) return;
-    for (const LeaderState::Read& read : s.leading.reads)
-        at.expect("abandoned_reads", s, at.heartbeat_limit, is_answered_predicate(at, read.client));
+    for (const LeaderState::Read& read : server.leading.reads)
+        model.expect("abandoned_reads", server, model.heartbeat_limit, is_answered_predicate(model, read.client));
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -5,28 +5,34 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-void on_replication(Model& at, const TrackedEvent& event) {
-    const TrackedServer& s = event.server;
-    const TrackedMessage& m = *event.message;
-    const Link& link = s.links[event.record.peer.value];
-    const sim::Seq seq = at.seq();
-    if (m.kind == MessageKind::append_entries && !at.is_link_steady(s, event.record.peer)) return;
-    at.expect("unanswered_appends", s, at.immediate_limit,
-              [&s, &link, &m, seq] { return link.answered > seq || s.term > m.term; });
-    const bool is_append = m.kind == MessageKind::append_entries;
-    const std::uint64_t term = is_append ? m.prev_term : m.last_term;
-    if (term == 0 || s.term_at(is_append ? m.prev : m.index) != term || m.term != s.term) return;
-    const std::uint64_t needed = m.index > m.prev ? m.index : 0;
+// Sets what is expected of a follower that gets an append or a snapshot from a current leader. It
+// must always answer. If the message matches its log, it must also acknowledge the entries, and
+// adopt the leader's commit index.
+void on_replication(Model& model, const TrackedEvent& event) {
+    const TrackedServer& server = event.server;
+    const TrackedMessage& message = *event.message;
+    const Link& link = server.links[event.record.peer.value];
+    const sim::Seq seq = model.seq();
+    if (message.kind == MessageKind::append_entries && !model.is_link_steady(server, event.record.peer)) return;
+    model.expect("unanswered_appends", server, model.immediate_limit,
+              [&server, &link, &message, seq] { return link.answered > seq || server.term > message.term; });
+    const bool is_append = message.kind == MessageKind::append_entries;
+    // The entry that both logs must share: the one before an append, or the last of a snapshot.
+const std::uint64_t shared_index = is_append ? message.prev : message.index;
+const std::uint64_t shared_term = is_append ? message.prev_term : message.last_term;
+const bool matches_log = shared_term != 0 && server.term_at(shared_index) == shared_term;
+if (!matches_log || message.term != server.term) return;
+    const std::uint64_t last_new_index = message.index > message.prev ? message.index : 0;
     if (is_append)
-        at.expect_in_role("refused_appends", s, at.immediate_limit, [&link, seq, needed] {
-            return link.last_grant_or_ack > seq && link.acknowledged >= needed;
+        model.expect_in_role("refused_appends", server, model.immediate_limit, [&link, seq, last_new_index] {
+            return link.last_grant_or_ack > seq && link.acknowledged >= last_new_index;
         });
     // Expect the follower to advance its commit index, but only up to `prev`, since it may first
     // save the new entries. Skip index 1, because nobody reports the commit of a bootstrap entry.
-    const std::uint64_t commit = std::min(m.commit, m.prev);
-    if (commit > std::max<std::uint64_t>(s.committed, 1) && at.is_reported(raft::Evidence::commits))
-        at.expect_in_role("late_commits", s, at.immediate_limit,
-                          [&s, commit] { return s.committed >= commit; });
+    const std::uint64_t commit = std::min(message.commit, message.prev);
+    if (commit > std::max<std::uint64_t>(server.committed, 1) && model.is_reported(raft::Evidence::commits))
+        model.expect_in_role("late_commits", server, model.immediate_limit,
+                          [&server, commit] { return server.committed >= commit; });
 }
 
 // Compares the two logs when a follower rejects an append, and notes in the rejection where the
@@ -49,17 +55,17 @@ void compare_logs(const TrackedServer& follower, const TrackedServer& leader, Tr
 
 }  // namespace
 
-void watch_followers(Model& at, const TrackedEvent& event) {
-    const TrackedServer& s = event.server;
-    TrackedMessage* m = event.message;
-    if (event.is(Trigger::gets) && event.can_handle_now && m->replicates() && m->term >= s.term)
-        on_replication(at, event);
-    if (event.is(Trigger::sends) && m->answer == TrackedMessage::Answer::no && m->request != nullptr &&
-        m->request->prev != 0 && m->request->term == m->term)
-        compare_logs(s, at[event.record.peer], *m);
+void watch_followers(Model& model, const TrackedEvent& event) {
+    const TrackedServer& server = event.server;
+    TrackedMessage* message = event.message;
+    if (event.is(Trigger::gets) && event.can_handle_now && message->replicates() && message->term >= server.term)
+        on_replication(model, event);
+    if (event.is(Trigger::sends) && message->answer == TrackedMessage::Answer::no && message->request != nullptr &&
+        message->request->prev != 0 && message->request->term == message->term)
+        compare_logs(server, model[event.record.peer], *message);
     if (event.is(Trigger::writes))
-        at.expect("unsynced_writes", s, at.immediate_limit,
-                  [&s, file = event.record.label] { return !s.is_dirty.at(file); });
+        model.expect("unsynced_writes", server, model.immediate_limit,
+                  [&server, file = event.record.label] { return !server.is_dirty.at(file); });
 }
 
 }  // namespace whitewater::scenarios::duties

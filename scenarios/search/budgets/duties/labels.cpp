@@ -5,82 +5,87 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-bool contradicts_log(const TrackedServer& s, std::uint64_t index, std::uint64_t term) {
-    return s.term_at(index) != 0 && s.term_at(index) != term;
+bool contradicts_log(const TrackedServer& server, std::uint64_t index, std::uint64_t term) {
+    return server.term_at(index) != 0 && server.term_at(index) != term;
 }
 
 // Returns true if the fields that the adapter reports for a message contradict its sender's state.
 // It accepts doubtful cases, because a message may leave before that state is saved, or long after
 // it has changed.
-bool is_mislabeled(const TrackedServer& s, const TrackedMessage& m) {
-    if (m.replicates()) {
-        if (!s.leads() || m.term != s.term || !m.has_details) return false;
-        if (m.index > m.prev && contradicts_log(s, m.index, m.last_term)) return true;
-        if (m.kind == MessageKind::install_snapshot)
-            return m.offset > m.end || m.end > m.size || m.end - m.offset > m.bytes;
-        return contradicts_log(s, m.prev, m.prev_term) ||
-               (m.index != 0 && m.index - m.prev > m.bytes);
+bool is_mislabeled(const TrackedServer& server, const TrackedMessage& message) {
+    if (message.replicates()) {
+        if (!server.leads() || message.term != server.term || !message.has_details) return false;
+        if (message.index > message.prev && contradicts_log(server, message.index, message.last_term)) return true;
+        if (message.kind == MessageKind::install_snapshot)
+            return message.offset > message.end || message.end > message.size || message.end - message.offset > message.bytes;
+        return contradicts_log(server, message.prev, message.prev_term) ||
+               (message.index != 0 && message.index - message.prev > message.bytes);
     }
-    if (m.asks_for_vote())
-        return m.has_details && s.role == Role::candidate && m.term == s.term &&
-               (m.index != s.last() || contradicts_log(s, m.index, m.last_term));
-    if (m.request == nullptr || m.term == 0) return false;
-    const TrackedMessage& request = *m.request;
-    if (m.kind == MessageKind::install_snapshot_reply && m.has_details && request.has_details)
-        return m.offset != request.offset || m.end > request.size;
-    if (m.answer != TrackedMessage::Answer::yes || m.kind == MessageKind::pre_vote_reply) return false;
-    return m.index > std::max(s.last(), request.index) ||
-
-           (request.prev > s.last() && m.index >= request.prev);
+    if (message.asks_for_vote())
+        return message.has_details && server.role == Role::candidate && message.term == server.term &&
+               (message.index != server.last() || contradicts_log(server, message.index, message.last_term));
+    if (message.request == nullptr || message.term == 0) return false;
+    const TrackedMessage& request = *message.request;
+    if (message.kind == MessageKind::install_snapshot_reply && message.has_details && request.has_details)
+        return message.offset != request.offset || message.end > request.size;
+    if (message.answer != TrackedMessage::Answer::yes || message.kind == MessageKind::pre_vote_reply) return false;
+    const bool acknowledges_too_much = message.index > std::max(server.last(), request.index);
+const bool accepts_across_gap = request.prev > server.last() && message.index >= request.prev;
+return acknowledges_too_much || accepts_across_gap;
 }
 
-void expect_status_after_message(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    const TrackedMessage& m = *event.message;
+// Expects the server's status to reflect the message that it has received. After an append or a
+// snapshot, the status must name the sender as the leader. After a voter's first acknowledgment of
+// an entry of this term, a leader's status must show that match index.
+void expect_status_after_message(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    const TrackedMessage& message = *event.message;
     const NodeId from = event.record.peer;
-    if (m.replicates() && m.term >= s.term && s.leader != from)
-        at.expect("wrong_status", s, at.immediate_limit, [&s, &m, from] {
-            const bool is_learner = !s.is_voter() && s.members.learners().contains(s.id);
+    if (message.replicates() && message.term >= server.term && server.leader != from)
+        model.expect("wrong_status", server, model.immediate_limit, [&server, &message, from] {
+            const bool is_learner = !server.is_voter() && server.members.learners().contains(server.id);
             const bool follows =
-                s.role == Role::learner || (s.role == Role::follower && !is_learner);
-            return s.term > m.term || (follows && s.leader == from);
+                server.role == Role::learner || (server.role == Role::follower && !is_learner);
+            return server.term > message.term || (follows && server.leader == from);
         });
-    if (!s.leads() || !m.answers_leader() || m.answer != TrackedMessage::Answer::yes) return;
-    const Peer& peer = s.peer(from);
-    if (m.term == s.term && s.term_at(m.index) == s.term && s.term_at(peer.max_match) != s.term &&
-        peer.max_match < m.index && !peer.was_member_before && s.members.voters().contains(from) &&
-        at.is_link_steady(s, from) && at.is_reported(raft::Evidence::matches))
-        at.expect_in_role("wrong_status", s, at.immediate_limit,
-                          [&peer, &m] { return peer.reported_match >= m.index; });
+    if (!server.leads() || !message.answers_leader() || message.answer != TrackedMessage::Answer::yes) return;
+    const Peer& peer = server.peer(from);
+    const bool is_first_match_of_term = message.term == server.term && server.term_at(message.index) == server.term && server.term_at(peer.max_match) != server.term && peer.max_match < message.index;
+const bool must_count_reply = !peer.was_member_before && server.members.voters().contains(from) && model.is_link_steady(server, from);
+if (is_first_match_of_term && must_count_reply && model.is_reported(raft::Evidence::matches))
+        model.expect_in_role("wrong_status", server, model.immediate_limit,
+                          [&peer, &message] { return peer.reported_match >= message.index; });
 }
 
-void expect_role(Model& at, const TrackedServer& s, const TrackedMessage& sent) {
-    const bool stands = s.role == Role::pre_candidate || s.role == Role::candidate;
-    const bool is_new =
-        sent.kind == MessageKind::pre_vote ||
-        (sent.term == s.term && s.leader == nobody && s.role_began < s.candidacy.began);
+// Expects a server that asks for votes to report the role of a candidate, unless it hears from a
+// leader first.
+void expect_role(Model& model, const TrackedServer& server, const TrackedMessage& request) {
+    const bool shows_campaign = server.role == Role::pre_candidate || server.role == Role::candidate;
+    const bool is_new_campaign =
+        request.kind == MessageKind::pre_vote ||
+        (request.term == server.term && server.leader == nobody && server.role_began < server.candidacy.began);
     // n1 asks for pre-votes, and hears from a leader while they wait for a save or a thread.
-    const bool is_late =
-        s.was_candidate && at.free_time_since(s, s.role_began) <= at.immediate_limit;
-    if (!stands && is_new && !is_late)
-        at.expect_in_role("wrong_status", s, at.immediate_limit, [&s] {
-            return s.leader != nobody && s.may_have_heard_leader >= s.candidacy.began;
+    const bool may_be_outdated =
+        server.was_candidate && model.free_time_since(server, server.role_began) <= model.immediate_limit;
+    if (!shows_campaign && is_new_campaign && !may_be_outdated)
+        model.expect_in_role("wrong_status", server, model.immediate_limit, [&server] {
+            return server.leader != nobody && server.may_have_heard_leader >= server.candidacy.began;
         });
 }
 
 }  // namespace
 
-void watch_labels(Model& at, const TrackedEvent& event) {
-    const TrackedServer& s = event.server;
+void watch_labels(Model& model, const TrackedEvent& event) {
+    const TrackedServer& server = event.server;
     if (event.is(Trigger::sends)) {
         if (event.message->has_details)
-            at.count("wrong_labels", s, {is_mislabeled(s, *event.message)});
-        if (event.message->asks_for_vote()) expect_role(at, s, *event.message);
+            model.count_case("wrong_labels", server, {.is_neglected = is_mislabeled(server, *event.message)});
+        if (event.message->asks_for_vote()) expect_role(model, server, *event.message);
     }
-    if (event.is(Trigger::gets) && event.can_handle_now) expect_status_after_message(at, event);
-    if (event.is(Trigger::changes_members) && s.role == Role::learner)
-        at.expect("wrong_status", s, at.immediate_limit,
-                  [&s] { return s.role != Role::learner || !s.is_voter(); });
+    if (event.is(Trigger::gets) && event.can_handle_now) expect_status_after_message(model, event);
+    if (event.is(Trigger::changes_members) && server.role == Role::learner)
+        model.expect("wrong_status", server, model.immediate_limit,
+                  [&server] { return server.role != Role::learner || !server.is_voter(); });
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -7,199 +7,224 @@ namespace {
 
 // Expects the leader to send more entries at once if the follower lacks some and its window has
 // room. `last` is the last index of the leader's log.
-void expect_entries(Model& at, TrackedServer& s, const Peer& peer, std::uint64_t last) {
+void expect_entries(Model& model, TrackedServer& server, const Peer& peer, std::uint64_t last) {
     if (!peer.is_replicating || peer.match != peer.max_match) return;
-    if (std::max(peer.sent, peer.match) >= last || !at.is_within_timeout(s, peer.last_reply))
+    if (std::max(peer.sent, peer.match) >= last || !model.is_within_timeout(server, peer.last_reply))
         return;
-    const bool pipelines = peer.prev != 0 && peer.in_flight.size() < at.raft.inflight &&
-                           at.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
-                           at.has(Feature::inflight);
-    const bool may_wait = peer.is_awaited && !at.has(Feature::inflight);
+    const bool pipelines = peer.prev != 0 && peer.in_flight.size() < model.raft.inflight &&
+                           model.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
+                           model.has(Feature::inflight);
+    const bool may_wait = peer.is_awaited && !model.has(Feature::inflight);
     if (pipelines || (peer.match >= peer.sent && !may_wait))
-        at.expect_in_role("late_entries", s, at.immediate_limit, [&peer, seq = at.seq()] {
+        model.expect_in_role("late_entries", server, model.immediate_limit, [&peer, seq = model.seq()] {
             return peer.last_data > seq || !peer.is_replicating;
         });
 }
 
-void on_acknowledgement(Model& at, TrackedServer& s, Peer& peer) {
-    expect_entries(at, s, peer, s.last());
-    if (!at.has(Feature::majorities) || !at.is_reported(raft::Evidence::commits)) return;
-    if (peer.match <= s.committed || s.members_index < s.last_change) return;
+// Sets what is expected of a leader whose follower has acknowledged new entries. It must send any
+// further entries. It must also commit at once if the acknowledged entry is of its own term, and a
+// majority now has it (§3.6.2).
+void on_acknowledgement(Model& model, TrackedServer& server, Peer& peer) {
+    expect_entries(model, server, peer, server.last());
+    if (!model.has(Feature::majorities) || !model.is_reported(raft::Evidence::commits)) return;
+    if (peer.match <= server.committed || server.members_index < server.last_change) return;
     // A leader may forget the match index of a silent follower.
-    NodeSet holders = NodeSet::of(s.id);
-    for (const NodeId id : s.others())
-        if (s.peer(id).match >= peer.match && at.is_within_timeout(s, s.peer(id).last_reply))
+    NodeSet holders = NodeSet::of(server.id);
+    for (const NodeId id : server.others())
+        if (server.peer(id).match >= peer.match && model.is_within_timeout(server, server.peer(id).last_reply))
             holders.insert(id);
-    if (s.term_at(peer.match) == s.term && s.members.is_met_by(holders))
-        at.expect_in_role("late_commits", s, at.immediate_limit,
-                          [&s, index = peer.match] { return s.committed >= index; });
+    if (server.term_at(peer.match) == server.term && server.members.is_met_by(holders))
+        model.expect_in_role("late_commits", server, model.immediate_limit,
+                          [&server, index = peer.match] { return server.committed >= index; });
 }
 
-void on_answer_to_leader(Model& at, const TrackedEvent& event, Peer& peer) {
-    TrackedServer& s = event.server;
-    const TrackedMessage& m = *event.message;
+// Updates the leader's knowledge of a peer from a message of that peer, and expects a reaction. Any
+// message that may be an acknowledgment raises `max_match`, the most that the leader can know. Only
+// an intact reply raises `match`, the least that it must know. After a rejection of its latest
+// append, the leader must retry from an earlier entry at once.
+void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
+    TrackedServer& server = event.server;
+    const TrackedMessage& message = *event.message;
     peer.previous_any_message = peer.last_any_message;
-    peer.last_any_message = at.now();
-    const bool is_unknown = m.kind == MessageKind::other || m.term == 0;
-    if (!is_unknown && (!m.answers_leader() || m.term != s.term)) return;
-    if (m.kind != MessageKind::install_snapshot_reply) peer.resends = {long_ago, long_ago};
-    const std::uint64_t before = peer.max_match;
-    if (m.answer == TrackedMessage::Answer::yes) peer.max_match = std::max(before, m.index);
-    if (is_unknown || (m.answer == TrackedMessage::Answer::untold && !m.has_details))
-        peer.max_match = std::max(before, at[event.record.peer].last());
+    peer.last_any_message = model.now();
+    const bool is_unknown = message.kind == MessageKind::other || message.term == 0;
+    if (!is_unknown && (!message.answers_leader() || message.term != server.term)) return;
+    if (message.kind != MessageKind::install_snapshot_reply) peer.resends = {long_ago, long_ago};
+    const std::uint64_t previous_max_match = peer.max_match;
+    if (message.answer == TrackedMessage::Answer::yes) peer.max_match = std::max(previous_max_match, message.index);
+    if (is_unknown || (message.answer == TrackedMessage::Answer::untold && !message.has_details))
+        peer.max_match = std::max(previous_max_match, model[event.record.peer].last());
     std::erase_if(peer.in_flight, [&peer](std::uint64_t last) { return last <= peer.max_match; });
     // When a bare heartbeat is answered, a leader may send one more append beyond its window, in
     // case that the earlier ones were lost.
-    if (m.index == 0) peer.may_seem_lost = true;
-    if (m.answer == TrackedMessage::Answer::no) peer.is_replicating = false;
+    if (message.index == 0) peer.may_seem_lost = true;
+    if (message.answer == TrackedMessage::Answer::no) peer.is_replicating = false;
     if (!event.is_intact || is_unknown || peer.was_member_before) return;
     // A follower rejects an append of an earlier term with the current term, so the reply's term
     // doesn't prove that it answers this leader's request.
-    const bool is_current = m.request != nullptr && m.request->term == s.term;
-    if (m.answer == TrackedMessage::Answer::no && !is_current) return;
-    if (!at.is_within_timeout(s, peer.last_reply))
+    const bool is_current = message.request != nullptr && message.request->term == server.term;
+    if (message.answer == TrackedMessage::Answer::no && !is_current) return;
+    if (!model.is_within_timeout(server, peer.last_reply))
         peer.match = 0;  // the leader may have forgotten it
-    peer.last_reply = at.now();
-    if (is_current) peer.answered_send_time = std::max(peer.answered_send_time, m.request->sent);
-    if (m.answer == TrackedMessage::Answer::yes) {
-        peer.match = std::max(peer.match, m.index);
-        if (m.index == s.last() && event.can_handle_now) peer.caught_up = at.now();
-        if (m.index <= before) return;
-        peer.match_rose_at = at.seq();
+    peer.last_reply = model.now();
+    if (is_current) peer.answered_send_time = std::max(peer.answered_send_time, message.request->sent);
+    if (message.answer == TrackedMessage::Answer::yes) {
+        peer.match = std::max(peer.match, message.index);
+        if (message.index == server.last() && event.can_handle_now) peer.caught_up = model.now();
+        if (message.index <= previous_max_match) return;
+        peer.match_rose_at = model.seq();
         peer.is_replicating = true;
-        peer.is_awaited = !at.is_link_steady(s, event.record.peer);
-        on_acknowledgement(at, s, peer);
-    } else if (m.answer == TrackedMessage::Answer::no && event.can_handle_now && !peer.gets_snapshot &&
-               m.request->prev == peer.prev && peer.prev > peer.max_match) {
-        at.expect_in_role("late_repairs", s, at.immediate_limit,
-                          [&peer, seq = at.seq()] { return peer.last_backtrack > seq; });
+        peer.is_awaited = !model.is_link_steady(server, event.record.peer);
+        on_acknowledgement(model, server, peer);
+    } else if (message.answer == TrackedMessage::Answer::no && event.can_handle_now && !peer.gets_snapshot &&
+               message.request->prev == peer.prev && peer.prev > peer.max_match) {
+        model.expect_in_role("late_repairs", server, model.immediate_limit,
+                          [&peer, seq = model.seq()] { return peer.last_backtrack > seq; });
     }
 }
 
-void on_retransmission(Model& at, const TrackedEvent& event, Peer& peer) {
-    const TrackedServer& s = event.server;
-    const TrackedMessage& m = *event.message;
+// Judges an append that repeats entries which the leader has sent before. A retry after a rejection
+// must skip the follower's conflicting term, but not go back further than needed. A repetition is
+// needless if it comes too soon, reacts to an outdated rejection, or has entries that the follower
+// has acknowledged.
+void on_retransmission(Model& model, const TrackedEvent& event, Peer& peer) {
+    const TrackedServer& server = event.server;
+    const TrackedMessage& message = *event.message;
     const TrackedMessage* cause =
-        s.received_from == event.record.peer ? s.cause_of(event.record) : nullptr;
+        server.received_from == event.record.peer ? server.cause_of(event.record) : nullptr;
     const bool is_repair = cause != nullptr && cause->answer == TrackedMessage::Answer::no &&
                            cause->request != nullptr && cause->request->prev != 0;
-    if (is_repair && cause->last_common_index != 0 && m.prev < cause->request->prev) {
-        at.count("slow_repairs", s, {m.prev > std::max(cause->highest_retry_prev, peer.max_match)});
-        at.count("long_repairs", s, {m.prev < cause->last_common_index});
+    if (is_repair && cause->last_common_index != 0 && message.prev < cause->request->prev) {
+        const bool skips_too_little = message.prev > std::max(cause->highest_retry_prev, peer.max_match);
+model.count_case("slow_repairs", server, {.is_neglected = skips_too_little});
+        model.count_case("long_repairs", server, {.is_neglected = message.prev < cause->last_common_index});
     }
     const bool is_outdated =
-        is_repair && cause->request->prev > std::max(peer.sent, peer.prev) && m.prev >= peer.prev;
-    const bool is_hasty =
-        at.now() - peer.resends[0] < at.raft.heartbeat / 3 &&
-        std::max(s.disturbed_until, peer.last_any_message + at.immediate_limit) < peer.resends[0] &&
-        s.clock.is_accurate();
-    const bool is_double = at.now() == s.role_began && s.disturbed_until < at.now() &&
-                           peer.last_any_message < at.now();
+        is_repair && cause->request->prev > std::max(peer.sent, peer.prev) && message.prev >= peer.prev;
+    // The third retransmission within a third of a heartbeat, with no answer or fault to prompt it.
+const bool is_hasty =
+        model.now() - peer.resends[0] < model.raft.heartbeat / 3 &&
+        std::max(server.disturbed_until, peer.last_any_message + model.immediate_limit) < peer.resends[0] &&
+        server.clock.is_accurate();
+    // A new leader sends its first entries twice at the instant of its election.
+const bool is_double = model.now() == server.role_began && server.disturbed_until < model.now() &&
+                           peer.last_any_message < model.now();
     // True if the follower's previous answer is too old to be the one that the leader reacts to.
     // n1 accepts entry 14 and then 15, while n3 waits for a save, or its clock stands still. n3
     // then handles both answers in one batch, and sends entry 15 for the first.
-    const Time could_react = std::max(peer.previous_any_message, s.synced);
-    const bool is_clear = at.now() - could_react > at.immediate_limit && s.clock.is_accurate();
-    const bool has_them = m.prev < std::min(peer.match, at[event.record.peer].last());
-    at.count("needless_resends", s,
-             {s.synced < at.now() &&
-              (is_hasty || is_double || (is_clear && (is_outdated || has_them)))});
+    const Time could_react = std::max(peer.previous_any_message, server.synced);
+    const bool has_clear_cause = model.now() - could_react > model.immediate_limit && server.clock.is_accurate();
+    const bool repeats_acknowledged = message.prev < std::min(peer.match, model[event.record.peer].last());
+    const bool is_needless = is_hasty || is_double || (has_clear_cause && (is_outdated || repeats_acknowledged));
+model.count_case("needless_resends", server, {.is_neglected = server.synced < model.now() && is_needless});
     // Don't time retransmissions that waited for a save. They leave together, however far apart the
     // leader made them.
-    if (s.synced < at.now()) peer.resends = {peer.resends[1], at.now()};
+    if (server.synced < model.now()) peer.resends = {peer.resends[1], model.now()};
     peer.in_flight.clear();
     if (cause == nullptr || cause->answer != TrackedMessage::Answer::yes) peer.is_replicating = false;
 }
 
-void count_limits(Model& at, const TrackedServer& s, Peer& peer, const TrackedMessage& m) {
-    if (peer.in_flight.size() <= 1 && s.synced < at.now()) peer.may_seem_lost = false;
-    if (peer.in_flight.size() >= at.raft.inflight && !peer.may_seem_lost &&
-        at.has(Feature::inflight))
-        at.count("ignored_inflight", s, {peer.in_flight.size() > at.raft.inflight});
-    const std::uint64_t backlog = std::max(s.last(), m.index) - m.prev;
-    if (backlog < 2 || !at.has(Feature::batch)) return;
-    if (backlog > at.raft.batch) at.count("ignored_batch", s, {m.index - m.prev > at.raft.batch});
-    if (backlog >= 4 && at.raft.batch > 1 && m.bytes < 4096)
-        at.count("small_batches", s, {m.index - m.prev == 1});
+// Checks an append against the settings `inflight` and `batch`. A case counts only where a limit
+// matters: when the window is full, or when more entries wait than fit into one message.
+void count_limits(Model& model, const TrackedServer& server, Peer& peer, const TrackedMessage& append) {
+    // With this backlog, a leader should send several entries at once, unless they are large.
+    constexpr std::uint64_t long_backlog = 4;
+    constexpr std::uint64_t large_message_bytes = 4096;
+    if (peer.in_flight.size() <= 1 && server.synced < model.now()) peer.may_seem_lost = false;
+    if (peer.in_flight.size() >= model.raft.inflight && !peer.may_seem_lost && model.has(Feature::inflight))
+        model.count_case("ignored_inflight", server, {.is_neglected = peer.in_flight.size() > model.raft.inflight});
+    const std::uint64_t backlog = std::max(server.last(), append.index) - append.prev;
+    if (backlog < 2 || !model.has(Feature::batch)) return;
+    const std::uint64_t entries = append.index - append.prev;
+    if (backlog > model.raft.batch)
+        model.count_case("ignored_batch", server, {.is_neglected = entries > model.raft.batch});
+    if (backlog >= long_backlog && model.raft.batch > 1 && append.bytes < large_message_bytes)
+        model.count_case("small_batches", server, {.is_neglected = entries == 1});
 }
 
-void on_append_sent(Model& at, const TrackedEvent& event, Peer& peer) {
-    const TrackedServer& s = event.server;
-    const TrackedMessage& m = *event.message;
-    if (m.index == 0 && m.has_details) return;  // a bare heartbeat
+// Notes which entries the leader has sent to a peer, and which appends are in flight. If the append
+// has entries and names the one before them, it also checks for a needless retransmission, broken
+// limits, and an outdated commit index.
+void on_append_sent(Model& model, const TrackedEvent& event, Peer& peer) {
+    const TrackedServer& server = event.server;
+    const TrackedMessage& message = *event.message;
+    if (message.index == 0 && message.has_details) return;  // a bare heartbeat
     peer.gets_snapshot = false;
-    if (m.index != 0) peer.is_awaited = true;
-    if (!at.is_within_timeout(s, peer.last_reply) || s.slow_sync_ended > peer.last_reply)
+    if (message.index != 0) peer.is_awaited = true;
+    if (!model.is_within_timeout(server, peer.last_reply) || server.slow_sync_ended > peer.last_reply)
         peer.may_seem_lost = true;
-    if (m.prev < peer.prev) peer.last_backtrack = at.seq();
-    if (m.prev == 0) {  // the beginning of the log, or the adapter doesn't tell
-        peer.last_data = at.seq();
-        peer.sent = std::max(peer.sent, m.index);
-        peer.in_flight.assign(m.index > peer.max_match ? 1 : 0, m.index);
-    } else if (m.index > m.prev) {
-        if (m.prev < peer.sent) on_retransmission(at, event, peer);
-        peer.last_data = at.seq();
-        peer.sent = m.index;
-        if (m.index > peer.max_match) peer.in_flight.push_back(m.index);
-        count_limits(at, s, peer, m);
+    if (message.prev < peer.prev) peer.last_backtrack = model.seq();
+    if (message.prev == 0) {  // the beginning of the log, or the adapter doesn't tell
+        peer.last_data = model.seq();
+        peer.sent = std::max(peer.sent, message.index);
+        peer.in_flight.assign(message.index > peer.max_match ? 1 : 0, message.index);
+    } else if (message.index > message.prev) {
+        if (message.prev < peer.sent) on_retransmission(model, event, peer);
+        peer.last_data = model.seq();
+        peer.sent = message.index;
+        if (message.index > peer.max_match) peer.in_flight.push_back(message.index);
+        count_limits(model, server, peer, message);
         // In some Rafts, only heartbeats carry the commit index.
-        if (m.commit != 0)
-            at.count("stale_commits", s, {m.commit < std::min(s.committed_before, m.prev)});
+        if (message.commit != 0)
+            model.count_case("stale_commits", server, {.is_neglected = message.commit < std::min(server.committed_before, message.prev)});
     }
-    peer.prev = m.prev;
+    peer.prev = message.prev;
 }
 
-void on_elected(Model& at, const TrackedServer& s) {
-    at.count("hasty_step_downs", s);
-    if (at.raft.check_quorum) at.count("late_step_downs", s);
-    if (s.members_index < s.last_change) return;
-    at.expect_in_role("silent_leaders", s, at.immediate_limit, [&s] {
-        for (const NodeId id : s.others())
-            if (s.links[id.value].term_as_leader < s.term) return false;
+void on_elected(Model& model, const TrackedServer& server) {
+    model.count_done("hasty_step_downs", server);
+    if (model.raft.check_quorum) model.count_done("late_step_downs", server);
+    if (server.members_index < server.last_change) return;
+    model.expect_in_role("silent_leaders", server, model.immediate_limit, [&server] {
+        for (const NodeId id : server.others())
+            if (server.links[id.value].term_as_leader < server.term) return false;
         return true;
     });
 }
 
 // Checks that a leader had a reason to step down (§6.2), and that a removed one calls a successor.
-void on_step_down(Model& at, const TrackedServer& s) {
-    if (!s.is_voter() && s.is_settled() && s.highest_term_heard <= s.leading.term &&
-        at.has(Feature::transfers) &&
-        at.is_within_timeout(s, s.of_quorum(&Peer::last_reply, at.now())) &&
-        s.disturbed_until < s.members_began)
-        at.expect("missed_handovers", s, at.immediate_limit,
-                  [&s] { return s.leading.last_timeout_now != 0; });
-    if (s.highest_term_heard > s.leading.term || !s.is_voter() || s.members.is_joint()) return;
-    if (s.leading.last_timeout_now != 0 || s.members_index < s.last_change) return;
-    const Time last_reply = std::max(s.of_quorum(&Peer::last_reply, at.now()), s.role_began);
-    const bool has_quorum = at.is_within_timeout(s, last_reply) && at.has(Feature::majorities) &&
-                            std::max(s.disturbed_until, s.slow_sync_ended) < last_reply;
+void on_step_down(Model& model, const TrackedServer& server) {
+    const bool leaves_after_removal = !server.is_voter() && server.is_settled() && server.highest_term_heard <= server.leading.term;
+if (leaves_after_removal && model.has(Feature::transfers) &&
+        model.is_within_timeout(server, server.reached_by_quorum(&Peer::last_reply, model.now())) &&
+        server.disturbed_until < server.members_began)
+        model.expect("missed_handovers", server, model.immediate_limit,
+                  [&server] { return server.leading.last_timeout_now != 0; });
+    if (server.highest_term_heard > server.leading.term || !server.is_voter() || server.members.is_joint()) return;
+    if (server.leading.last_timeout_now != 0 || server.members_index < server.last_change) return;
+    const Time last_reply = std::max(server.reached_by_quorum(&Peer::last_reply, model.now()), server.role_began);
+    const bool has_quorum = model.is_within_timeout(server, last_reply) && model.has(Feature::majorities) &&
+                            std::max(server.disturbed_until, server.slow_sync_ended) < last_reply;
     // A leader that resigns on purpose may call its successors only afterwards.
-    if (has_quorum || (!at.raft.check_quorum && at.has(Feature::no_check_quorum)))
-        at.expect("hasty_step_downs", s, at.immediate_limit,
-                  [&s] { return s.leading.last_timeout_now != 0; });
+    if (has_quorum || (!model.raft.check_quorum && model.has(Feature::no_check_quorum)))
+        model.expect("hasty_step_downs", server, model.immediate_limit,
+                  [&server] { return server.leading.last_timeout_now != 0; });
 }
 
 }  // namespace
 
-void watch_leaders(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    if (event.is(Trigger::changes_role) && s.leads() != (Role{event.record.label} == Role::leader))
-        return s.leads() ? on_step_down(at, s) : on_elected(at, s);
-    if (!s.leads()) return;
+// Passes an event to the checks of leaders: an election, a step down, a new entry or member, or a
+// message between the leader and a member. A snapshot, or a message of an unknown kind, counts as
+// whatever the leader was expected to send.
+void watch_leaders(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    if (event.is(Trigger::changes_role) && server.leads() != (Role{event.record.label} == Role::leader))
+        return server.leads() ? on_step_down(model, server) : on_elected(model, server);
+    if (!server.leads()) return;
     if (event.is(Trigger::appends) || event.is(Trigger::changes_members))
-        for (const NodeId id : s.others())
+        for (const NodeId id : server.others())
             if (event.is(Trigger::appends) || event.members.members().contains(id))
-                expect_entries(at, s, s.peer(id), event.record.a);
+                expect_entries(model, server, server.peer(id), event.record.a);
     if (!event.is(Trigger::gets) && !event.is(Trigger::sends)) return;
-    if (!s.others().contains(event.record.peer)) return;
-    Peer& peer = s.peer(event.record.peer);
-    const TrackedMessage& m = *event.message;
-    if (event.is(Trigger::gets)) return on_answer_to_leader(at, event, peer);
-    if (m.kind == MessageKind::append_entries) return on_append_sent(at, event, peer);
-    if (m.kind != MessageKind::install_snapshot && m.kind != MessageKind::other) return;
-    peer.last_data = peer.last_backtrack = at.seq();
+    if (!server.others().contains(event.record.peer)) return;
+    Peer& peer = server.peer(event.record.peer);
+    const TrackedMessage& message = *event.message;
+    if (event.is(Trigger::gets)) return on_answer_to_leader(model, event, peer);
+    if (message.kind == MessageKind::append_entries) return on_append_sent(model, event, peer);
+    if (message.kind != MessageKind::install_snapshot && message.kind != MessageKind::other) return;
+    peer.last_data = peer.last_backtrack = model.seq();
     peer.is_replicating = false;
-    if (m.kind == MessageKind::install_snapshot) peer.in_flight.clear();
+    if (message.kind == MessageKind::install_snapshot) peer.in_flight.clear();
 }
 
 }  // namespace whitewater::scenarios::duties

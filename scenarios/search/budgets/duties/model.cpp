@@ -14,11 +14,13 @@ namespace whitewater::scenarios::duties {
 using kv::TraceKind;
 using sim::Kind;
 
+// Classifies an event for the watchers. A message is classified by its two ends, and any other
+// event by its kind. Returns Trigger::nothing for an event that the model doesn't need.
 Trigger trigger_of(const sim::Record& record) {
     static constexpr auto by_kind = [] {
-        std::array<Trigger, 256> all{};
-        const auto set = [&all](Trigger what, auto... kinds) {
-            ((all[static_cast<std::size_t>(kinds)] = what), ...);
+        std::array<Trigger, 256> triggers{};
+        const auto set = [&triggers](Trigger what, auto... kinds) {
+            ((triggers[static_cast<std::size_t>(kinds)] = what), ...);
         };
         using enum TraceKind;
         set(Trigger::other, Kind::boot, Kind::crash, Kind::pause, Kind::resume, Kind::clock_changed,
@@ -35,7 +37,7 @@ Trigger trigger_of(const sim::Record& record) {
         set(Trigger::takes_snapshot, snapshot_taken);
         set(Trigger::saves, persisting);
         set(Trigger::writes, Kind::disk_write);
-        return all;
+        return triggers;
     }();
     if (record.kind != Kind::send && record.kind != Kind::deliver)
         return by_kind[static_cast<std::size_t>(record.kind)];
@@ -63,6 +65,8 @@ Model::Model(const Setup& setup, std::set<Feature> lacking, raft::Traits its_tra
     }
 }
 
+// Updates the model for an event that isn't at a server. It notes the clients' current operations,
+// requests for snapshots, and the faults that can excuse a server later.
 void Model::follow_others(const sim::Record& record, sim::Details details) {
     const auto kind = static_cast<TraceKind>(record.kind);
     if (kind == TraceKind::invoke) {
@@ -81,13 +85,13 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
     is_faultless_ = false;
     const FaultRow& row = sim::row_of(record);
     if (row.verb == "damage") damage_faults_.insert(record.a);
-    if (const auto by = details.find(sim::DetailKey::by_us); by && row.verb == "apply") {
+    if (const auto delay_us = details.find(sim::DetailKey::by_us); delay_us && row.verb == "apply") {
         slow_applying_[record.a] = {details.nodes(sim::DetailKey::nodes) & machines,
-                                    Duration{static_cast<std::int64_t>(*by)}};
+                                    Duration{static_cast<std::int64_t>(*delay_us)}};
         disturb_slow_servers();
     }
     if (row.course == FaultRow::Course::loses_disk || row.verb == "restore")
-        for (TrackedServer& s : servers_) s.download = {};
+        for (TrackedServer& server : servers_) server.download = {};
 }
 
 // Marks servers with a slow state machine as disturbed, so nothing is expected of them. With `apply
@@ -95,137 +99,147 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
 // send heartbeats. An entry that begins to wait now is delayed even after the fault ends.
 void Model::disturb_slow_servers() {
     if (slow_applying_.empty()) return;
-    for (TrackedServer& s : servers_) {
-        Time applied = now_;
+    for (TrackedServer& server : servers_) {
+        Time applied = now_;  // when an entry that begins to wait now is applied
         for (const auto& [ordinal, fault] : slow_applying_)
-            if (fault.servers.contains(s.id)) applied = applied + fault.by;
-        if (applied > now_) s.disturbed_until = std::max(s.disturbed_until, applied);
+            if (fault.servers.contains(server.id)) applied = applied + fault.by;
+        if (applied > now_) server.disturbed_until = std::max(server.disturbed_until, applied);
     }
 }
 
 void Model::follow(const TrackedEvent& event) {
-    TrackedServer& s = event.server;
+    TrackedServer& server = event.server;
     if (event.is(Trigger::nothing)) return;
     if (event.is(Trigger::sends)) return follow_sent(event);
     if (event.is(Trigger::gets)) return follow_delivered(event);
-    if (event.is(Trigger::answers_client)) s.sent = answers_[event.record.peer.value] = seq_;
-    if (event.record.kind < Kind::first_program_kind) return follow_machine(event.record, s);
-    follow_state(event, s);
-    follow_log(event.record, s);
+    if (event.is(Trigger::answers_client)) server.sent = answers_[event.record.peer.value] = seq_;
+    if (event.record.kind < Kind::first_program_kind) return follow_machine(event.record, server);
+    follow_state(event, server);
+    follow_log(event.record, server);
 }
 
-void Model::follow_machine(const sim::Record& record, TrackedServer& s) {
+// Updates a server for an event of its machine: a write, a sync, a start, a pause, a crash, or a
+// change of its clock. A sync may block the server. Any event other than a write or a sync counts
+// as a disturbance, which cancels what is expected of the server.
+void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
     if (record.kind == Kind::send || record.kind == Kind::deliver) return;
     if (record.kind == Kind::disk_write) {
-        s.is_dirty.at(record.label) = true;
-        s.last_write_step = record.cause;
+        server.is_dirty.at(record.label) = true;
+        server.last_write_step = record.cause;
     } else if (record.kind == Kind::sync_begun) {
-        s.is_dirty.at(record.label) = false;
-        if (s.syncs++ == 0) s.sync_began = now_;
+        server.is_dirty.at(record.label) = false;
+        if (server.syncs++ == 0) server.sync_began = now_;
     } else if (record.kind == Kind::file_call) {
         // A store may need several syncs in a row for one change.
-        if (kv::is_file_sync(record) && s.syncs++ == 0 && s.synced < now_) s.sync_began = now_;
+        if (kv::is_file_sync(record) && server.syncs++ == 0 && server.synced < now_) server.sync_began = now_;
     } else if (record.kind == Kind::sync_done || record.kind == Kind::file_synced) {
-        --s.syncs;
-        s.synced = now_;
-        if (now_ - s.sync_began > raft.heartbeat / 2) s.slow_sync_ended = now_;
+        --server.syncs;
+        server.synced = now_;
+        if (now_ - server.sync_began > raft.heartbeat / 2) server.slow_sync_ended = now_;
     } else {
-        if (record.kind == Kind::file_error && kv::is_file_sync(record)) --s.syncs;
-        s.disturbed_until = std::max(s.disturbed_until, now_);
+        if (record.kind == Kind::file_error && kv::is_file_sync(record)) --server.syncs;
+        server.disturbed_until = std::max(server.disturbed_until, now_);
     }
     if (record.kind == Kind::pause || record.kind == Kind::resume)
-        s.is_paused = record.kind == Kind::pause;
-    if (record.kind == Kind::boot && record.a > 1) s.restarted = now_;
+        server.is_paused = record.kind == Kind::pause;
+    const bool is_restart = record.kind == Kind::boot && record.a > 1;
+if (is_restart) server.restarted = now_;
     if (record.kind == Kind::crash) {
-        if (s.syncs > 0 || !s.download.is_written || s.is_dirty != decltype(s.is_dirty){})
-            s.download = {};
-        s.download.has_restarted = true;
-        s.is_paused = false;
-        static_cast<VolatileState&>(s) = {};
+        // The chunks of a snapshot must survive only if they were written, and all is synced.
+const bool has_unsynced_writes = server.syncs > 0 || server.is_dirty != decltype(server.is_dirty){};
+if (has_unsynced_writes || !server.download.is_written) server.download = {};
+        server.download.has_restarted = true;
+        server.is_paused = false;
+        static_cast<VolatileState&>(server) = {};
     }
     if (record.kind != Kind::clock_changed) return;
     const Duration offset{static_cast<std::int64_t>(record.a)};
-    const bool is_set_back = s.clock.drift_ppm == 0 && offset <= s.clock.offset;
-    s.clock = {now_, offset, static_cast<std::int64_t>(record.b),
-               is_set_back ? s.clock.last_ran_fast : now_};
+    const bool is_set_back = server.clock.drift_ppm == 0 && offset <= server.clock.offset;
+    server.clock = {.changed = now_, .offset = offset, .drift_ppm = static_cast<std::int64_t>(record.b),
+.last_ran_fast = is_set_back ? server.clock.last_ran_fast : now_};
 }
 
-void Model::add_peers(TrackedServer& s, NodeSet added) const {
+void Model::add_peers(TrackedServer& server, NodeSet added) const {
     for (const NodeId id : added) {
-        Peer& peer = s.peer(id) = {};
+        Peer& peer = server.peer(id) = {};
         peer.added = now_;
-        peer.was_member_before = s.leading.ever_members.contains(id);
-        s.leading.ever_members.insert(id);
+        peer.was_member_before = server.leading.ever_members.contains(id);
+        server.leading.ever_members.insert(id);
     }
 }
 
-void Model::follow_state(const TrackedEvent& event, TrackedServer& s) {
+// Copies what a server reports about its term, role, vote, and members into the model. A new leader
+// starts with no knowledge of its peers. Each change of the term, role, or members is noted in
+// `last_state_change`, because it meets the expectations of expect_in_role().
+void Model::follow_state(const TrackedEvent& event, TrackedServer& server) {
     const sim::Record& record = event.record;
     const auto kind = static_cast<TraceKind>(record.kind);
     if (kind == TraceKind::recovered) {
-        s.is_up = true;
-        s.term = s.term_at_start = record.term;
-        s.vote = record.peer;
-        s.members = first_members_;
+        server.is_up = true;
+        server.term = server.term_at_start = record.term;
+        server.vote = record.peer;
+        server.members = first_members_;
     } else if (kind == TraceKind::term_changed) {
-        s.term_before = std::exchange(s.term, record.term);
-        s.vote = s.leader = s.heard_from = nobody;
-        s.quiet_since = now_;
-        s.last_state_change = seq_;
+        server.term_before = std::exchange(server.term, record.term);
+        server.vote = server.leader = server.heard_from = nobody;
+        server.quiet_since = now_;
+        server.last_state_change = seq_;
     } else if (kind == TraceKind::role_changed) {
-        s.leader = record.peer;
-        s.quiet_since = now_;
-        if (s.leads()) s.may_have_heard_leader = now_;
-        if (std::exchange(s.role, Role{record.label}) == Role{record.label}) return;
-        s.role_began = now_;
-        if (s.role == Role::pre_candidate || s.role == Role::candidate) s.was_candidate = true;
-        s.last_state_change = seq_;
-        if (!s.leads()) return;
-        s.leading = {};
-        s.leading.term = s.term;
-        s.leading.peers.resize(servers_.size());
+        server.leader = record.peer;
+        server.quiet_since = now_;
+        if (server.leads()) server.may_have_heard_leader = now_;
+        if (std::exchange(server.role, Role{record.label}) == Role{record.label}) return;
+        server.role_began = now_;
+        if (server.role == Role::pre_candidate || server.role == Role::candidate) server.was_candidate = true;
+        server.last_state_change = seq_;
+        if (!server.leads()) return;
+        server.leading = {};
+        server.leading.term = server.term;
+        server.leading.peers.resize(servers_.size());
         // A leader that resumes its term may ignore answers to what it sent before the restart.
-        if (s.restarted != long_ago && s.term == s.term_at_start) s.leading.ever_members = machines;
-        add_peers(s, s.others());
+        if (server.restarted != long_ago && server.term == server.term_at_start) server.leading.ever_members = machines;
+        add_peers(server, server.others());
     } else if (kind == TraceKind::configured) {
-        if (s.leads()) add_peers(s, event.members.members() - s.members.members());
-        s.members = event.members;
-        s.members_index = record.a;
-        s.members_began = s.quiet_since = now_;
-        s.last_state_change = seq_;
+        if (server.leads()) add_peers(server, event.members.members() - server.members.members());
+        server.members = event.members;
+        server.members_index = record.a;
+        server.members_began = server.quiet_since = now_;
+        server.last_state_change = seq_;
     }
-    if (kind == TraceKind::voted) s.vote = record.peer;
-    if (kind == TraceKind::match_advanced && s.leads() && machines.contains(record.peer))
-        s.peer(record.peer).reported_match = record.a;
-    if (kind == TraceKind::leased) s.leading.lease_end = {static_cast<std::int64_t>(record.b)};
-    if (kind == TraceKind::replaced) s.is_replacement = true;
+    if (kind == TraceKind::voted) server.vote = record.peer;
+    if (kind == TraceKind::match_advanced && server.leads() && machines.contains(record.peer))
+        server.peer(record.peer).reported_match = record.a;
+    if (kind == TraceKind::leased) server.leading.lease_end = {static_cast<std::int64_t>(record.b)};
+    if (kind == TraceKind::replaced) server.is_replacement = true;
     if (kind == TraceKind::unreported) unreported_.set(record.label);
     if (kind == TraceKind::stalled)
-        s.disturbed_until =
-            std::max(s.disturbed_until, now_ + Duration{static_cast<std::int64_t>(record.a)});
+        server.disturbed_until =
+            std::max(server.disturbed_until, now_ + Duration{static_cast<std::int64_t>(record.a)});
 }
 
-void Model::follow_log(const sim::Record& record, TrackedServer& s) {
+// Updates the model's copy of a server's log and commit index. The copy has only the term of each
+// entry, and when it was appended. Entries that came in a snapshot get the term 0, for unknown.
+void Model::follow_log(const sim::Record& record, TrackedServer& server) {
     const auto kind = static_cast<TraceKind>(record.kind);
     const std::uint64_t index = record.a;
     if (kind == TraceKind::committed) {
-        if (std::exchange(s.committed_at, now_) < now_) s.committed_before = s.committed;
-        s.committed = index;
+        if (std::exchange(server.committed_at, now_) < now_) server.committed_before = server.committed;
+        server.committed = index;
     }
     if (index == 0 || index > seq_) return;  // each entry of a sound log has had an event
     if (kind == TraceKind::snapshot_loaded) {
-        s.log.clear();
-        s.committed = s.snapshot = s.saved_snapshot = s.installed_snapshot = index;
-        s.last_change = 0;
+        server.log.clear();
+        server.committed = server.snapshot = server.saved_snapshot = server.installed_snapshot = index;
+        server.last_change = 0;
     } else if (kind != TraceKind::appended && kind != TraceKind::truncated) {
         return;
     }
-    s.log.resize(index - 1);
-    if (s.last_change >= index) s.last_change = 0;
-    if (kind != TraceKind::truncated) s.log.push_back({record.term, now_});
+    server.log.resize(index - 1);
+    if (server.last_change >= index) server.last_change = 0;
+    if (kind != TraceKind::truncated) server.log.push_back({record.term, now_});
     if (kind == TraceKind::appended && index > 1 &&
         raft::EntryKind{record.label} == raft::EntryKind::configuration)
-        s.last_change = index;
+        server.last_change = index;
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -16,6 +16,7 @@
 
 namespace whitewater::scenarios::duties {
 
+// The kinds of events that the watchers tell apart. Most are verbs whose subject is the server.
 enum class Trigger : std::uint8_t {
     nothing,  // an event that is ignored
     other,    // an event that updates the model, but demands nothing of a server
@@ -52,10 +53,13 @@ struct TrackedEvent {
     }
 };
 
-// One occasion on which a duty applied to a server. It is bad if the server broke the duty.
+// One occasion on which a duty applied to a server.
 struct DutyCase {
-    bool is_bad = false;
+    bool is_neglected = false;
 };
+
+// The time limit of an expectation that the server must meet without any delay.
+inline constexpr Duration same_instant{};
 
 // The state of all servers as the trace shows it, and the actions still expected of them.
 class Model {
@@ -86,35 +90,42 @@ class Model {
     bool is_snapshot_wanted() const { return snapshot_wanted_; }
 
     // Returns true if no election timeout that began at `since` can have passed for the server.
-    bool is_within_timeout(const TrackedServer& s, Time since) const;
+    bool is_within_timeout(const TrackedServer& server, Time since) const;
     // Returns how long the server has certainly run undisturbed since `since`, by its own clock.
-    Duration time_since(const TrackedServer& s, Time since) const;
+    Duration time_since(const TrackedServer& server, Time since) const;
     // Like time_since(), but counts only from the server's last sync, which may have blocked it.
-    Duration free_time_since(const TrackedServer& s, Time since) const;
+    Duration free_time_since(const TrackedServer& server, Time since) const;
     // Returns true if no sync, stall, or other fault can be blocking the server now.
-    bool is_unblocked(const TrackedServer& s) const { return s.syncs == 0 && s.disturbed_until <= now_; }
+    bool is_unblocked(const TrackedServer& server) const { return server.syncs == 0 && server.disturbed_until <= now_; }
     // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
     // until it has reconnected.
-    bool is_link_steady(const TrackedServer& s, NodeId other) const;
+    bool is_link_steady(const TrackedServer& server, NodeId other) const;
     // Returns true if the Raft has threads, and so sends its requests as RPCs. Those time out, and
     // may queue behind each other.
     bool uses_rpcs() const { return uses_rpcs_; }
     // Returns true if a transfer may be keeping the leader from other work.
-    bool may_be_transferring(const TrackedServer& s) const;
+    bool may_be_transferring(const TrackedServer& server) const;
 
-    // Counts one occasion for the expected behavior `duty`: as met, unless `one` says otherwise.
-    void count(Duty duty, const TrackedServer& s, DutyCase one = {});
+    // Counts one occasion on which the duty applied to the server, and whether it was neglected.
+void count_case(Duty duty, const TrackedServer& server, DutyCase outcome);
+void count_done(Duty duty, const TrackedServer& server) { count_case(duty, server, {.is_neglected = false}); }
+void count_neglected(Duty duty, const TrackedServer& server) { count_case(duty, server, {.is_neglected = true}); }
     // Expects `is_done` to become true before the server has been unblocked for `within`, and
     // counts a good or a bad case. If a fault disturbs the server before then, it counts nothing.
-    void expect(Duty duty, const TrackedServer& s, Duration within, std::function<bool()> is_done);
+    void expect(Duty duty, const TrackedServer& server, Duration within, std::function<bool()> is_done);
     // Like expect(), but a change of the server's role, term, or configuration also meets the
     // expectation.
     template <class Test>
-    void expect_in_role(Duty duty, const TrackedServer& s, Duration within, Test is_done) {
-        expect(duty, s, within,
-               [&s, seq = seq_, is_done] { return s.last_state_change > seq || is_done(); });
+    void expect_in_role(Duty duty, const TrackedServer& server, Duration within, Test is_done) {
+        expect(duty, server, within,
+               [&server, seq = seq_, is_done] { return server.last_state_change > seq || is_done(); });
     }
-    const auto& counts() const { return counts_; }
+    // Expects the server to change its role, term, or configuration at once.
+void expect_state_change(Duty duty, const TrackedServer& server) {
+expect_in_role(duty, server, immediate_limit, [] { return false; });
+}
+// Returns the cases so far, in the order of `table`.
+const auto& counts() const { return counts_; }
 
     const RaftSettings& raft;
     const raft::Traits traits;
@@ -140,16 +151,16 @@ class Model {
     };
 
     void disturb_slow_servers();
-    void judge(Expectation& open);
-    void count_at(Duty duty, NodeId server, Time time, DutyCase one);
+    void judge(Expectation& expectation);
+    void count_at(Duty duty, NodeId server, Time time, DutyCase outcome);
     void read_sent(TrackedEvent& event, sim::Details details);
     void read_delivered(TrackedEvent& event);
     void follow_sent(const TrackedEvent& event);
     void follow_delivered(const TrackedEvent& event);
-    void follow_machine(const sim::Record& record, TrackedServer& s);
-    void follow_state(const TrackedEvent& event, TrackedServer& s);
-    void follow_log(const sim::Record& record, TrackedServer& s);
-    void add_peers(TrackedServer& s, NodeSet added) const;
+    void follow_machine(const sim::Record& record, TrackedServer& server);
+    void follow_state(const TrackedEvent& event, TrackedServer& server);
+    void follow_log(const sim::Record& record, TrackedServer& server);
+    void add_peers(TrackedServer& server, NodeSet added) const;
 
     bool is_faultless_;
     bool has_seen_fetch_ = false;

@@ -5,128 +5,140 @@ namespace whitewater::scenarios::duties {
 
 namespace {
 
-bool is_transferring(const Model& at, const TrackedServer& s) {
-    const Time began = s.leading.transfer_began;
-    return at.is_within_timeout(s, began) && std::max(s.disturbed_until, s.members_began) < began;
+// Returns true if the leader certainly still has a transfer in progress.
+bool is_transferring(const Model& model, const TrackedServer& server) {
+    const Time began = server.leading.transfer_began;
+    return model.is_within_timeout(server, began) && std::max(server.disturbed_until, server.members_began) < began;
 }
 
-void expect_no_entry(Model& at, const TrackedServer& s) {
-    at.expect("busy_transfers", s, {},
-              [&s, last = s.last()] { return s.last() == last || !s.leads(); });
+// Expects a leader in a transfer to append nothing for the request that it has just got.
+void expect_no_entry(Model& model, const TrackedServer& server) {
+    model.expect("busy_transfers", server, same_instant,
+              [&server, last = server.last()] { return server.last() == last || !server.leads(); });
 }
 
-void expect_handover(Model& at, TrackedServer& s) {
-    const Peer& successor = s.peer(s.leading.successor);
-    if (successor.match != s.last() || !at.is_within_timeout(s, successor.last_reply)) return;
-    at.expect_in_role("late_transfers", s, at.immediate_limit,
-                      [&s, seq = s.leading.transfer_seq, last = s.last()] {
-                          return s.leading.last_timeout_now > seq || s.last() > last;
+// Expects the leader to send TimeoutNow at once if its successor has the whole log.
+void expect_handover(Model& model, TrackedServer& server) {
+    const Peer& successor = server.peer(server.leading.successor);
+    if (successor.match != server.last() || !model.is_within_timeout(server, successor.last_reply)) return;
+    model.expect_in_role("late_transfers", server, model.immediate_limit,
+                      [&server, seq = server.leading.transfer_seq, last = server.last()] {
+                          return server.leading.last_timeout_now > seq || server.last() > last;
                       });
 }
 
 // Checks that TimeoutNow goes to a suitable server. A leader that is being removed may hand over
 // without a request, but then to the voter with the longest log.
-void on_timeout_now_sent(Model& at, TrackedServer& s, NodeId to) {
-    if (s.leading.peers.empty() || s.leading.term != s.term) return;
-    s.leading.got_timeout_now.insert(to);
-    const Peer& successor = s.peer(to);
-    if (s.leads() && s.is_voter() && s.members_index >= s.last_change) {
-        const bool is_late = s.leading.transfer_targets.contains(to) && !at.may_be_transferring(s);
-        const bool is_behind = std::max(successor.max_match, at[to].last()) < s.last();
-        at.count("wrong_transfers", s, {is_late || is_behind});
+void on_timeout_now_sent(Model& model, TrackedServer& server, NodeId to) {
+    if (server.leading.peers.empty() || server.leading.term != server.term) return;
+    server.leading.got_timeout_now.insert(to);
+    const Peer& successor = server.peer(to);
+    if (server.leads() && server.is_voter() && server.members_index >= server.last_change) {
+        const bool is_late = server.leading.transfer_targets.contains(to) && !model.may_be_transferring(server);
+        const bool is_behind = std::max(successor.max_match, model[to].last()) < server.last();
+        model.count_case("wrong_transfers", server, {.is_neglected = is_late || is_behind});
         // The leader began this transfer itself.
-        if (!s.leading.transfer_targets.contains(to)) s.leading.asked_to_transfer = at.now();
-    } else if (!s.is_voter() && !s.leading.transfer_targets.contains(to) && s.synced < at.now()) {
-        std::uint64_t best = 0;
-        for (const NodeId id : s.members.voters())
-            if (at.is_within_timeout(s, s.peer(id).last_reply))
-                best = std::max(best, s.peer(id).match);
-        at.count("wrong_transfers", s, {successor.max_match < best});
+        if (!server.leading.transfer_targets.contains(to)) server.leading.asked_to_transfer = model.now();
+    } else if (!server.is_voter() && !server.leading.transfer_targets.contains(to) && server.synced < model.now()) {
+        std::uint64_t longest_match = 0;
+        for (const NodeId id : server.members.voters())
+            if (model.is_within_timeout(server, server.peer(id).last_reply))
+                longest_match = std::max(longest_match, server.peer(id).match);
+        model.count_case("wrong_transfers", server, {.is_neglected = successor.max_match < longest_match});
     }
 }
 
 // Checks that a new voter had caught up recently when it got its vote (§4.2.1).
-void on_promotion(Model& at, TrackedServer& s, const Peer& peer) {
+void on_promotion(Model& model, TrackedServer& server, const Peer& peer) {
     Time caught_up = peer.last_any_message;
-    if (peer.max_match < s.last()) caught_up = std::min(caught_up, s.log[peer.max_match].appended);
+    if (peer.max_match < server.last()) caught_up = std::min(caught_up, server.log[peer.max_match].appended);
     // A Raft may use a configuration long after it has appended it.
-    const Time decided = s.log[s.last_change - 1].appended;
-    at.count("early_promotions", s,
-             {at.time_since(s, std::max(caught_up, s.slow_sync_ended)) >
-              at.now() - decided + at.raft.election.max * 2});
+    const Time decided = server.log[server.last_change - 1].appended;
+    const Duration lag = model.time_since(server, std::max(caught_up, server.slow_sync_ended));
+const Duration allowed_lag = model.now() - decided + model.raft.election.max * 2;
+model.count_case("early_promotions", server, {.is_neglected = lag > allowed_lag});
 }
 
-void on_members_changed(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
-    if (event.record.term != s.term || s.last_change == 0) return;
-    const NodeSet before = s.members.voters();
+// Judges a new configuration of a leader. Each new voter must have caught up. If the configuration
+// answers a request of this instant, it must move toward the requested voters, and reach them in
+// one step if the request was for joint consensus.
+void on_members_changed(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
+    if (event.record.term != server.term || server.last_change == 0) return;
+    const NodeSet before = server.members.voters();
     const NodeSet after = event.members.new_voters();
-    for (const NodeId id : after - before - NodeSet::of(s.id)) on_promotion(at, s, s.peer(id));
-    if (!s.leading.change || s.leading.asked_to_change != at.now() || s.members.is_joint()) return;
-    const NodeSet target = s.leading.change->target.voters();
+    for (const NodeId id : after - before - NodeSet::of(server.id)) on_promotion(model, server, server.peer(id));
+    if (!server.leading.change || server.leading.asked_to_change != model.now() || server.members.is_joint()) return;
+    const NodeSet target = server.leading.change->target.voters();
     const bool is_detour =
         !(after - before - target).is_empty() || !((before - after) & target).is_empty();
-    const bool is_partial = s.leading.change->method == raft::ChangeMembers::Method::joint &&
-                            at.has(Feature::joint_consensus) && after != before && after != target;
-    at.count("wrong_changes", s, {is_detour || is_partial || event.members == s.members});
+    const bool is_partial = server.leading.change->method == raft::ChangeMembers::Method::joint &&
+                            model.has(Feature::joint_consensus) && after != before && after != target;
+    model.count_case("wrong_changes", server, {.is_neglected = is_detour || is_partial || event.members == server.members});
 }
 
 }  // namespace
 
-void on_asked_to_transfer(Model& at, TrackedServer& s, NodeId to) {
-    if (!s.leads()) return;
-    const bool is_unblocked = !at.may_be_transferring(s) && at.is_unblocked(s) && s.is_settled();
-    s.leading.asked_to_transfer = at.now();
-    s.leading.transfer_targets.insert(to);
-    s.leading.transfer_began = long_ago;  // a new request may replace the old one
-    if (!is_unblocked || to == s.id || !s.members.new_voters().contains(to)) return;
-    s.leading.successor = to;
-    s.leading.transfer_seq = at.seq();
-    s.leading.transfer_began = at.now();
-    expect_handover(at, s);
+void on_asked_to_transfer(Model& model, TrackedServer& server, NodeId to) {
+    if (!server.leads()) return;
+    const bool is_unblocked = !model.may_be_transferring(server) && model.is_unblocked(server) && server.is_settled();
+    server.leading.asked_to_transfer = model.now();
+    server.leading.transfer_targets.insert(to);
+    server.leading.transfer_began = long_ago;  // a new request may replace the old one
+    if (!is_unblocked || to == server.id || !server.members.new_voters().contains(to)) return;
+    server.leading.successor = to;
+    server.leading.transfer_seq = model.seq();
+    server.leading.transfer_began = model.now();
+    expect_handover(model, server);
 }
 
-void on_asked_to_change(Model& at, TrackedServer& s, const raft::ChangeMembers& request) {
-    if (!s.leads()) return;
-    s.leading.change.reset();
-    if (is_transferring(at, s) && at.is_unblocked(s)) expect_no_entry(at, s);
-    if (!at.is_unblocked(s) || !s.is_settled() || s.members.is_joint() || !s.is_voter()) return;
-    s.leading.change = request;
-    s.leading.asked_to_change = at.now();
-    if (request.target == s.members || at.may_be_transferring(s)) return;
-    if (!request.target.voters().contains(s.id)) return;  // a leader needn't remove itself
-    for (const NodeId id : request.target.voters() - s.members.voters()) {
-        const Time caught_up = s.peer(id).caught_up;
-        if (!s.members.learners().contains(id) || !at.is_within_timeout(s, caught_up) ||
-            caught_up <= std::max(s.disturbed_until, s.members_began))
+// Notes a request to change the members, and expects the leader to append a configuration within a
+// heartbeat limit. It expects that only if nothing is in the way: the leader stays a voter, no
+// transfer or other change is open, and each new voter is a learner that has caught up.
+void on_asked_to_change(Model& model, TrackedServer& server, const raft::ChangeMembers& request) {
+    if (!server.leads()) return;
+    server.leading.change.reset();
+    if (is_transferring(model, server) && model.is_unblocked(server)) expect_no_entry(model, server);
+    if (!model.is_unblocked(server) || !server.is_settled() || server.members.is_joint() || !server.is_voter()) return;
+    server.leading.change = request;
+    server.leading.asked_to_change = model.now();
+    if (request.target == server.members || model.may_be_transferring(server)) return;
+    if (!request.target.voters().contains(server.id)) return;  // a leader needn't remove itself
+    for (const NodeId id : request.target.voters() - server.members.voters()) {
+        const Time caught_up = server.peer(id).caught_up;
+        if (!server.members.learners().contains(id) || !model.is_within_timeout(server, caught_up) ||
+            caught_up <= std::max(server.disturbed_until, server.members_began))
             return;
     }
-    at.expect_in_role("ignored_changes", s, at.heartbeat_limit,
-                      [&s, change = s.last_change] { return s.last_change != change; });
+    model.expect_in_role("ignored_changes", server, model.heartbeat_limit,
+                      [&server, change = server.last_change] { return server.last_change != change; });
 }
 
-void watch_requests(Model& at, const TrackedEvent& event) {
-    TrackedServer& s = event.server;
+// Passes an event to the checks of transfers and changes of members. During a transfer, the leader
+// must send TimeoutNow as soon as its successor has caught up, and must not append the writes of
+// clients (§3.10).
+void watch_requests(Model& model, const TrackedEvent& event) {
+    TrackedServer& server = event.server;
     const NodeId peer = event.record.peer;
     if (event.is(Trigger::sends)) {
         const MessageKind kind = event.message->kind;
-        if (kind == MessageKind::timeout_now) on_timeout_now_sent(at, s, peer);
+        if (kind == MessageKind::timeout_now) on_timeout_now_sent(model, server, peer);
         if (kind == MessageKind::timeout_now ||
-            (kind == MessageKind::other && s.leading.transfer_targets.contains(peer)))
-            s.leading.last_timeout_now = at.seq();
+            (kind == MessageKind::other && server.leading.transfer_targets.contains(peer)))
+            server.leading.last_timeout_now = model.seq();
     }
-    if (!s.leads()) return;
+    if (!server.leads()) return;
     // A message of an unknown kind may be a forwarded request for a transfer.
-    if (event.gets_unknown_message() && at.has(Feature::transfers))
-        s.leading.asked_to_transfer = at.now();
-    if (event.is(Trigger::changes_members)) on_members_changed(at, event);
-    if (s.leading.transfer_began == long_ago || !is_transferring(at, s)) return;
-    if (event.is(Trigger::gets) && event.can_handle_now && peer == s.leading.successor &&
-        s.peer(peer).match_rose_at == at.seq())
-        expect_handover(at, s);
+    if (event.gets_unknown_message() && model.has(Feature::transfers))
+        server.leading.asked_to_transfer = model.now();
+    if (event.is(Trigger::changes_members)) on_members_changed(model, event);
+    if (server.leading.transfer_began == long_ago || !is_transferring(model, server)) return;
+    if (event.is(Trigger::gets) && event.can_handle_now && peer == server.leading.successor &&
+        server.peer(peer).match_rose_at == model.seq())
+        expect_handover(model, server);
     if (event.is(Trigger::gets_request) && event.can_handle_now &&
-        at.read_of(peer) != event.record.op)
-        expect_no_entry(at, s);
+        model.read_of(peer) != event.record.op)
+        expect_no_entry(model, server);
 }
 
 }  // namespace whitewater::scenarios::duties

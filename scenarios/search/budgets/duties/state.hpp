@@ -14,16 +14,19 @@ namespace whitewater::scenarios::duties {
 using raft::MessageKind;
 using raft::Role;
 
+// The time of something that has never happened. It is far enough from the smallest time that a
+// subtraction can't overflow.
 inline constexpr Time long_ago{-(std::int64_t{1} << 60)};
 
+// A message of a server, as far as the trace describes it.
 struct TrackedMessage {
     enum class Answer : std::uint8_t { untold, yes, no };
 
     sim::Seq seq = 0;
     sim::Seq previous = 0;  // the previous message on the same link
     Time sent;              // long_ago: it is a retransmission
-    std::uint64_t term = 0;
-    std::uint64_t senders_term = 0;
+    std::uint64_t term = 0;  // the term in the message
+std::uint64_t senders_term = 0;  // the term that its sender was in
     std::uint64_t index = 0;
     std::uint64_t bytes = 0;
     const TrackedMessage* request = nullptr;  // the request that it answers, if that is certain
@@ -92,8 +95,8 @@ struct Peer {
     std::uint64_t match = 0;
     std::uint64_t reported_match = 0;
     sim::Seq match_rose_at = 0;  // the event that last raised `max_match` and `match`
-    bool is_replicating =
-        false;  // no append was rejected or resent since the match index last rose
+    // No append was rejected or resent since the match index last rose.
+bool is_replicating = false;
 
     std::uint64_t prev = 0;                // the prevLogIndex of the last append
     std::uint64_t sent = 0;                // the last entry of the last append that had any
@@ -154,9 +157,9 @@ struct Candidacy {
     NodeSet possible_supporters;  // the servers that may have granted it a pre-vote
     NodeSet supporters;
     std::uint64_t timeout_now_term = 0;  // the term of the last TimeoutNow
-    std::uint64_t transfer_term = 0;
-    bool may_block_candidate =
-        false;  // it was asked for a vote by a candidate whose log may be worse
+    std::uint64_t transfer_term = 0;  // the term of the election that a TimeoutNow began
+    // The server was asked for a vote by a candidate whose log may be worse.
+bool may_block_candidate = false;
 };
 
 // The part of a snapshot that a follower has received.
@@ -167,13 +170,16 @@ struct Download {
     bool has_restarted = false;
 };
 
+// The clock of a server, as the last fault has set it.
 struct TrackedClock {
-    Time changed;
+    static constexpr std::int64_t max_accurate_drift_ppm = 20'000;
+
+Time changed;
     Duration offset;
     std::int64_t drift_ppm = 0;
     Time last_ran_fast = long_ago;  // when it last jumped ahead or ran fast
 
-    bool is_accurate() const { return drift_ppm >= -20'000 && drift_ppm <= 20'000; }
+    bool is_accurate() const { return drift_ppm >= -max_accurate_drift_ppm && drift_ppm <= max_accurate_drift_ppm; }
     // Returns the true time of a reading, or slightly less. If it is frozen, that is unknown.
     Time true_time(LocalTime reading) const;
 };
@@ -232,6 +238,7 @@ struct VolatileState {
     LeaderState leading;
 };
 
+// All that the trace has shown about one server. The fields declared here survive a crash.
 struct TrackedServer : VolatileState {
     NodeId id;
     TrackedClock clock;
@@ -240,7 +247,7 @@ struct TrackedServer : VolatileState {
     bool is_paused = false;
     bool is_replacement = false;     // it may abstain, because it has forgotten its votes
     sim::Seq last_state_change = 0;  // the event that last changed its role, term, or members
-    sim::Seq sent = 0;
+sim::Seq sent = 0;  // its last message to a server or a client
     sim::Seq last_client_success = 0;  // its last successful answer to a client
     std::vector<Link> links;           // by NodeId
     Download download;
@@ -264,7 +271,7 @@ struct TrackedServer : VolatileState {
     // Returns the highest value of `field` that a quorum has reached, with `own` for the leader
     // itself. REQUIRES: this server leads.
     template <class T>
-    T of_quorum(T Peer::*field, T own) const {
+    T reached_by_quorum(T Peer::*field, T own) const {
         if (members.new_voters().is_empty()) return own;
         return members.reached(
             [&](NodeId voter) { return voter == id ? own : leading.peers[voter.value].*field; });
