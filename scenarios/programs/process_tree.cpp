@@ -36,7 +36,10 @@ std::vector<TaskState> states_in(const std::string& folder) {
         std::istringstream fields(line.substr(line.rfind(')') + 1));  // after the program's name
         fields >> state.letter >> state.parent;
         std::string skipped;
-        for (int field = 5; field < 14; ++field) fields >> skipped;
+        // proc(5) numbers the fields from 1.
+constexpr int parent_field = 4;
+constexpr int user_time_field = 14;
+for (int field = parent_field + 1; field < user_time_field; ++field) fields >> skipped;
         long in_kernel = 0;
         if (!(fields >> state.ticks >> in_kernel)) continue;
         state.ticks += in_kernel;
@@ -49,31 +52,30 @@ std::vector<TaskState> states_in(const std::string& folder) {
 
 bool is_asleep(pid_t process) {
     const std::vector<TaskState> threads = states_in(fmt::format("/proc/{}/task", process));
-    return !threads.empty() && std::none_of(threads.begin(), threads.end(), [](const TaskState& s) {
-        return s.letter == 'R' || s.letter == 'T' || s.letter == 't';
+    return !threads.empty() && std::none_of(threads.begin(), threads.end(), [](const TaskState& thread) { return thread.letter == 'R' || thread.letter == 'T' || thread.letter == 't';
     });
 }
 
 std::vector<pid_t> threads_of(pid_t process) {
     std::vector<pid_t> threads;
-    for (const TaskState& each : states_in(fmt::format("/proc/{}/task", process)))
-        threads.push_back(each.id);
+    for (const TaskState& thread : states_in(fmt::format("/proc/{}/task", process)))
+        threads.push_back(thread.id);
     return threads;
 }
 
 Descendants descendants_of(pid_t process) {
-    const std::vector<TaskState> all = states_in("/proc");
-    Descendants found;
-    for (std::size_t done = 0; done <= found.processes.size() && done < all.size(); ++done) {
-        const pid_t parent = done == 0 ? process : found.processes[done - 1];
-        for (const TaskState& each : all) {
-            if (each.parent != parent) continue;
-            found.processes.push_back(each.id);
-            found.cpu_time +=
-                std::chrono::milliseconds(each.ticks * 1'000 / ::sysconf(_SC_CLK_TCK));
+    const std::vector<TaskState> processes = states_in("/proc");
+    Descendants descendants;
+    for (std::size_t visited = 0; visited <= descendants.processes.size() && visited < processes.size(); ++visited) {
+        const pid_t parent = visited == 0 ? process : descendants.processes[visited - 1];
+        for (const TaskState& child : processes) {
+            if (child.parent != parent) continue;
+            descendants.processes.push_back(child.id);
+            descendants.cpu_time +=
+                std::chrono::milliseconds(child.ticks * 1'000 / ::sysconf(_SC_CLK_TCK));
         }
     }
-    return found;
+    return descendants;
 }
 
 }  // namespace whitewater::programs

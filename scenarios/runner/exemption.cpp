@@ -50,14 +50,14 @@ std::string remedy_for(raft::EvidenceSet missing) {
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
     // A guest that shows neither its disk nor its votes is a whole server, such as etcd. Its
     // adapter can't report more, so we suggest no remedy.
-    const bool is_whole = std::any_of(skipped.begin(), skipped.end(), [](const auto& each) {
-        return each.missing.contains(raft::Evidence::disk) &&
-               each.missing.contains(raft::Evidence::votes);
+    const bool is_whole_server = std::any_of(skipped.begin(), skipped.end(), [](const auto& skipped_check) {
+        return skipped_check.missing.contains(raft::Evidence::disk) &&
+               skipped_check.missing.contains(raft::Evidence::votes);
     });
-    for (const raft::SkippedCheck& each : skipped) {
-        const std::string check(name_of(each.check));
-        add_once({"not_checked." + check, check, raft::reason_for(each),
-                  is_whole ? "" : remedy_for(each.missing)},
+    for (const raft::SkippedCheck& skipped_check : skipped) {
+        const std::string check(name_of(skipped_check.check));
+        add_once({"not_checked." + check, check, raft::reason_for(skipped_check),
+                  is_whole_server ? "" : remedy_for(skipped_check.missing)},
                  list);
     }
 }
@@ -91,8 +91,8 @@ std::string exemption_lines(const std::vector<Exemption>& list) {
     for (const Exemption& first : list) {
         if (!printed.insert(first.reason).second) continue;
         std::vector<std::string> exempt;
-        for (const Exemption& each : list)
-            if (each.reason == first.reason) exempt.push_back(printable(each.what));
+        for (const Exemption& exemption : list)
+            if (exemption.reason == first.reason) exempt.push_back(printable(exemption.what));
         lines += fmt::format("  exempt: {}, because {}\n", fmt::join(exempt, ", "),
                              printable(first.reason));
         if (!first.remedy.empty())
@@ -103,10 +103,10 @@ std::string exemption_lines(const std::vector<Exemption>& list) {
 
 nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list) {
     auto json = nlohmann::ordered_json::array();
-    for (const Exemption& each : list) {
-        json.push_back({{"id", each.id}, {"what", each.what}, {"reason", each.reason}});
-        if (!each.remedy.empty()) json.back()["remedy"] = each.remedy;
-        if (!each.under.empty()) json.back()["under"] = each.under;
+    for (const Exemption& exemption : list) {
+        json.push_back({{"id", exemption.id}, {"what", exemption.what}, {"reason", exemption.reason}});
+        if (!exemption.remedy.empty()) json.back()["remedy"] = exemption.remedy;
+        if (!exemption.under.empty()) json.back()["under"] = exemption.under;
     }
     return json;
 }

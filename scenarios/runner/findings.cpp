@@ -33,13 +33,13 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
         text.remove_prefix(broken_promise_prefix.size());
         if (failure.name == "failure") finding.subcase = Subcase::broken_promise;
     }
-    const CrashReport told{crash_reason(failure.kind, text), first_own_function(failure.frames)};
+    const CrashReport reported{crash_reason(failure.kind, text), first_own_function(failure.frames)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
-    const CrashReport plain = has_ended ? CrashReport{std::string(last_own_line_in(text))} : told;
-    const CrashReport printed = crash_in(text).value_or(plain);
-    CrashReport crash = has_fields  ? told
-                        : has_ended ? crash_at_end_of(text).value_or(plain)
-                                    : printed;
+    const CrashReport fallback = has_ended ? CrashReport{std::string(last_own_line_in(text))} : reported;
+    const CrashReport printed = crash_in(text).value_or(fallback);
+    CrashReport crash = printed;
+if (has_fields) crash = reported;
+else if (has_ended) crash = crash_at_end_of(text).value_or(fallback);
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
@@ -75,6 +75,9 @@ std::string id_for(std::string_view stem, std::string_view code) {
     return fmt::format("{}_{:08x}", stem, hash_text(code) >> 32);
 }
 
+// Converts a failure that a Raft or its adapter has raised into a finding with a stable ID. A crash
+// gets its ID from its reason and place. Exceeding a limit of the simulator is an error of usage,
+// and no safety violation.
 Finding finding_of(const raft::ConsensusFailure& failure) {
     std::string id = failure.name;
     std::replace_if(
@@ -130,12 +133,15 @@ Finding finding_of(const raft::Violation& violation) {
 
 std::vector<Finding> findings_of(const raft::Findings& violations) {
     std::vector<Finding> findings;
-    for (const raft::Violation& each : violations.all())
-        findings.insert(&each == violations.verdict() ? findings.begin() : findings.end(),
-                        finding_of(each));
+    for (const raft::Violation& violation : violations.all())
+        findings.insert(&violation == violations.verdict() ? findings.begin() : findings.end(),
+                        finding_of(violation));
     return findings;
 }
 
+// Converts a history without a linearization into a finding at the time of the wrong answer. It
+// lists the events, servers, and entries of the conflicting operations, so that a report can point
+// to them. `result_of` returns the event with an operation's answer.
 Finding finding_of(const linearizability::Violation& violation,
                    const std::function<sim::Record(OperationId)>& result_of) {
     Finding finding =
@@ -164,42 +170,46 @@ std::string_view gravity_of(const Finding& finding) {
     return is_about_raft && !is_blameless ? name_of(finding.gravity) : "";
 }
 
+// Stores a run's findings in its trace, with a verdict line for the first, so that the trace can be
+// shown without its scenario.
 void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
     trace.verdict = findings.empty()
                         ? name_of(Verdict::passed)
                         : fmt::format("{}: {}: {}", name_of(findings.front().verdict),
                                       findings.front().name, findings.front().sentence);
     trace.findings.clear();
-    for (const Finding& each : findings) {
+    for (const Finding& finding : findings) {
         std::vector<sim::TraceFinding::Entry> entries;
-        entries.reserve(each.entries.size());
-        for (const raft::EntryId entry : each.entries)
+        entries.reserve(finding.entries.size());
+        for (const raft::EntryId entry : finding.entries)
             entries.push_back({entry.index.value, entry.term.value});
-        trace.findings.push_back({name_of(each.verdict), each.name, each.id, each.sentence, each.at,
-                                  each.event, static_cast<std::uint64_t>(each.where.line),
-                                  each.servers, std::move(entries), each.events, each.operations,
-                                  std::string(gravity_of(each))});
+        trace.findings.push_back({name_of(finding.verdict), finding.name, finding.id, finding.sentence, finding.at,
+                                  finding.event, static_cast<std::uint64_t>(finding.where.line),
+                                  finding.servers, std::move(entries), finding.events, finding.operations,
+                                  std::string(gravity_of(finding))});
     }
 }
 
+// Returns the findings that a trace has stored, and skips those with an unknown verdict. Older
+// traces lack the gravity, which then comes from the table of checks.
 std::vector<Finding> findings_of(const sim::Trace& trace) {
     std::vector<Finding> findings;
-    for (const sim::TraceFinding& each : trace.findings) {
-        const std::optional<Verdict> verdict = verdict_named(each.verdict);
+    for (const sim::TraceFinding& stored : trace.findings) {
+        const std::optional<Verdict> verdict = verdict_named(stored.verdict);
         if (!verdict) continue;
-        Finding& finding = findings.emplace_back(make_finding(*verdict, each.id, each.sentence));
-        finding.name = each.name;
-        finding.at = each.at;
-        finding.event = each.event;
-        finding.where.line = static_cast<int>(each.line);
-        finding.servers = each.servers;
-        finding.events = each.events;
-        finding.operations = each.operations;
+        Finding& finding = findings.emplace_back(make_finding(*verdict, stored.id, stored.sentence));
+        finding.name = stored.name;
+        finding.at = stored.at;
+        finding.event = stored.event;
+        finding.where.line = static_cast<int>(stored.line);
+        finding.servers = stored.servers;
+        finding.events = stored.events;
+        finding.operations = stored.operations;
         finding.subcase = stored_subcase(finding);
-        const std::optional<raft::Check> check = raft::check_named(each.name);
-        finding.gravity = raft::gravity_named(each.gravity)
+        const std::optional<raft::Check> check = raft::check_named(stored.name);
+        finding.gravity = raft::gravity_named(stored.gravity)
                               .value_or(check ? check_row(*check).gravity : raft::Gravity{});
-        for (const sim::TraceFinding::Entry entry : each.entries)
+        for (const sim::TraceFinding::Entry entry : stored.entries)
             finding.entries.push_back({{entry.term}, {entry.index}});
     }
     return findings;

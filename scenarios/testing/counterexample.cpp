@@ -55,8 +55,8 @@ class ProgressExecutor final : public PropertyExecutor {
 
 class TestFolderWriter final : public scenarios::FolderWriter {
   public:
-    TestFolderWriter(scenarios::FailureOrigin finder, const PropertyExecutor& executor)
-        : FolderWriter(std::move(finder)), executor_(executor) {}
+    TestFolderWriter(scenarios::FailureOrigin origin, const PropertyExecutor& executor)
+        : FolderWriter(std::move(origin)), executor_(executor) {}
 
     bool write(const std::string& file, std::string_view content) override {
         const std::string unfinished = file + ".new";
@@ -107,16 +107,16 @@ std::string command_of_test(const std::filesystem::path& folder) {
 scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
                                         const RunResult& result) {
     const scenarios::RunOptions& run = run_options();
-    scenarios::FailureOrigin finder{{{}, std::nullopt, run.known, run.strict, run.fail_on}};
+    scenarios::FailureOrigin origin{{{}, std::nullopt, run.known, run.strict, run.fail_on}};
     for (const scenarios::FaultKind kind : run.inert)
-        finder.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
-    if (run.max_events != scenarios::default_max_events) finder.options.max_events = run.max_events;
-    finder.raft = raft_under_test();
-    finder.defaults = defaults_of(run.guest);
-    finder.test_command = command_of_test(folder);
-    finder.needs_test =
-        !finder.raft.empty() || result.findings.front().id == scenarios::failed_property;
-    return finder;
+        origin.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
+    if (run.max_events != scenarios::default_max_events) origin.options.max_events = run.max_events;
+    origin.raft = raft_under_test();
+    origin.defaults = defaults_of(run.guest);
+    origin.test_command = command_of_test(folder);
+    origin.needs_test =
+        !origin.raft.empty() || result.findings.front().id == scenarios::failed_property;
+    return origin;
 }
 
 // Explains the shrunk run, whose finding is `finding`. `folder` is null if it wasn't saved.
@@ -150,6 +150,9 @@ std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
     return scenarios::Shrinker(executor, note_improvement).shrink(scenario, scenarios::symptom_in);
 }
 
+// Writes the folder of a failed test, with the original and the shrunk scenario, a trace, and a
+// report. Returns the test's failure message: the explanation, the shrunk scenario, and how to
+// repeat it. If the folder can't be written, the message says so.
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
                                 const std::string& name, const PropertyExecutor& executor) {
     const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
@@ -158,10 +161,10 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
         std::filesystem::absolute(
             std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name), unknown)
             .lexically_normal();
-    const scenarios::FailureOrigin finder = origin_of_test(folder, found.result);
-    TestFolderWriter writer(finder, executor);
+    const scenarios::FailureOrigin origin = origin_of_test(folder, found.result);
+    TestFolderWriter writer(origin, executor);
     const std::string text = writer.text_of(shrunk);
-    found.result.raft = finder.raft;
+    found.result.raft = origin.raft;
     const scenarios::FailureFolder saved(folder);
     // Also write FOLDER.scenario and FOLDER.trace, which scripts for older versions look for.
     const bool is_saved =
@@ -173,7 +176,7 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     message += fmt::format("\n  id: {}\n", shrunk.finding.id);
     if (!is_saved) return message + fmt::format("It could not be saved in {}.\n", folder);
     message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
-    return message + fmt::format("  repeat it with\n    {}\n", finder.test_command);
+    return message + fmt::format("  repeat it with\n    {}\n", origin.test_command);
 }
 
 std::optional<std::string> scenario_to_replay(const std::string& name) {

@@ -58,17 +58,19 @@ std::string kept_failures() {
 }
 
 TestProject& TestProject::current() {
-    static std::map<std::pair<std::string, std::string>, TestProject> all;
+    static std::map<std::pair<std::string, std::string>, TestProject> projects;
     const std::string file = file_of_project();
-    const auto [found, is_new] = all.try_emplace({file, run_options().raft});
-    TestProject& project = found->second;
+    const auto [cached, is_new] = projects.try_emplace({file, run_options().raft});
+    TestProject& project = cached->second;
     if (!is_new || file.empty()) return project;
     const std::vector<Diagnostic> errors = project.read(file);
     if (!errors.empty()) project = {};
-    for (const Diagnostic& each : errors) project.mistakes_ += to_text(each);
+    for (const Diagnostic& error : errors) project.mistakes_ += to_text(error);
     return project;
 }
 
+// Reads the project's file and its kept failures, and adds its known IDs to the options of all
+// runs. Returns the mistakes in those files.
 std::vector<Diagnostic> TestProject::read(const std::string& file) {
     const Result<scenarios::Project> parsed = scenarios::read_project(file);
     if (!parsed) return parsed.errors();
@@ -78,9 +80,9 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
     kept_ = std::move(kept.value());
     causes_ = std::make_shared<scenarios::KnownCauses>();
     for (const auto& [name, value] : project.options) options_[name] = value.text;
-    for (const scenarios::ProjectValue& each : project.settings) settings_.push_back(each.text);
-    for (const scenarios::Project::Known& each : project.known)
-        if (each.id) run_options().known.insert(each.id.text);
+    for (const scenarios::ProjectValue& setting : project.settings) settings_.push_back(setting.text);
+    for (const scenarios::Project::Known& known : project.known)
+        if (known.id) run_options().known.insert(known.id.text);
     if (!run_options().fail_on) run_options().fail_on = raft::gravity_named(project.fail_on.text);
     return mistakes_in(project, kept_, run_options().guest);
 }
@@ -113,6 +115,8 @@ const KeptFailure* TestProject::kept_failure_for(const scenarios::FailedRun& fai
     return causes_->owner_of(failed, "");
 }
 
+// Marks the run as ended by a known failure if a kept failure of the project explains each of its
+// failures. Otherwise, returns the IDs to ignore, so that the first new failure sets the verdict.
 std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
                                           scenarios::RunResult& result) {
     if (kept_.empty()) return {};
@@ -130,6 +134,9 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
     return {};
 }
 
+// Runs the kept failures that should be fixed, as regression tests. Returns the project's mistakes
+// and the findings of those runs as text, or "". A run may fail for another, known cause, which
+// isn't reported.
 std::string TestProject::retry_kept() {
     std::string text = mistakes_;
     for (const KeptFailure& kept : kept_)

@@ -32,6 +32,8 @@ int protection_of(const Elf64_Phdr& segment) {
 
 }  // namespace
 
+// Splits a command into words, as a shell would. It understands only spaces and single quotes, and
+// returns no words for anything that needs a real shell, such as a variable or a redirection.
 std::vector<std::string> split_simple_command(std::string_view command) {
     constexpr std::string_view for_the_shell = "\t\n\"\\$`&|;<>()*?[]{}#~!";
     std::vector<std::string> words;
@@ -58,10 +60,10 @@ std::vector<std::string> split_simple_command(std::string_view command) {
 std::unique_ptr<Executable> Executable::named_by(const std::string& command) {
     std::vector<std::string> words = split_simple_command(command);
     if (words.empty() || words.front().find('/') == std::string::npos) return nullptr;
-    std::unique_ptr<Executable> found(new Executable(std::move(words)));
-    if (!found->read_segments()) return nullptr;
-    for (const Elf64_Phdr& segment : found->segments_)
-        if (segment.p_flags == PF_R && found->mentions_mailbox(segment)) return found;
+    std::unique_ptr<Executable> executable(new Executable(std::move(words)));
+    if (!executable->read_segments()) return nullptr;
+    for (const Elf64_Phdr& segment : executable->segments_)
+        if (segment.p_flags == PF_R && executable->mentions_mailbox(segment)) return executable;
     return nullptr;
 }
 

@@ -142,6 +142,8 @@ std::uint64_t mask_signals(int how, std::uint64_t mask) {
     return before;
 }
 
+// Runs in the new process, which shares our memory. Does what exec would: resets the signal
+// handlers, and jumps to the program's first instruction with its initial stack.
 int enter_program(void*) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != our_process) return 1;
@@ -173,6 +175,9 @@ int run_to_its_end() {
     return status;
 }
 
+// Waits until the program has ended. If that happened in its own turn, our code continues and sees
+// the status. Otherwise our code has died with the program's thread, so this process ends in the
+// same way.
 void wait_for_program() {
     const int status = run_to_its_end();
     end_status = status;
@@ -194,6 +199,10 @@ bool is_supported() {
            sanitizer_function == nullptr;
 }
 
+// Starts a program in our memory at the address `entry`, with `words` on its stack. Returns when
+// the program ends its first turn, or has ended. From then on, our code and the program take turns
+// on one thread, so that a call costs no system call. Signals are blocked until the handlers are
+// routed.
 void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words) {
     const std::size_t half = stack_for_program.words.size() / 2;
     if (words.size() > half) {

@@ -21,7 +21,7 @@ namespace whitewater::programs::turns {
 // Returns true on x86-64 since Linux 5.9, unless a sanitizer or the processor guards our stack.
 bool is_supported();
 
-// Runs the program from `entry` until it calls end_of_turn(), ends, or has taken `longest_start_s`.
+// Runs the program from `entry` until it calls end_of_turn(), ends, or has taken too long.
 // Its stack begins with these words. REQUIRES: is_supported(), and no program lives.
 void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words);
 

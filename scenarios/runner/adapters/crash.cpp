@@ -72,6 +72,8 @@ std::vector<std::string> go_frames(RemainingLines lines) {
     return frames;
 }
 
+// Returns the function by which earlier versions identified a Go panic, so that old IDs still
+// match.
 std::string old_go_place(const std::vector<std::string>& frames) {
     for (const std::string_view call : frames) {
         if (starts_with_any(call, {"runtime", "log."}) ||
@@ -109,15 +111,16 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     if (!has(lines[0], " panicked at ") || has(lines[0], "/panicking.rs")) return std::nullopt;
     const std::string_view rest = after(lines[0], " panicked at ");
     const bool is_quoted = rest.starts_with('\'');
-    CrashReport crash{fmt::format("panic: {}", is_quoted ? rest.substr(1, rest.rfind("', ") - 1)
-                                               : lines.size() > 1 ? lines[1]
-                                                                  : "")};
-    const auto end = std::find_if(lines.begin(), lines.end(),
+    std::string_view message;
+if (is_quoted) message = rest.substr(1, rest.rfind("', ") - 1);
+else if (lines.size() > 1) message = lines[1];
+CrashReport crash{fmt::format("panic: {}", message)};
+    const auto end_of_quote = std::find_if(lines.begin(), lines.end(),
                                   [](std::string_view line) { return has(line, "', ") && has(line, ".rs:"); });
     if (!is_quoted)
         crash = crash_in_file(crash.reason, rest);
-    else if (end != lines.end())
-        crash = crash_in_file(crash.reason, end->substr(end->rfind("', ") + 3));
+    else if (end_of_quote != lines.end())
+        crash = crash_in_file(crash.reason, end_of_quote->substr(end_of_quote->rfind("', ") + 3));
     crash.length = std::max<std::size_t>(
         is_quoted ? 1 : 2,
         lines_through(lines,
@@ -125,6 +128,9 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     return crash;
 }
 
+// Parses a Python traceback. Its frames are indented, and the first line that isn't has the
+// exception. The crash's place is the innermost frame that is no helper, such as an assertion
+// function. `old_place` is the innermost of all frames, from which earlier versions made the ID.
 std::optional<CrashReport> python_traceback(RemainingLines lines) {
     if (!lines[0].ends_with("Traceback (most recent call last):")) return std::nullopt;
     CrashReport crash{};
@@ -184,6 +190,8 @@ std::optional<CrashReport> cpp_exception(RemainingLines lines) {
     return crash;
 }
 
+// Parses the report of a sanitizer. UBSan prints one line with a file. The others print a heading
+// and a stack, whose first frame outside the runtime and the standard library is the crash's place.
 std::optional<CrashReport> sanitizer_report(RemainingLines lines) {
     if (const std::string_view place = before(lines[0], ": runtime error: ");
         place != lines[0] && has(place, ":") && !has(place, " "))
@@ -265,8 +273,13 @@ std::string function_in(std::string_view signature) {
     return std::string(name.substr(name.find_last_of(": *&") + 1));
 }
 
+// Returns the part of a program's standard error that a report quotes: the beginning of its crash
+// report, or else its last lines. If the finding didn't end the program, it only says how many
+// lines there are.
 std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error) {
     constexpr std::size_t widest = 200;
+constexpr std::size_t most_without_crash = 5;
+constexpr std::size_t most_quoted = 12;
     const std::vector<std::string_view> lines = lines_of(standard_error);
     if (lines.empty()) return {};
     const std::initializer_list<std::string_view> endings = {"exit",    "crash",     "assertion", "hang",
@@ -276,9 +289,9 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
     const bool has_ended = std::count(endings.begin(), endings.end(), finding.name) > 0;
     const std::optional<CrashReport> crash =
         has_ended ? crash_at_end_of(standard_error) : std::nullopt;
-    const std::size_t last_ones = std::min<std::size_t>(has_ended ? 5 : 0, lines.size());
-    const std::size_t first = crash ? crash->line : lines.size() - last_ones;
-    const std::size_t count = std::min<std::size_t>(12, lines.size() - first);
+    const std::size_t tail_length = std::min<std::size_t>(has_ended ? most_without_crash : 0, lines.size());
+    const std::size_t first = crash ? crash->line : lines.size() - tail_length;
+    const std::size_t count = std::min<std::size_t>(most_quoted, lines.size() - first);
     std::string text = "  standard error:\n";
     if (count < lines.size())
         text = fmt::format("  standard error has {} line{}, which --json and --trace keep{}\n",

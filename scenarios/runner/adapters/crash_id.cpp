@@ -124,7 +124,8 @@ bool is_generic_in_cpp(std::string_view reason) {
 }
 
 // Returns the ID for a crash with this reason and place, or the finding's current ID if both are
-// empty.
+// empty. The ID is the same for every seed: the reason without numbers, and the function's name. A
+// hash is added if either had to be shortened, or if the failed line of code is known.
 std::string crash_id(const Finding& finding, std::string_view reason, const CrashPlace& place) {
     const std::vector<std::string> words = stable_words(reason);
     if (words.empty() && place.name.empty()) return finding.id;
@@ -149,7 +150,8 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
 
 // Returns true for a part of a function's name that the compiler has added. An edit may change it.
 bool is_generated(std::string part) {
-    if (part.size() == 17 && part[0] == 'h' && is_number(part.substr(1))) return true;  // Rust
+    constexpr std::size_t rust_hash_length = 17;  // an 'h' and 16 hexadecimal digits
+if (part.size() == rust_hash_length && part[0] == 'h' && is_number(part.substr(1))) return true;
     std::erase_if(part, is_digit);
     return part.empty() || is_one_of(" func gowrap deferwrap -range -fm {{closure}} ", part);
 }
@@ -169,8 +171,10 @@ std::string bare_name(std::string_view frame) {
 
 }  // namespace
 
-// Most names must match as a whole: check() and verify() are helpers, but checkQuorum() and
-// verifyLeader() are not.
+// Returns true if the frame is a function that only reports a failure, such as an assertion, a
+// logger, or a part of the runtime. A crash's ID names the caller instead, or different bugs would
+// share it. Most names must match as a whole: check() and verify() are helpers, but checkQuorum()
+// and verifyLeader() are not.
 bool is_helper(std::string_view frame) {
     constexpr std::string_view names =
         " abort bug bugon check checkargument checkfailed checknotnull checkstate die ensure "
@@ -204,6 +208,9 @@ std::string crash_reason(std::string_view kind, std::string_view message) {
     return fmt::format("{}{}{}", kind, kind.empty() || message.empty() ? "" : ": ", message);
 }
 
+// Gives the finding an ID from the crash's reason and place. It also lists in `old_id` the IDs that
+// earlier versions gave this crash, so that users' lists of known failures still match. `old` is
+// the crash as those versions parsed it.
 void identify(Finding& finding, const CrashReport& crash, const CrashReport& old) {
     // The Go kit recovers a panic to report it, and panics again. Go then adds "[recovered]", which
     // the same program didn't print with an earlier kit.

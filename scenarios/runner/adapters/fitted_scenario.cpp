@@ -34,13 +34,13 @@ std::set<MessageKind> selected_kinds(const Scenario& scenario) {
     std::set<MessageKind> kinds;
     for (const Step& step : scenario.steps) {
         if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on = std::get_if<OnLinks>(&fault->fault); on && !fault->is_precaution)
-                kinds.insert(on->message_kind);
+            if (const auto* on_links = std::get_if<OnLinks>(&fault->fault); on_links && !fault->is_precaution)
+                kinds.insert(on_links->message_kind);
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
-            for (const ChaosClause& each : chaos->clauses)
-                if (const auto* on = std::get_if<ChaosOnLinks>(&each.action);
-                    on && !each.is_precaution)
-                    kinds.insert(on->message_kind);
+            for (const ChaosClause& clause : chaos->clauses)
+                if (const auto* on_links = std::get_if<ChaosOnLinks>(&clause.action);
+                    on_links && !clause.is_precaution)
+                    kinds.insert(on_links->message_kind);
     }
     for (const MessageKind kind : {MessageKind::any, MessageKind::request, MessageKind::reply})
         kinds.erase(kind);
@@ -57,6 +57,9 @@ bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds
 
 }  // namespace
 
+// Fits a scenario to the Raft under test, which is ours if `guest` is null. It leaves out the
+// settings, steps, and chaos clauses that this Raft can't meet, and notes an exemption for each, so
+// that the result says what wasn't tested.
 FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
     : written_(written), guest_(guest) {
     const std::set<Feature> lacking =
@@ -138,13 +141,13 @@ void FittedScenario::note_settings() {
 
 void FittedScenario::note_timeouts() {
     const RaftSettings& asked = written_.setup.raft;
-    const RaftSettings& got = fitted_->setup.raft;
+    const RaftSettings& fitted = fitted_->setup.raft;
     const char* reason = "this Raft needs longer timeouts";
-    if (got.election != asked.election || got.own_election != asked.own_election)
+    if (fitted.election != asked.election || fitted.own_election != asked.own_election)
         exemptions_.push_back({"setting.election", "'raft election'", reason});
-    if (got.heartbeat != asked.heartbeat)
+    if (fitted.heartbeat != asked.heartbeat)
         exemptions_.push_back({"setting.heartbeat", "'raft heartbeat'",
-                               got.heartbeat > asked.heartbeat
+                               fitted.heartbeat > asked.heartbeat
                                    ? reason
                                    : "this Raft needs more heartbeats in an election timeout"});
 }

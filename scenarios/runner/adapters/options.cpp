@@ -13,15 +13,17 @@ using raft::guest::Option;
 
 namespace {
 
+// Returns an error for each step or chaos clause that names an operation which the adapter doesn't
+// declare. `adapter` is null for our own Raft, which has none.
 std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenario& scenario) {
     std::vector<Diagnostic> mistakes;
     const auto known = adapter == nullptr ? std::vector<std::string>() : adapter->operations();
-    const auto check = [&](const auto* request, const Spot& at) {
+    const auto check = [&](const auto* request, const Spot& spot) {
         if (request == nullptr || request->operation.empty() ||
             std::count(known.begin(), known.end(), request->operation) > 0)
             return;
         mistakes.push_back(diagnostic_at(
-            scenario, at,
+            scenario, spot,
             fmt::format("{} has no operation '{}'{}{}",
                         adapter == nullptr ? "our own Raft" : adapter->name(), request->operation,
                         known.empty() ? ", and no other" : "; known: ", fmt::join(known, " "))));
@@ -37,6 +39,8 @@ std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenari
 
 }  // namespace
 
+// Returns why the adapter has no such option or value, with the valid choices, or "" if it has.
+// `adapter` is null for our own Raft.
 std::string option_mistake(const Adapter* adapter, const std::string& name,
                            const std::string& value) {
     if (adapter == nullptr)
@@ -60,10 +64,10 @@ std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& 
     for (const auto& [name, value] : scenario.setup.options) {
         const std::string mistake = option_mistake(adapter, name, value);
         if (mistake.empty()) continue;
-        Spot at;  // stays at line 0 if a program set the option
+        Spot spot;  // stays at line 0 if a program set the option
         for (const SetupLine& line : scenario.source.setup)
-            if (line.option == name) at = line.at;
-        mistakes.push_back(diagnostic_at(scenario, at, mistake));
+            if (line.option == name) spot = line.at;
+        mistakes.push_back(diagnostic_at(scenario, spot, mistake));
     }
     return mistakes;
 }

@@ -30,20 +30,22 @@ std::optional<UnmetLine> first_unknown_request(const Scenario& scenario, const G
     return std::nullopt;
 }
 
+// Removes from each load the kinds of requests that the guest's state machine doesn't know, and
+// gives their share to `put`. Returns true if the scenario has changed.
 bool fit_loads(Scenario& scenario, const GuestRaft& guest) {
     bool has_changed = false;
     for (Step& step : scenario.steps) {
         auto* load = std::get_if<Load>(&step.action);
-        const auto is_lacking = [&](const Load::Share& each) {
-            return !knows_request(guest, each.kind);
+        const auto is_lacking = [&](const Load::Share& part) {
+            return !knows_request(guest, part.kind);
         };
         if (load == nullptr || std::none_of(load->mix.begin(), load->mix.end(), is_lacking))
             continue;
-        std::erase_if(load->mix, [&](const Load::Share& each) {
-            return is_lacking(each) || each.kind == OperationKind::put;
+        std::erase_if(load->mix, [&](const Load::Share& part) {
+            return is_lacking(part) || part.kind == OperationKind::put;
         });
         Ratio rest{Ratio::one};
-        for (const Load::Share& each : load->mix) rest.ppm -= each.share.ppm;
+        for (const Load::Share& part : load->mix) rest.ppm -= part.share.ppm;
         load->mix.insert(load->mix.begin(), {OperationKind::put, rest});
         has_changed = true;
     }

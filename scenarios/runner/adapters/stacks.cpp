@@ -10,19 +10,21 @@
 namespace whitewater::scenarios {
 
 std::string stacks_of(const kv::Cluster& cluster) {
-    std::string all;
+    std::string text;
     try {
         for (const NodeId server : cluster.up()) {
             const std::string stacks = cluster.stacks(server);
             for (const std::string_view line : lines_of(stacks))
-                all += fmt::format("{}: {}\n", name_of(server), line);
+                text += fmt::format("{}: {}\n", name_of(server), line);
         }
     } catch (const raft::ConsensusFailure& failure) {  // the run already has its finding
-        all += failure.sentence + "\n";
+        text += failure.sentence + "\n";
     }
-    return all;
+    return text;
 }
 
+// Formats the stacks of the waiting threads for a report, with only the first lines of each server.
+// They help to explain a stall, so a safety violation gets none.
 std::string stack_lines(const Finding& finding, std::string_view stacks) {
     constexpr std::size_t most_of_a_server = 16;
     constexpr std::size_t widest = 200;

@@ -34,6 +34,7 @@ class EachMember final : public ServiceCheck {
     }
 
   private:
+    // Sends the present member a read or, once it has answered that, a write.
     void ask() {
         kv::Task task;
         task.op = {Key(cluster_.settings().seed).with("each member").with(++operations_).bits() |
@@ -41,7 +42,7 @@ class EachMember final : public ServiceCheck {
         task.request = has_read_ ? kv::Request::put("closing", fmt::format("member{}", operations_))
                                  : kv::Request::get("closing");
         task.via = waiting_.lowest();
-        task.timeout = limit_.usual() / 40;
+        task.timeout = limit_.usual() / attempts_in_usual_limit;
         task.patience = std::int64_t{1} << std::min(misses_, 3);  // a slow Raft must not be swamped
         task.has_long_pauses = true;
         task.done = [this](const kv::OperationResult& result) { take(result); };
@@ -49,6 +50,8 @@ class EachMember final : public ServiceCheck {
         cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));
     }
 
+    // Notes the outcome of a request. A refusal counts as an answer, and only a timeout is
+    // repeated.
     void take(const kv::OperationResult& result) {
         is_open_ = false;
         misses_ = result.ending == kv::OperationResult::Ending::timed_out ? misses_ + 1 : 0;

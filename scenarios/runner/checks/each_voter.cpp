@@ -26,6 +26,9 @@ class EachVoter final : public ServiceCheck {
         next_voter();
     }
 
+    // Takes the next step for the present voter: once the cluster has converged, makes it the
+    // leader, and then asks it for a write and a read. Returns true when all voters have served, or
+    // when one has missed its deadline, which sets `failure`.
     bool advance() override {
         if (probe_.take_success()) next_voter();
         if (voter_ == nobody) return true;
@@ -66,6 +69,8 @@ class EachVoter final : public ServiceCheck {
         limit_.emplace(setup_, cluster_, patience_);
     }
 
+    // Returns true if the voter campaigned in vain because it needs the vote of a leader that
+    // stays.
     bool needs_vote_of_leader() const {
         const NodeId leader = cluster_.leader(cluster_.servers()).value_or(voter_);
         // NuRaft has check-quorum, but its leader stays if the others can't elect one without it.
@@ -75,22 +80,22 @@ class EachVoter final : public ServiceCheck {
                !cluster_.membership().is_met_by(cluster_.up() - NodeSet::of(leader));
     }
 
+    // Returns the finding for a voter that has missed its deadline, with the facts that may excuse
+    // it.
     Finding finding() const {
         const bool is_elected = has_led_ && !campaign_;
-        const std::string problem =
-            !is_elected ? "had not become the leader, although the others were held back for it"
-                        : fmt::format("was elected, but had served no {}",
-                                      probe_.has_written() ? "read" : "write");
-        Finding made = make_finding(
+        const char* const unserved = probe_.has_written() ? "read" : "write";
+const std::string problem = is_elected ? fmt::format("was elected, but had served no {}", unserved) : "had not become the leader, although the others were held back for it";
+        Finding stall = make_finding(
             Verdict::liveness, is_elected ? "recovery.cannot_serve" : "recovery.cannot_lead",
             fmt::format("the cluster had recovered, but by {}, the voter {} {}: {}",
                         to_text(cluster_.world().now()), name_of(voter_), problem,
                         describe(cluster_)));
-        made.servers = {voter_};
-        made.facts = {{raft::FindingFact::needs_vote_of_leader, needs_vote_of_leader()},
+        stall.servers = {voter_};
+        stall.facts = {{raft::FindingFact::needs_vote_of_leader, needs_vote_of_leader()},
                       {raft::FindingFact::members_changed,
                        !cluster_.configuration().voters().contains(voter_)}};
-        return made;
+        return stall;
     }
 
     const Setup& setup_;

@@ -32,6 +32,9 @@ class LastingFault final : public ServiceCheck {
         if (!others_.is_empty()) start_fault();
     }
 
+    // Keeps the fault going, and asks the leader for a write and a read in each round. Returns true
+    // when the check is over: all rounds were served, no server could be spared for the fault, or a
+    // round has missed its deadline, which sets `failure`.
     bool advance() override {
         if (others_.is_empty()) {
             exemptions.push_back({"recovery.lasting_fault", "service under a lasting fault",
@@ -65,19 +68,21 @@ class LastingFault final : public ServiceCheck {
     // because that is the harder case.
     void choose_sides() {
         healthy_ = cluster_.running_members() - cluster_.world().lost_disks().all();
-        const auto leave_out = [this](NodeSet one) {
-            if (cluster_.membership().is_met_by(healthy_ - one)) healthy_ = healthy_ - one;
+        const auto leave_out = [this](NodeSet server) {
+            if (cluster_.membership().is_met_by(healthy_ - server)) healthy_ = healthy_ - server;
         };
         if (chance(key_.with("leader"), Ratio::percent(75)))
             leave_out(NodeSet::of(cluster_.leader(cluster_.servers()).value_or(nobody)));
         for (NodeSet undecided = healthy_; !undecided.is_empty();) {
-            const NodeSet one = sim::choose_nodes(undecided, 1, key_);
-            undecided = undecided - one;
-            leave_out(one);
+            const NodeSet server = sim::choose_nodes(undecided, 1, key_);
+            undecided = undecided - server;
+            leave_out(server);
         }
         others_ = cluster_.running_members() - healthy_;
     }
 
+    // Injects the fault that the scenario's `liveness` setting names into the servers outside the
+    // healthy majority. It lasts until the run ends.
     void start_fault() {
         if (setup_.liveness == LivenessScope::flapping) {
             faults_.push_back(fmt::format("the links of {} flapped", list_of(others_)));

@@ -119,9 +119,9 @@ NodeSet with_majorities(NodeSet core, NodeSet gone, const kv::Cluster& cluster, 
         applies_changes_late(cluster) ? cluster.servers() : cluster.membership().possible_members();
     NodeSet undecided = candidates - gone - cluster.world().lost_disks().all() - core;
     while (!undecided.is_empty()) {
-        const NodeSet one = sim::choose_nodes(undecided, 1, key);
-        undecided = undecided - one;
-        if (!must_recover(core | undecided, cluster)) core = core | one;
+        const NodeSet candidate = sim::choose_nodes(undecided, 1, key);
+        undecided = undecided - candidate;
+        if (!must_recover(core | undecided, cluster)) core = core | candidate;
     }
     return core;
 }
@@ -165,17 +165,17 @@ void LivenessPhase::allow(const char* variant, std::string what, std::string rea
 }
 
 std::vector<Exemption> LivenessPhase::exemptions() const {
-    std::vector<Exemption> all = exemptions_;
+    std::vector<Exemption> relaxed = exemptions_;
     const NodeSet outside = cluster_.configuration().members() - required_;
     if (has_core_ && !outside.is_empty())
-        all.push_back({"recovery.outside_core", "the recovery of " + list_of(outside),
+        relaxed.push_back({"recovery.outside_core", "the recovery of " + list_of(outside),
                        "`liveness core` runs only a majority"});
     if (!ever_stopped_.is_empty())
-        all.push_back({"recovery.removed_server",
+        relaxed.push_back({"recovery.removed_server",
                        fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
                        "without PreVote, a removed server can disrupt every leader"});
-    for (Exemption& extension : limit_.exemptions()) all.push_back(std::move(extension));
-    return all;
+    for (Exemption& extension : limit_.exemptions()) relaxed.push_back(std::move(extension));
+    return relaxed;
 }
 
 // Returns the servers that keep running with `liveness core`, and crashes the others.
@@ -210,6 +210,9 @@ void LivenessPhase::widen_core() {
     if (!down.is_empty()) cluster_.world().inject(sim::OnMachines{down, Restart{}});
 }
 
+// Repairs all faults, and decides which servers must recover: all of them or, with `liveness core`,
+// a majority. A server that has lost its disk needn't. Restarts the chosen servers that are down,
+// unless they were wiped.
 void LivenessPhase::prepare(const Setup& setup) {
     sim::World& world = cluster_.world();
     // "closing" is the phase's old name. It is part of the fingerprint of almost every run.
@@ -241,6 +244,9 @@ void LivenessPhase::tend() {
     if (is_late && clients_.relieve_cluster(limit_.usual())) limit_.allow_for_overload();
 }
 
+// Crashes removed servers that campaign, as an operator would, and restarts those that are wanted
+// again.
+//
 // Without PreVote, a removed server can raise the term whenever there is no leader, and so prevent
 // every election (§4.2.3). It can also depose each leader before that has committed the removal. A
 // guest may lack PreVote whatever the scenario says, so we rely on having seen a pre-vote.
@@ -250,13 +256,13 @@ void LivenessPhase::stop_removed_servers() {
     const NodeSet down = required_ - cluster_.up();
     if (has_pre_vote && down.is_empty()) return;
     const NodeSet needed = needed_servers(cluster_);
-    const std::optional<NodeSet> led = servers_of_the_leader(cluster_);
-    const NodeSet wanted = led.value_or(NodeSet{}) | administrator_.newcomers();
+    const std::optional<NodeSet> leaders_servers = servers_of_the_leader(cluster_);
+    const NodeSet wanted = leaders_servers.value_or(NodeSet{}) | administrator_.newcomers();
     stopped_ = stopped_ | (down - needed - wanted);
     for (const NodeId id : cluster_.servers() - wanted) {
         if (has_pre_vote || cluster_.view(id).role != raft::Role::candidate) continue;
         const NodeSet rest = cluster_.up() - NodeSet::of(id);
-        const bool is_dispensable = led && cluster_.membership().is_met_by(rest);
+        const bool is_dispensable = leaders_servers && cluster_.membership().is_met_by(rest);
         if (needed.contains(id) && !is_dispensable) continue;
         stopped_.insert(id);
         ever_stopped_.insert(id);
@@ -315,6 +321,9 @@ std::string healing_words(Time healed, const kv::Cluster& cluster) {
                        down.is_empty() ? "" : ", with " + list_of(down) + " down at the end");
 }
 
+// Returns the finding for a cluster that has missed its deadline. The finding also gets the facts
+// that may excuse the stall, such as lost disks, or rounds that outlast the election timeout. The
+// judge's table decides whether they do.
 Finding LivenessPhase::failure() const {
     const auto [variant, problem] = what_is_missing();
     Finding finding = make_finding(Verdict::liveness, fmt::format("recovery.{}", variant),
@@ -325,9 +334,10 @@ Finding LivenessPhase::failure() const {
     // can only excuse what comes later, such as convergence.
     const bool needs_members =
         clients_.are_done() && !cluster_.safety().findings().has({raft::Evidence::members});
-    const bool has_many_terms =
-        cluster_.elections() >= elections_before_ + 10 ||
-        (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + 10);
+    constexpr std::uint64_t many_elections = 10;
+const bool has_many_terms =
+        cluster_.elections() >= elections_before_ + many_elections ||
+        (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + many_elections);
     if (missing_members().is_empty())
         finding.facts = facts_of_stall(cluster_) |
                         raft::Facts{{raft::FindingFact::members_unknown, needs_members},

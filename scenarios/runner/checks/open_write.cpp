@@ -17,6 +17,9 @@ class OpenWrite final : public ServiceCheck {
     OpenWrite(kv::Cluster& cluster, Time deadline)
         : cluster_(cluster), began_(cluster.world().now()), deadline_(deadline) {}
 
+    // Returns false while the leader has an uncommitted write of its own term, and time is left.
+    // Sets `failure` if that write is still uncommitted at the deadline, although no later one came
+    // to help.
     bool advance() override {
         const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
         if (!leader) return true;

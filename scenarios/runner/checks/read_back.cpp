@@ -23,17 +23,16 @@ class ReadBack final : public ServiceCheck {
                                   "only the first 100 are read again"});
     }
 
+    // Reads the next key from the present member, unless a read is still open. The answers go into
+    // the history, whose check finds a lost write. Returns true once each member has answered all
+    // keys or failed one read.
     bool advance() override {
         if (is_open_) return false;
         if (waiting_.is_empty() || keys_.empty()) return true;
         kv::Task task;
         task.via = waiting_.lowest();
-        task.op = {Key(cluster_.settings().seed)
-                       .with("read back")
-                       .with(task.via.value)
-                       .with(*next_)
-                       .bits() |
-                   1};
+        const Key run_key = Key(cluster_.settings().seed).with("read back");
+task.op = {run_key.with(task.via.value).with(*next_).bits() | 1};  // an ID is never 0
         task.request = kv::Request::get(*next_);
         task.timeout = timeout_;
         task.done = [this](const kv::OperationResult& result) {

@@ -49,7 +49,7 @@ void RecoveryClients::read_first(Worker& worker, std::uint64_t attempt) {
     task.done = [this, &worker, attempt](const kv::OperationResult& result) {
         has_read_first_ = result.ending == kv::OperationResult::Ending::answered;
         if (!has_read_first_) return read_first(worker, attempt + 1);
-        for (Worker& each : workers_) write(each);
+        for (Worker& writer : workers_) write(writer);
     };
     cluster_.submit(worker.ordinal, std::move(task));
 }
@@ -76,6 +76,8 @@ void RecoveryClients::hurry(Duration usual) {
         if (!worker.is_done && !worker.awaits_turn) write(worker);
 }
 
+// Returns true if the cluster gets more time because the clients may have overloaded it.
+//
 // A cluster that still commits at its deadline may only be slower than its clients. Twenty of them
 // retry every 300 ms, while the leader commits 16 entries a second. Or one gives up after 10 ms,
 // which is less than a round trip. No Raft could serve those, so from now on, only one client asks
@@ -186,6 +188,8 @@ bool RecoveryClients::is_overloaded() const {
     return backlog() > workers_.size() * 2;
 }
 
+// Returns the factor by which the client lengthens its timeouts.
+//
 // Each retry is another entry. If they come faster than a slow Raft commits, every answer is too
 // late. So a client waits twice as long after each failed operation, up to eight times as long.
 //

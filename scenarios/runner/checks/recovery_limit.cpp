@@ -84,14 +84,15 @@ void RecoveryLimit::watch_progress() {
     if (!ends_at_standstill_) return;
     for (const NodeId id : cluster_.up()) {
         const kv::ServerView& view = cluster_.view(id);
-        const std::uint64_t sum = view.term.value + view.committed.value + view.applied.value;
-        if (sum <= records_[id.value]) continue;
-        records_[id.value] = sum;
+        const std::uint64_t progress = view.term.value + view.committed.value + view.applied.value;
+        if (progress <= records_[id.value]) continue;
+        records_[id.value] = progress;
         note_progress();
     }
 }
 
-// The repair of a log shows no progress until it ends. A leader may go back by one entry for each
+// Notes progress at the present time, and computes how long the logs may need until the next. The
+// repair of a log shows no progress until it ends. A leader may go back by one entry for each
 // message, and then send the entries one by one.
 void RecoveryLimit::note_progress() {
     raft::Index longest;
@@ -116,12 +117,12 @@ Time RecoveryLimit::deadline() const {
 
 std::vector<Exemption> RecoveryLimit::exemptions() const {
     if (cluster_.world().now() <= began_ + usual_) return {};
-    std::vector<Exemption> all = extensions_;
+    std::vector<Exemption> needed = extensions_;
     if (const Duration time = time_for_snapshots(); time > Duration{})
-        all.push_back(extension("large_snapshot", time, "a snapshot has several chunks"));
+        needed.push_back(extension("large_snapshot", time, "a snapshot has several chunks"));
     if (for_overload_ > Duration{})
-        all.push_back(extension("overload", for_overload_, "the clients had to take turns"));
-    return all;
+        needed.push_back(extension("overload", for_overload_, "the clients had to take turns"));
+    return needed;
 }
 
 }  // namespace whitewater::scenarios

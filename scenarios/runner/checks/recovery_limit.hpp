@@ -23,13 +23,42 @@ enum class Patience : std::uint8_t {
     generous,  // for one that may back off
 };
 
-// The deadline of a recovery: a usual time limit, plus extensions for delays, backlogs, and
-// snapshots.
+// The deadline by which a cluster must have recovered, once all faults are repaired.
+//
+// Raft promises no time limit, so any deadline is a compromise. A short one blames a correct Raft
+// that is slow. A long one makes each stall expensive, because all that time must be simulated. So
+// the deadline is the start of the recovery, plus a usual limit, plus time for each known excuse.
+//
+// Let E, L, and S be the longest election timeout, latency, and sync, and H the heartbeat. The
+// usual limit is 40 times the largest of E, 10 * (L + S), and a client's wait for one attempt. With
+// the defaults (E 300 ms, L 5 ms, S 4 ms, H 50 ms, attempt 300 ms), that is 12 s. These are added:
+//  - the time until the last message or sync that a fault has delayed is done;
+//  - 2L + S + H (64 ms) for each whole window of entries that the shortest log lacks. The default
+//    window has 16,384 entries, so this is mostly 0;
+//  - 2 * (2L + H) (120 ms) for each whole chunk of the largest snapshot;
+//  - one usual limit for each request of the administrator that is still open, and for each client
+//    beyond the first if short sessions force the clients to take turns;
+//  - one usual limit whenever the clients' own retries may have caused the delay, for as long as
+//    that brings progress (RecoveryClients::relieve_cluster);
+//  - with Patience::generous, four usual limits plus twice the simulated time before the recovery.
+//    A Raft that triples its pause after each failure may now sleep for twice as long as it failed.
+// A run is generous unless advice fails it. By default, that is so for other Rafts, but not ours.
+//
+// Say the faults are repaired at 10 s, with the defaults and no other excuse. Our Raft must have
+// recovered by 10 + 12 = 22 s. Another Raft has until 10 + 12 + 4 * 12 + 2 * 10 = 90 s. If it needs
+// more than the usual 12 s, it passes, and the result lists the extensions as exemptions.
 //
 // Most of a generous limit is for a Raft that may be asleep, and simulating that time makes a stall
-// cost as much as dozens of other runs. But a Raft may declare that it retries soon. Its recovery
-// then also ends after a standstill: a usual limit in which no server's term, commit index, or
-// applied index has risen. While it makes progress, however slowly, it keeps the whole time.
+// cost as much as dozens of other runs. But a Raft may declare that it retries soon. Its generous
+// limit then also ends after a standstill. Progress means that the sum of a running server's term,
+// commit index, and applied index reaches a new high. The recovery fails one usual limit after the
+// last progress, if that is earlier than the deadline above. The repair of a log shows no progress,
+// so 64 ms are added for each entry between the lowest commit index and the end of the longest log.
+// The time for snapshots is still added, and a standstill doesn't begin before the delays end.
+//
+// Say such a Raft elects a leader at 11 s, and then nothing rises. The longest log has 20 entries,
+// and the lowest commit index is 15. It fails at 11 + 12 + 5 * 0.064 = 23.32 s, instead of 90 s.
+// While it makes progress, however slowly, it keeps the whole time, but never gets more than that.
 class RecoveryLimit {
   public:
     // Starts now, before the faults are repaired. `cluster` must outlive this object.
@@ -59,9 +88,9 @@ class RecoveryLimit {
     const kv::Cluster& cluster_;
     Time began_;
     Duration usual_;
-    Duration added_;
-    Duration for_overload_;
-    std::uint64_t chunk_;
+    Duration added_;  // the sum of `extensions_`
+Duration for_overload_;
+std::uint64_t chunk_;  // the bytes in one chunk of a snapshot
     Duration time_per_chunk_;
     std::vector<Exemption> extensions_;
 
@@ -71,7 +100,7 @@ class RecoveryLimit {
     // The highest sum so far of each server's term, commit index, and applied index.
     std::array<std::uint64_t, max_nodes + 1> records_{};
     Time last_progress_ = Time::never();
-    Duration for_repairs_;
+    Duration for_repairs_;  // the time that the logs may need after `last_progress_`
 };
 
 }  // namespace whitewater::scenarios

@@ -33,76 +33,78 @@ bool has_terms(const kv::ServerView& view, const std::vector<std::uint64_t>& ter
 
 // Evaluates one condition, with one overload for each kind.
 struct Evaluator {
-    Evaluation& look;
-    const Conditions& at = look.at;
-    const kv::Cluster& cluster = at.cluster;
+    Evaluation& evaluation;
+    const Conditions& conditions = evaluation.conditions;
+    const kv::Cluster& cluster = conditions.cluster;
 
     bool operator()(const HasLeader& test) const {
         if (test.among) {
-            look.needs(*test.among, Running::one);
-            if (look.question == Question::what_it_saw) (*this)(HasRole{*test.among, Role::leader});
+            evaluation.needs(*test.among, Running::one);
+            if (evaluation.question == Question::what_it_saw) (*this)(HasRole{*test.among, Role::leader});
         } else {
-            if (look.question == Question::missing_for_never && cluster.up().is_empty())
-                look.answer = "every node was down at " + to_text(cluster.world().now());
-            look.saw([&] { return describe_leaders(cluster); });
+            if (evaluation.question == Question::missing_for_never && cluster.up().is_empty())
+                evaluation.answer = "every node was down at " + to_text(cluster.world().now());
+            evaluation.saw([&] { return describe_leaders(cluster); });
         }
-        return at.leader_found(test, look.key).has_value();
+        return conditions.leader_found(test, evaluation.key).has_value();
     }
 
     bool operator()(const LeaderCount& test) const {
-        look.saw([&] { return describe_leaders(cluster); });
+        evaluation.saw([&] { return describe_leaders(cluster); });
         return holds(cluster.leader_count(), test.comparison, test.count);
     }
 
     bool operator()(const HasRole& test) const {
         if (test.role == Role::voter) return are_voters(test.who);
-        look.needs(test.who, test.role == Role::down ? Running::none : Running::all);
+        evaluation.needs(test.who, test.role == Role::down ? Running::none : Running::all);
         const auto fits = [&](NodeId id) { return role_of(cluster.view(id)) == test.role; };
-        return look.each(test.who, fits, [&](NodeId id) {
+        return evaluation.holds_for_nodes(test.who, fits, [&](NodeId id) {
             const std::string role(scenarios::word_for(role_of(cluster.view(id))));
             return NodePredicate{"is " + role, "are " + role + (cluster.view(id).is_up ? "s" : "")};
         });
     }
 
     bool operator()(const IsJoint& test) const {
-        look.needs(test.who, Running::all);
+        evaluation.needs(test.who, Running::all);
         const auto used_by = [&](NodeId id) { return cluster.membership().used_by(id); };
         const auto fits = [&](NodeId id) {
             return cluster.view(id).is_up && used_by(id).is_joint();
         };
-        return look.each(test.who, fits, [&](NodeId id) {
+        return evaluation.holds_for_nodes(test.who, fits, [&](NodeId id) {
             if (!cluster.view(id).is_up) return NodePredicate{"is down", "are down"};
             return NodePredicate::has("the members " + describe(used_by(id)));
         });
     }
 
+    // Returns true if the selected nodes' terms compare to the test's term as it demands. That term
+    // may be relative to one that an earlier `let` has named.
     bool operator()(const TermIs& test) const {
-        look.needs(test.who, Running::all);  // the term of a node that is down can't change
-        const auto base = at.named.terms.find(test.base);
-        const bool has_base = base != at.named.terms.end();
+        evaluation.needs(test.who, Running::all);  // the term of a node that is down can't change
+        const auto base = conditions.named.terms.find(test.base);
+        const bool has_base = base != conditions.named.terms.end();
         if (!has_base && !test.base.empty()) {  // `lenient on` skipped the `let` of this name
-            look.saw([&] { return fmt::format("'{}' names no term", test.base); });
+            evaluation.saw([&] { return fmt::format("'{}' names no term", test.base); });
             return false;
         }
         const std::uint64_t sum = test.term + (has_base ? base->second : 0);
         const std::uint64_t term = std::max(sum, test.term);  // even if the sum overflows
         const auto term_of = [&](NodeId id) { return cluster.view(id).term.value; };
-        const bool is_true = look.each(
+        const bool is_true = evaluation.holds_for_nodes(
             test.who, [&](NodeId id) { return holds(term_of(id), test.comparison, term); },
             [&](NodeId id) { return NodePredicate::has(fmt::format("term {}", term_of(id))); });
         if (has_base)
-            look.saw([&] { return fmt::format(", and '{}' is term {}", test.base, base->second); });
+            evaluation.saw([&] { return fmt::format(", and '{}' is term {}", test.base, base->second); });
         return is_true;
     }
 
     bool operator()(const LogHas& test) const {
-        look.needs(test.who, Running::all);
+        evaluation.needs(test.who, Running::all);
         const bool wanted = test.presence == Presence::holds;
-        const auto has_it = [&](NodeId id) { return cluster.log_holds(id, test.value); };
-        return look.each(
-            test.who, [&](NodeId id) { return has_it(id) == wanted; },
+        const auto has_value = [&](NodeId id) { return cluster.log_holds(id, test.value); };
+        return evaluation.holds_for_nodes(
+            test.who, [&](NodeId id) { return has_value(id) == wanted; },
             [&](NodeId id) {
-                return has_it(id) ? NodePredicate::has("it") : NodePredicate{"lacks it", "lack it"};
+                return has_value(id) ? NodePredicate::has("it") : NodePredicate{"lacks it", "lack it"};
             });
     }
 
@@ -115,56 +117,57 @@ struct Evaluator {
             return NodePredicate::has(terms.empty() ? "an empty log" : "terms" + terms);
         };
         const auto fits = [&](NodeId id) { return has_terms(cluster.view(id), test.terms); };
-        return look.each(test.who, fits, terms_of);
+        return evaluation.holds_for_nodes(test.who, fits, terms_of);
     }
 
     bool operator()(const Committed& test) const {
-        const auto has_it = [&](NodeId id) { return cluster.has_committed(id, test.value); };
+        const auto has_value = [&](NodeId id) { return cluster.has_committed(id, test.value); };
         const auto progress = [&](NodeId id) {
-            return NodePredicate::has(has_it(id) ? "committed it" : "not committed it");
+            return NodePredicate::has(has_value(id) ? "committed it" : "not committed it");
         };
-        if (test.on) return look.each(*test.on, has_it, progress);
-        look.saw([&] { return describe_each(cluster.servers(), progress); });
+        if (test.on) return evaluation.holds_for_nodes(*test.on, has_value, progress);
+        evaluation.saw([&] { return describe_each(cluster.servers(), progress); });
         for (const NodeId id : cluster.servers())
-            if (has_it(id)) return true;
+            if (has_value(id)) return true;
         return false;
     }
 
     bool operator()(const StoreHolds& test) const { return store(test.who, test.key, test.value); }
     bool operator()(const StoreLacks& test) const { return store(test.who, test.key, {}); }
 
-    // n1 and n2 both stand in term 1, and n1 wins. If it appends no empty entry, all have the same
+    // n1 and n2 both campaign in term 1, and n1 wins. If it appends no empty entry, all have the same
     // term and the same empty log, although n2 is a candidate until the first heartbeat arrives.
     bool operator()(const Converged&) const {
         const bool agree = cluster.is_converged();
         for (const NodeId id : agree ? cluster.converging_members() : NodeSet()) {
             if (role_of(cluster.view(id)) != Role::candidate) continue;
-            look.saw([&] { return name_of(id) + " is still a candidate"; });
+            evaluation.saw([&] { return name_of(id) + " is still a candidate"; });
             return false;
         }
-        look.saw([&] { return convergence(cluster); });
+        evaluation.saw([&] { return convergence(cluster); });
         return agree;
     }
 
     bool operator()(const ClientIdle& test) const {
         const bool is_idle = cluster.is_idle(test.client.value - client(0).value);
-        look.saw([&] {
+        evaluation.saw([&] {
             return name_of(test.client) +
                    (is_idle ? " is idle" : " is still waiting for an answer");
         });
         return is_idle;
     }
 
+    // Returns true if every load has ended, and its last operations have their answers.
     bool operator()(const LoadDone&) const {
-        if (look.question == Question::missing_for_always && at.loads.empty())
-            look.answer = "no load had started";
-        const bool is_done = std::all_of(at.loads.begin(), at.loads.end(),
+        if (evaluation.question == Question::missing_for_always && conditions.loads.empty())
+            evaluation.answer = "no load had started";
+        const bool is_done = std::all_of(conditions.loads.begin(), conditions.loads.end(),
                                          [](const auto& load) { return load->is_done(); });
-        look.saw([&]() -> std::string {
-            const auto running = std::count_if(at.loads.begin(), at.loads.end(),
+        evaluation.saw([&]() -> std::string {
+            const auto running = std::count_if(conditions.loads.begin(), conditions.loads.end(),
                                                [](const auto& load) { return !load->is_over(); });
             if (running > 0)
-                return fmt::format("{} of {} loads {} not ended yet", running, at.loads.size(),
+                return fmt::format("{} of {} loads {} not ended yet", running, conditions.loads.size(),
                                    running == 1 ? "has" : "have");
             return is_done ? "every load is done"
                            : "the last operations of a load have no answer yet";
@@ -174,23 +177,25 @@ struct Evaluator {
 
     bool operator()(const MembersAre& test) const {
         const raft::Configuration& members = cluster.configuration();
-        look.saw([&] { return "the members are " + describe(members); });
-        const auto chosen = at.selection.choose({&test.who}, look.key);
+        evaluation.saw([&] { return "the members are " + describe(members); });
+        const auto chosen = conditions.selection.choose({&test.who}, evaluation.key);
         return !std::holds_alternative<Unmatched>(chosen) && !members.is_joint() &&
                std::get<0>(chosen).front() == members.voters();
     }
 
+    // Returns true if the number of matching messages since the test's time compares as it demands.
+    // A time in the future is reported as missing input, because the check would then see nothing.
     bool operator()(const MessageCount& test) const {
-        const bool asks_for_input = look.question == Question::missing_for_always ||
-                                    look.question == Question::missing_for_never;
+        const bool asks_for_input = evaluation.question == Question::missing_for_always ||
+                                    evaluation.question == Question::missing_for_never;
         if (asks_for_input && test.since > cluster.world().now())
-            look.answer = "it only counts from " + to_text(test.since);
+            evaluation.answer = "it only counts from " + to_text(test.since);
         const std::vector<NodeSet> ends =
-            test.links ? look.choose({&test.links->from, &test.links->to})
+            test.links ? evaluation.choose({&test.links->from, &test.links->to})
                        : std::vector(2, cluster.servers() | cluster.clients());
         if (ends.empty()) return false;
-        const std::uint64_t sent = at.messages.sent(test, ends[0], ends[1]);
-        look.saw([&] {
+        const std::uint64_t sent = conditions.messages.sent(test, ends[0], ends[1]);
+        evaluation.saw([&] {
             return fmt::format("{} such {} sent", sent,
                                sent == 1 ? "message was" : "messages were");
         });
@@ -198,8 +203,8 @@ struct Evaluator {
     }
 
     bool operator()(const Fired& test) const {
-        const std::uint64_t count = at.fired(test.fault);
-        look.saw([&] {
+        const std::uint64_t count = conditions.fired(test.fault);
+        evaluation.saw([&] {
             return fmt::format("'{}' took effect {} time{}", scenarios::word_for(test.fault), count,
                                count == 1 ? "" : "s");
         });
@@ -207,13 +212,13 @@ struct Evaluator {
     }
 
     bool operator()(const HasOutcome& test) const {
-        const auto named = at.named.operations.find(test.operation);
-        if (named == at.named.operations.end() || !named->second.result) {
-            look.saw([&] { return fmt::format("'{}' has no outcome yet", test.operation); });
+        const auto named = conditions.named.operations.find(test.operation);
+        if (named == conditions.named.operations.end() || !named->second.result) {
+            evaluation.saw([&] { return fmt::format("'{}' has no outcome yet", test.operation); });
             return false;
         }
         const NamedOperation& operation = named->second;
-        look.saw([&] {
+        evaluation.saw([&] {
             return fmt::format("'{}' ended with '{}'", test.operation,
                                kv::describe(operation_kind(operation.kind), *operation.result));
         });
@@ -221,20 +226,20 @@ struct Evaluator {
     }
 
     bool are_voters(const Selector& who) const {
-        look.needs(who, Running::none);
+        evaluation.needs(who, Running::none);
         const auto votes = [&](NodeId id) { return cluster.configuration().voters().contains(id); };
-        return look.each(who, votes, [&](NodeId id) {
+        return evaluation.holds_for_nodes(who, votes, [&](NodeId id) {
             return NodePredicate::has(votes(id) ? "a vote" : "no vote");
         });
     }
 
     bool store(const Selector& who, const std::string& name,
                const std::optional<std::string>& wanted) const {
-        look.needs(who, Running::all);
+        evaluation.needs(who, Running::all);
         const auto fits = [&](NodeId id) {
             return cluster.store(id) != nullptr && cluster.store(id)->read(name) == wanted;
         };
-        return look.each(who, fits, [&](NodeId id) {
+        return evaluation.holds_for_nodes(who, fits, [&](NodeId id) {
             if (cluster.store(id) == nullptr) return NodePredicate{"is down", "are down"};
             const std::optional<std::string> value = cluster.store(id)->read(name);
             return NodePredicate::has(value ? kv::shortened(name) + " = " + kv::shortened(*value)
@@ -243,20 +248,20 @@ struct Evaluator {
     }
 };
 
-std::string answer_of(Evaluation look, const Condition& condition) {
-    std::visit(Evaluator{look}, condition.test);
-    return look.answer;
+std::string answer_of(Evaluation evaluation, const Condition& condition) {
+    std::visit(Evaluator{evaluation}, condition.test);
+    return evaluation.answer;
 }
 
 }  // namespace
 
 bool Conditions::holds(const Condition& condition, Key key) const {
-    Evaluation look{*this, key};
-    return std::visit(Evaluator{look}, condition.test);
+    Evaluation evaluation{*this, key};
+    return std::visit(Evaluator{evaluation}, condition.test);
 }
 
-std::string what_it_saw(const Conditions& at, const Condition& condition, Key key) {
-    return answer_of({at, key, Question::what_it_saw}, condition);
+std::string what_it_saw(const Conditions& conditions, const Condition& condition, Key key) {
+    return answer_of({conditions, key, Question::what_it_saw}, condition);
 }
 
 std::string missing_input(const Conditions& conditions, const Condition& condition,
@@ -286,6 +291,8 @@ std::optional<NodeId> Conditions::leader_found(const HasLeader& test, Key key) c
     return cluster.leader(std::get<0>(chosen).front());
 }
 
+// Returns each server's role, term, and indexes on one line, so that people see why a run is stuck.
+// It adds the members unless all servers are voters.
 std::string describe(const kv::Cluster& cluster) {
     std::string text;
     for (const NodeId id : cluster.servers()) {

@@ -17,7 +17,7 @@ struct Evaluation {
     // How many of the selected nodes must be up for a condition to mean anything.
     enum class Running { all, one, none };
 
-    const Conditions& at;
+    const Conditions& conditions;
     Key key;
     Question question = Question::holds;
     std::string answer{};
@@ -25,14 +25,14 @@ struct Evaluation {
     static bool is_any(const Selector& who) { return who.items.front().pick == Pick::any_of; }
 
     // Appends `text()` to the answer if the question is what the condition saw.
-    template <class Text>
-    void saw(Text text) {
+    template <class MakeText>
+    void saw(MakeText text) {
         if (question == Question::what_it_saw) answer += text();
     }
 
     // Returns the nodes of each selector, or nothing if one of them matches no node.
     std::vector<NodeSet> choose(const std::vector<const Selector*>& selectors) {
-        auto chosen = at.selection.choose(selectors, key);
+        auto chosen = conditions.selection.choose(selectors, key);
         if (auto* nodes = std::get_if<0>(&chosen)) return std::move(*nodes);
         saw([&] { return "there was no " + std::get<Unmatched>(chosen).wanted; });
         return {};
@@ -41,7 +41,7 @@ struct Evaluation {
     // Returns true if `who` matches at least one node and `test` is true for each of them. After
     // `any`, one of them is enough. `predicate_of` describes a node.
     template <class Test, class PredicateOf>
-    bool each(const Selector& who, Test test, PredicateOf predicate_of) {
+    bool holds_for_nodes(const Selector& who, Test test, PredicateOf predicate_of) {
         const std::vector<NodeSet> chosen = choose({&who});
         if (chosen.empty()) return false;
         saw([&] { return describe_each(chosen.front(), predicate_of); });
@@ -59,18 +59,18 @@ struct Evaluation {
     // its nodes are up.
     void needs(const Selector& who, Running running) {
         if (question != Question::missing_for_never) return;
-        const auto chosen = at.selection.choose({&who}, key);
+        const auto chosen = conditions.selection.choose({&who}, key);
         if (const auto* none = std::get_if<Unmatched>(&chosen)) {
             answer = "there was " + none->sentence;
             return;
         }
         const NodeSet nodes = std::get<0>(chosen).front();
-        const NodeSet down = nodes - at.cluster.up();
+        const NodeSet down = nodes - conditions.cluster.up();
         if (down.is_empty() || running == Running::none) return;
         if ((running == Running::all && !is_any(who)) || down == nodes)
             answer =
                 fmt::format("{} {} down at {}", names_of(down), down.size() == 1 ? "was" : "were",
-                            to_text(at.cluster.world().now()));
+                            to_text(conditions.cluster.world().now()));
     }
 };
 

@@ -45,6 +45,8 @@ void MessageCounts::remember(const std::string& name) {
     if (named != at_named_.end()) named->second = counts();
 }
 
+// Returns a copy of the world's message counters, by kind, sender, receiver, and answer. A
+// condition that counts messages since this time subtracts them later.
 MessageCounts::Counts MessageCounts::counts() const {
     Counts counts;
     const NodeSet everyone = cluster_.servers() | cluster_.clients();
@@ -63,16 +65,16 @@ MessageCounts::Counts MessageCounts::counts() const {
 }
 
 std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSet to) const {
-    const Counts& then =
+    const Counts& at_start =
         test.since_name.empty() ? at_.at(test.since.us) : at_named_.at(test.since_name);
-    if (then.values.empty()) return 0;  // that time is in the future
+    if (at_start.values.empty()) return 0;  // that time is in the future
     std::uint64_t total = 0;
-    for (const std::uint8_t number : kinds_of(test.kind))
-        for (const NodeId a : from)
-            for (const NodeId b : to)
-                if (a != b)
-                    total += cluster_.world().messages_sent(number, a, b, test.answer) -
-                             then.values[then.slot(number, a, b, test.answer)];
+    for (const std::uint8_t kind : kinds_of(test.kind))
+        for (const NodeId sender : from)
+            for (const NodeId receiver : to)
+                if (sender != receiver)
+                    total += cluster_.world().messages_sent(kind, sender, receiver, test.answer) -
+                             at_start.values[at_start.slot(kind, sender, receiver, test.answer)];
     return total;
 }
 

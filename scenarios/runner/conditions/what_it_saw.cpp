@@ -8,6 +8,8 @@
 
 namespace whitewater::scenarios {
 
+// Returns a clause such as "n2 has term 3, and n1 n3 have term 4". Nodes with the same predicate
+// are named together.
 std::string describe_each(NodeSet nodes, const std::function<NodePredicate(NodeId)>& predicate_of) {
     std::vector<std::pair<NodePredicate, NodeSet>> groups;
     for (const NodeId id : nodes) {
@@ -38,18 +40,20 @@ std::string describe_leaders(const kv::Cluster& cluster) {
     });
 }
 
-// Names the first difference between the nodes, in the order in which they disappear.
+// Returns a clause that says why the cluster hasn't converged, for the message of a failed step. It
+// names only the first difference, in the order in which a recovery removes them: the leader, the
+// term, the log, the commit index, and the applied index.
 std::string convergence(const kv::Cluster& cluster) {
     if (cluster.leader_count() != 1) return describe_leaders(cluster);
     if (cluster.is_converged()) return "all running nodes agree";
     if (!cluster.lasting_leader())
         return cluster.membership().is_changing() ? "a membership change is not complete"
                                                   : "the leader is no voter";
-    const kv::ServerView& model = cluster.view(*cluster.leader(cluster.servers()));
+    const kv::ServerView& leader = cluster.view(*cluster.leader(cluster.servers()));
     using View = kv::ServerView;
     const auto differs = [&](auto field) {
         for (const NodeId id : cluster.converging_members())
-            if (cluster.view(id).*field != model.*field) return true;
+            if (cluster.view(id).*field != leader.*field) return true;
         return false;
     };
     const auto compared = [&cluster](const char* format, auto field) {
@@ -58,17 +62,17 @@ std::string convergence(const kv::Cluster& cluster) {
             return NodePredicate::has(fmt::format(fmt::runtime(format), value));
         });
     };
-    const std::string of_all = fmt::format(" of {}", model.last.value);
+    const std::string of_whole_log = fmt::format(" of {}", leader.last.value);
 
     if (differs(&View::term)) return compared("term {}", &View::term);
     if (cluster.settings().traits.hides_log)
         return compared("applied {} entries", &View::applied) +
-               fmt::format(" of {}", model.committed.value);
+               fmt::format(" of {}", leader.committed.value);
     if (differs(&View::last)) return compared("a log up to entry {}", &View::last);
-    if (differs(&View::committed) || model.committed != model.last)
-        return compared("committed {} entries", &View::committed) + of_all;
-    if (differs(&View::applied) || model.applied != model.last)
-        return compared("applied {} entries", &View::applied) + of_all;
+    if (differs(&View::committed) || leader.committed != leader.last)
+        return compared("committed {} entries", &View::committed) + of_whole_log;
+    if (differs(&View::applied) || leader.applied != leader.last)
+        return compared("applied {} entries", &View::applied) + of_whole_log;
     return "the stores differ although all nodes applied the same number of entries";
 }
 

@@ -11,7 +11,7 @@ namespace whitewater::scenarios {
 // Returns why the condition holds or doesn't hold now, as a clause that can follow "because":
 // "31 such messages were sent", "n2 has term 3, and n1 n3 have term 4". `key` is the one that
 // Conditions::holds() got.
-std::string what_it_saw(const Conditions& at, const Condition& condition, Key key);
+std::string what_it_saw(const Conditions& conditions, const Condition& condition, Key key);
 
 // Returns why a check of the condition would pass now without having looked at anything, such as
 // "n3 was down at 1.204s" for `never leader among n3`. Returns "" if there is something to look at.

@@ -54,6 +54,9 @@ void FaultsInForce::note(const Chaos&, const Step& step) {
     steps_[cluster_.world().current_cause()] = {&step, cluster_.world().now()};
 }
 
+// Returns a clause such as ", with 'isolate n1' (line 12, since 1.204s) in force" for the message
+// of a failed step, or "" without faults. A forgotten fault often explains the failure. The steps
+// come in the order of their lines, and then the faults that a chaos has drawn.
 std::string FaultsInForce::clause() const {
     std::map<int, ListedFault> listed;  // by line
     for (const auto& [event, noted] : steps_) {
@@ -62,19 +65,17 @@ std::string FaultsInForce::clause() const {
             listed.emplace(noted.step->at.line, ListedFault{noted.step, noted.began});
     }
     std::vector<std::string> drawn;
-    for (const sim::FaultInForce& each : cluster_.world().faults_in_force()) {
-        const auto noted = steps_.find(each.cause);
+    for (const sim::FaultInForce& active : cluster_.world().faults_in_force()) {
+        const auto noted = steps_.find(active.cause);
         if (noted == steps_.end()) continue;  // such as a fault of `elect`
         const Step* step = noted->second.step;
-        if (std::holds_alternative<Chaos>(step->action))
-            drawn.push_back(fmt::format("'{}' (chaos, since {})", each.text, to_text(each.since)));
-        else
-            add(listed.emplace(step->at.line, ListedFault{step, each.since}).first->second,
-                each.fault, cluster_.up());
+        if (std::holds_alternative<Chaos>(step->action)) { drawn.push_back(fmt::format("'{}' (chaos, since {})", active.text, to_text(active.since))); continue; }
+const auto of_line = listed.emplace(step->at.line, ListedFault{step, active.since}).first;
+add(of_line->second, active.fault, cluster_.up());
     }
     std::vector<std::string> faults;
     faults.reserve(listed.size() + drawn.size());
-    for (const auto& each : listed) faults.push_back(listed_words(each.second));
+    for (const auto& [line, listed_fault] : listed) faults.push_back(listed_words(listed_fault));
     faults.insert(faults.end(), drawn.begin(), drawn.end());
     if (faults.empty()) return {};
     if (faults.size() > max_listed) {

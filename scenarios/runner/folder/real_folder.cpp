@@ -41,12 +41,12 @@ class RealFile {
         if (lseek(descriptor_, 0, SEEK_END) != static_cast<off_t>(file.size)) return false;
         for (const auto& [position, block] : file.blocks)
             if (read(position) != *block) return false;
-        for (off_t at = lseek(descriptor_, 0, SEEK_DATA); at >= 0;) {
-            std::uint64_t position = static_cast<std::uint64_t>(at) / FileTree::block_size;
+        for (off_t data_offset = lseek(descriptor_, 0, SEEK_DATA); data_offset >= 0;) {
+            std::uint64_t position = static_cast<std::uint64_t>(data_offset) / FileTree::block_size;
             if (!file.blocks.contains(position) && read(position) != FileTree::BlockBytes{})
                 return false;
             while (file.blocks.contains(position + 1)) ++position;
-            at = lseek(descriptor_, offset_of(position + 1), SEEK_DATA);
+            data_offset = lseek(descriptor_, offset_of(position + 1), SEEK_DATA);
         }
         return true;
     }
@@ -91,8 +91,8 @@ class RealFolder final : public raft::guest::Folder {
   public:
     explicit RealFolder(const FileTree& files) : reported_(files), paths_(files.list()) {
         write_files(files, folder_.path());
-        for (const FileTree::PathEntry& each : paths_)
-            listed_.push_back({each.number, each.path.c_str()});
+        for (const FileTree::PathEntry& entry : paths_)
+            listed_.push_back({entry.number, entry.path.c_str()});
     }
 
     void describe(ww_start& start) const override {
@@ -102,6 +102,8 @@ class RealFolder final : public raft::guest::Folder {
         start.next_file = reported_.next_number();
     }
 
+    // Applies a change that the adapter has reported to the model of the folder. Throws if the
+    // files grow beyond a limit, because the real ones usually lie in memory.
     void follow(const FileChange& change) override {
         constexpr std::uint64_t most_bytes = std::uint64_t{256} << 20;
         const char* problem = reported_.problem_with(change);
@@ -120,12 +122,11 @@ class RealFolder final : public raft::guest::Folder {
 
     std::string first_difference() const override {
         return on_real_disk([this] {
-            std::set<std::string> real;
-            for (const auto& each : fs::recursive_directory_iterator(folder_.path()))
-                real.insert(each.path().native().substr(folder_.path().native().size() + 1));
-            for (const FileTree::PathEntry& each : reported_.list())
-                if (real.erase(each.path) == 0 || !is_same(each)) return each.path;
-            return real.empty() ? std::string() : *real.begin();
+            std::set<std::string> real_paths;
+            for (const auto& on_disk : fs::recursive_directory_iterator(folder_.path())) real_paths.insert(on_disk.path().native().substr(folder_.path().native().size() + 1));
+            for (const FileTree::PathEntry& entry : reported_.list())
+                if (real_paths.erase(entry.path) == 0 || !is_same(entry)) return entry.path;
+            return real_paths.empty() ? std::string() : *real_paths.begin();
         });
     }
 
@@ -149,12 +150,12 @@ class RealFolder final : public raft::guest::Folder {
 
 void write_files(const FileTree& files, const fs::path& folder) {
     std::map<FileNumber, fs::path> written;
-    for (const FileTree::PathEntry& each : files.list()) {
-        const FileTree::File& file = *files.find(each.number);
-        const fs::path path = folder / each.path;
+    for (const FileTree::PathEntry& entry : files.list()) {
+        const FileTree::File& file = *files.find(entry.number);
+        const fs::path path = folder / entry.path;
         if (file.is_folder)
             fs::create_directory(path);
-        else if (const auto [first, is_new] = written.emplace(each.number, path); !is_new)
+        else if (const auto [first, is_new] = written.emplace(entry.number, path); !is_new)
             fs::create_hard_link(first->second, path);
         else
             RealFile(path, O_WRONLY | O_CREAT | O_EXCL).write(file);

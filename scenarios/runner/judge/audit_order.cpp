@@ -20,8 +20,10 @@ bool starts_with_audit_finding(const RunResult& result) {
     return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
 }
 
-// This may take several runs. Only the one whose result is returned may be recorded or watched, so
-// the trial runs use `unseen`.
+// Runs the scenario. If the audit, our Raft's check of its own steps, fails first, this repeats the
+// run without the audit. A safety violation that then follows comes first in the result, because it
+// shows the harm. Only the run whose result is returned may be recorded or watched, so the trial
+// runs use `unseen`.
 RunResult run(const Scenario& scenario, const RunOptions& options) {
     if (!scenario.setup.raft.audit || !options.raft.empty() || options.until)
         return run_to_first_stop(scenario, options);
@@ -32,16 +34,16 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
     const bool is_seen = options.trace != nullptr || options.recording != nullptr || options.watch;
     RunResult audited = run_to_first_stop(scenario, unseen);
     if (starts_with_audit_finding(audited)) {
-        Scenario plain = scenario;
-        plain.setup.raft.audit = false;
-        RunResult real = run_to_first_stop(plain, unseen);
-        if (starts_with_real_check(real)) {
-            if (is_seen) real = run_to_first_stop(plain, options);
-            real.findings.push_back(audited.findings.front());
-            if (options.trace == nullptr) return real;
+        Scenario without_audit = scenario;
+        without_audit.setup.raft.audit = false;
+        RunResult unaudited = run_to_first_stop(without_audit, unseen);
+        if (starts_with_real_check(unaudited)) {
+            if (is_seen) unaudited = run_to_first_stop(without_audit, options);
+            unaudited.findings.push_back(audited.findings.front());
+            if (options.trace == nullptr) return unaudited;
             options.trace->scenario = print(scenario);
-            set_findings(*options.trace, real.findings);
-            return real;
+            set_findings(*options.trace, unaudited.findings);
+            return unaudited;
         }
     }
     if (is_seen) return run_to_first_stop(scenario, options);

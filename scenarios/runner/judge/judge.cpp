@@ -37,19 +37,19 @@ std::set<std::string> known_entries_for(const Finding& finding,
 // Returns the --known entry that covers a wrong answer before the failed step, or "". The step may
 // have expected the answer that the known bug got wrong.
 std::string wrong_answer_before(const Finding& step, const RunResult& result) {
-    for (const ExcusedFinding& each : result.excused) {
-        const bool is_about_answers = each.finding.verdict == Verdict::not_linearizable ||
-                                      each.finding.name == name_of(raft::Check::exactly_once);
-        if (is_about_answers && each.finding.event <= step.event) return each.word;
+    for (const ExcusedFinding& excused : result.excused) {
+        const bool is_about_answers = excused.finding.verdict == Verdict::not_linearizable ||
+                                      excused.finding.name == name_of(raft::Check::exactly_once);
+        if (is_about_answers && excused.finding.event <= step.event) return excused.word;
     }
     return {};
 }
 
 // n2 restarts without entry 7, which its store had promised. If n2 had acknowledged that entry, a
 // checker objects at the same moment. That is one bug, and the store's finding names it.
-bool duplicates_store_finding(const Finding& violation, const Finding& of_store) {
-    return of_store.name == "storage" && violation.at == of_store.at &&
-           violation.servers == of_store.servers && raft::check_named(violation.name);
+bool duplicates_store_finding(const Finding& violation, const Finding& store_finding) {
+    return store_finding.name == "storage" && violation.at == store_finding.at &&
+           violation.servers == store_finding.servers && raft::check_named(violation.name);
 }
 
 // Returns the --known entry for the bug from which the finding follows, or "". It skips safety
@@ -62,14 +62,14 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
         for (const sim::Seq answer : finding.events) last = std::max(last, answer);
         return cause_of_wrong_answer(last, finding.servers, violations.excused());
     }
-    for (const ExcusedFinding& each : result.excused)
-        if (duplicates_store_finding(finding, each.finding)) return each.word;
+    for (const ExcusedFinding& excused : result.excused)
+        if (duplicates_store_finding(finding, excused.finding)) return excused.word;
     if (raft::check_named(finding.name)) return {};
     // If the recovery failed in a known way, a timeout of an earlier step was the same stall. The
     // liveness phase runs after a failed step only if that step timed out.
     if (verdict == Verdict::liveness || verdict == Verdict::expectation)
-        for (const ExcusedFinding& each : result.excused)
-            if (each.finding.name == "recovery") return each.word;
+        for (const ExcusedFinding& excused : result.excused)
+            if (excused.finding.name == "recovery") return excused.word;
     if (verdict == Verdict::expectation) {
         const std::string word = wrong_answer_before(finding, result);
         return word.empty() ? cause_of(raft::Symptom::unexpected_state) : word;
@@ -93,36 +93,38 @@ void excuse_named(RunResult& result, const std::set<std::string>& known,
 // Notes in the result which known findings were ignored, and whether one has ended the run.
 void list_known(RunResult& result) {
     exempt_known(result.known, result.exemptions);
-    for (const ExcusedFinding& each : result.excused) {
-        if (each.is_consequence) exempt_consequence(each.finding.id, each.word, result.exemptions);
-        if (!result.findings.empty() || !ends_the_run(each.finding)) continue;
-        exempt_rest_of_run(each.word, result.exemptions);
+    for (const ExcusedFinding& excused : result.excused) {
+        if (excused.is_consequence) exempt_consequence(excused.finding.id, excused.word, result.exemptions);
+        if (!result.findings.empty() || !ends_the_run(excused.finding)) continue;
+        exempt_rest_of_run(excused.word, result.exemptions);
         Finding& end = result.findings.emplace_back(
             make_finding(Verdict::vacuous, ended_by_known,
-                         fmt::format("the known failure {} ended the run: {}", each.word,
-                                     each.finding.sentence)));
-        end.at = each.finding.at;
-        end.event = each.finding.event;
+                         fmt::format("the known failure {} ended the run: {}", excused.word,
+                                     excused.finding.sentence)));
+        end.at = excused.finding.at;
+        end.event = excused.finding.event;
     }
 }
 
 // Sorts the findings, the worst first. If a client saw a stale read, the check that warned of it
-// earlier gets the verdict "not linearizable", too.
+// earlier gets the verdict "not linearizable", too. A store's finding goes before a violation that
+// only duplicates it, because it names the cause.
 void put_in_order(std::vector<Finding>& findings) {
     std::stable_sort(findings.begin(), findings.end(), [](const Finding& a, const Finding& b) {
         return raft::precedence_of(a.name) < raft::precedence_of(b.name);
     });
-    const auto early = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) {
+    const auto first_warning = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) {
         return raft::is_early_warning(finding.name);
     });
-    const bool has_wrong_answer = std::any_of(findings.begin(), early, [](const Finding& each) {
-        return each.verdict == Verdict::not_linearizable;
+    const bool has_wrong_answer = std::any_of(findings.begin(), first_warning, [](const Finding& finding) {
+        return finding.verdict == Verdict::not_linearizable;
     });
-    for (auto each = early; has_wrong_answer && each != findings.end(); ++each)
-        each->verdict = Verdict::not_linearizable;
+    if (has_wrong_answer)
+        for (auto warning = first_warning; warning != findings.end(); ++warning)
+            warning->verdict = Verdict::not_linearizable;
     rank(findings);
-    const auto cause = std::find_if(findings.begin(), findings.end(), [&](const Finding& each) {
-        return duplicates_store_finding(findings.front(), each);
+    const auto cause = std::find_if(findings.begin(), findings.end(), [&](const Finding& finding) {
+        return duplicates_store_finding(findings.front(), finding);
     });
     if (cause != findings.end()) std::rotate(findings.begin(), cause, cause + 1);
 }
@@ -134,8 +136,8 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
     const int line = finding.where.line;
     const std::string what = has_failed ? fmt::format("the failure of line {}", line)
                                         : fmt::format("that line {} had no effect", line);
-    const std::string of = finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
-    list.push_back({id, line == 0 ? finding.id + of : what, std::string(row.reason)});
+    const std::string of_server = finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
+    list.push_back({id, line == 0 ? finding.id + of_server : what, std::string(row.reason)});
 }
 
 }  // namespace
@@ -143,12 +145,11 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
 // Advice after the first broken property is dropped, because it would only describe the same
 // damage.
 void add_violations(const raft::Findings& violations, RunResult& result) {
-    for (Finding& each : findings_of(violations)) result.findings.push_back(std::move(each));
+    for (Finding& finding : findings_of(violations)) result.findings.push_back(std::move(finding));
     const raft::Violation* harm = violations.first_property();
-    for (const raft::Violation& each : violations.advice())
-        if (harm == nullptr || each.event < harm->event) result.advice.push_back(finding_of(each));
-    for (const raft::ExcusedViolation& each : violations.excused())
-        result.excused.push_back({finding_of(each.violation), each.word, each.is_consequence});
+    for (const raft::Violation& advice : violations.advice()) if (harm == nullptr || advice.event < harm->event) result.advice.push_back(finding_of(advice));
+    for (const raft::ExcusedViolation& excused : violations.excused())
+        result.excused.push_back({finding_of(excused.violation), excused.word, excused.is_consequence});
     result.known = violations.ignored();
 }
 
@@ -157,6 +158,9 @@ Judge judge_for(const RunOptions& options) {
             options.guest == nullptr ? raft::Traits{} : options.guest->adapter().traits()};
 }
 
+// Adds a finding to the result in the way that the judge's table rules for its ID and facts.
+// Without a row, the finding fails the run. A row can drop it, or turn it into a warning, an
+// exemption, advice, or a step that isn't applicable to this Raft.
 void Judge::admit(Finding finding, RunResult& result) const {
     using enum raft::Ruling;
     if (!is_strict) finding.facts.add(raft::FindingFact::not_strict);
@@ -212,7 +216,7 @@ void Judge::conclude(RunResult& result, const raft::Findings& violations,
     excuse_named(result, known, result.findings);
     std::erase_if(result.findings, [&](const Finding& finding) {
         const std::string word = known_cause_of(finding, result, violations, cause_of);
-        if (!word.empty()) result.excused.push_back({finding, word, true});
+        if (!word.empty()) result.excused.push_back({.finding = finding, .word = word, .is_consequence = true});
         return !word.empty();
     });
     conclude(result);

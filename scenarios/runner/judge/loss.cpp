@@ -30,19 +30,22 @@ std::size_t start_of_states(std::string_view stall) {
     return stall.rfind(": n1 ");
 }
 
+// Returns a finding's sentence, shortened for the terminal's summary. It cuts at the end of a
+// clause within two lines or else three, and only as a last resort within a clause. A stall loses
+// its list of the servers' states.
 std::string summary_opening(const Finding& finding) {
-    constexpr std::size_t line = 71;  // columns, beside the labels of the terminal's summary
+    constexpr std::size_t line_width = 71;  // columns, beside the labels of the terminal's summary
     // A wrong answer quotes keys and values, whose punctuation is no place to cut.
-    if (!finding.summary.empty()) return cut_at_word(printable(finding.summary), 6 * line);
+    if (!finding.summary.empty()) return cut_at_word(printable(finding.summary), 6 * line_width);
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
     if (finding.verdict == Verdict::liveness) text = text.substr(0, start_of_states(text));
-    for (const std::size_t room : {2 * line, 3 * line}) {
+    for (const std::size_t room : {2 * line_width, 3 * line_width}) {
         if (text.size() <= room) return text;
         for (const char* joint : {". ", "; ", ", and nothing "})
-            if (const std::size_t end = text.rfind(joint, room); end <= room && end > line)
+            if (const std::size_t end = text.rfind(joint, room); end <= room && end > line_width)
                 return text.substr(0, end) + ".";
     }
-    return cut_at_word(text, 3 * line);
+    return cut_at_word(text, 3 * line_width);
 }
 
 std::string summary_headline(const Finding& finding, const kv::Explanation& explanation) {

@@ -6,6 +6,10 @@
 
 namespace whitewater::scenarios {
 
+// Compares a run with the `must violate` line of its scenario, which names a check, a verdict, or
+// an ID. Returns `expected` if that was violated first. Returns `inconclusive` if nothing was
+// violated, or an allowed alternative came first, and otherwise `unexpected`. An early warning
+// counts only if the line names it.
 MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     const MustViolate& must = *scenario.setup.must;
     // Judges a run whose first violation is another one than the expected.
@@ -14,10 +18,10 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
         return is_allowed ? MustResult::inconclusive : MustResult::unexpected;
     };
     std::vector<Finding> findings;
-    for (const Finding& each : result.findings) {
-        if (!raft::is_early_warning(each.name))
-            findings.push_back(each);
-        else if (each.name == must.property)
+    for (const Finding& finding : result.findings) {
+        if (!raft::is_early_warning(finding.name))
+            findings.push_back(finding);
+        else if (finding.name == must.property)
             return MustResult::expected;
     }
     if (!raft::check_named(must.property)) {

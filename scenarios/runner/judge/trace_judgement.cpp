@@ -30,10 +30,10 @@ sim::Record answer_to(OperationId op, const sim::Trace& trace) {
 
 // Returns the result of a run from its trace alone. Without a scenario, there are no failed steps
 // or stalls, so only violations and wrong answers can be findings.
-scenarios::RunResult result_of(const raft::Findings& found, const linearizability::Verdict& verdict,
+scenarios::RunResult result_of(const raft::Findings& violations, const linearizability::Verdict& verdict,
                                const sim::Trace& trace) {
     scenarios::RunResult result;
-    add_violations(found, result);
+    add_violations(violations, result);
     if (verdict.violation)
         result.findings.push_back(scenarios::finding_of(
             *verdict.violation, [&trace](OperationId op) { return answer_to(op, trace); }));
@@ -41,12 +41,15 @@ scenarios::RunResult result_of(const raft::Findings& found, const linearizabilit
         result.findings.push_back(
             scenarios::make_finding(Verdict::undecided, "linearizability.undecided", "undecided"));
     const scenarios::Judge judge{{trace.known.begin(), trace.known.end()}};
-    judge.conclude(result, found, [](raft::Symptom) { return ""; });
+    judge.conclude(result, violations, [](raft::Symptom) { return ""; });
     return result;
 }
 
 }  // namespace
 
+// Runs the safety checkers and the check of linearizability on a recorded trace, and may explain
+// what they find. Returns an error for `file` if the trace contradicts itself, as a damaged one
+// may.
 Result<Judgement> judge(const sim::Trace& trace, const std::string& file, ExplainMode explain) {
     try {
         const kv::OfflineJudgement offline = kv::judge_offline(trace);

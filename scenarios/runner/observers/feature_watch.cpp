@@ -13,6 +13,7 @@ namespace whitewater::scenarios {
 
 using raft::ObservationKind;
 
+// A wrapper of one server's consensus. It tells the watch which features were asked for and worked.
 class FeatureWatch::ReportingServer final : public raft::Consensus {
   public:
     ReportingServer(FeatureWatch& watch, raft::Settings settings, std::unique_ptr<raft::Consensus> inner)
@@ -28,7 +29,7 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
         now_ = now;
         count_pending();
         inner_->step(now, input, effects);
-        std::visit([&](const auto& each) { note_request(each, effects); }, input);
+        std::visit([&](const auto& request) { note_request(request, effects); }, input);
         note(effects, &input);
     }
     void resume(raft::Effects& effects) override {
@@ -108,12 +109,14 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
 
     void note_request(const raft::Packet& packet, const raft::Effects& /*effects*/) {
         has_heard_from_peer_ = true;
-        const auto found = watch_.handovers_.find(settings_.self);
-        if (found == watch_.handovers_.end() || role_ != raft::Role::follower) return;
-        if (found->second.from == packet.from && found->second.term == term_)
+        const auto handover = watch_.handovers_.find(settings_.self);
+        if (handover == watch_.handovers_.end() || role_ != raft::Role::follower) return;
+        if (handover->second.from == packet.from && handover->second.term == term_)
             handover_heard_at_ = now_;
     }
 
+    // Looks at the effects of one step for proof that a feature works, such as a served read, a
+    // snapshot, or a new configuration. A search fails as vacuous if a declared feature never does.
     void note(const raft::Effects& effects, const raft::Input* input = nullptr) {
         watch_.timers_[settings_.self.value].note(settings_, now_, input, effects);
         if (effects.lease_end) watch_.worked_.set(leases);
@@ -125,13 +128,13 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
             watch_.note_further(feature_names::snapshot_restarts);
         for (const raft::ReadAnswer& answer : effects.reads)
             if (is_served(answer)) note_served_read();
-        for (const auto& said : effects.said)
-            if (const auto* item = std::get_if<raft::SequenceItem>(&said)) note_report(*item);
-        for (const raft::Observation& seen : effects.observations) {
-            if (seen.kind == ObservationKind::snapshot_taken) watch_.worked_.set(snapshots);
-            if (seen.kind == ObservationKind::snapshot_loaded) note_loaded_snapshot(seen);
-            if (seen.kind == ObservationKind::configured) note_members(seen);
-            if (seen.kind == ObservationKind::role_changed) note_role(seen);
+        for (const auto& report : effects.said)
+            if (const auto* item = std::get_if<raft::SequenceItem>(&report)) note_report(*item);
+        for (const raft::Observation& observation : effects.observations) {
+            if (observation.kind == ObservationKind::snapshot_taken) watch_.worked_.set(snapshots);
+            if (observation.kind == ObservationKind::snapshot_loaded) note_loaded_snapshot(observation);
+            if (observation.kind == ObservationKind::configured) note_members(observation);
+            if (observation.kind == ObservationKind::role_changed) note_role(observation);
         }
     }
 
@@ -140,8 +143,8 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
         if (role_ != raft::Role::leader) watch_.note_further(feature_names::follower_reads);
     }
 
-    void note_loaded_snapshot(const raft::Observation& seen) {
-        const bool is_from_disk = seen.peer == nobody;
+    void note_loaded_snapshot(const raft::Observation& observation) {
+        const bool is_from_disk = observation.peer == nobody;
         watch_.note_further(is_from_disk ? feature_names::snapshot_restarts
                                          : feature_names::snapshot_installs);
     }
@@ -161,9 +164,9 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
         watch_.note_further(feature_names::snapshot_reports);
     }
 
-    void note_members(const raft::Observation& seen) {
-        const raft::Configuration& used = members_ = seen.configuration;
-        if (seen.entry.index == raft::Index{}) return;  // a spare may report no members at first
+    void note_members(const raft::Observation& observation) {
+        const raft::Configuration& used = members_ = observation.configuration;
+        if (observation.entry.index == raft::Index{}) return;  // a spare may report no members at first
         if (used != first_members()) watch_.worked_.set(members);
         if (!(used.learners() - settings_.learners).is_empty()) watch_.worked_.set(learners);
         if (used.is_joint()) watch_.worked_.set(joint);
@@ -172,12 +175,12 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
     // Notes that transfers work if this server wins an election that it began within half an
     // election timeout after the old leader's message. An ordinary election would begin a whole
     // timeout later.
-    void note_role(const raft::Observation& seen) {
+    void note_role(const raft::Observation& observation) {
         if (role_ == raft::Role::follower)
             is_successor_ =
                 handover_heard_at_ && now_ < *handover_heard_at_ + settings_.election_min / 2;
-        role_ = seen.role;
-        term_ = seen.term;
+        role_ = observation.role;
+        term_ = observation.term;
         if (role_ == raft::Role::leader && is_successor_) watch_.worked_.set(transfers);
     }
 

@@ -12,6 +12,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// Returns how much it says that a feature didn't work in this run. A run without faults says most.
+// Faults that the scenario has chosen may be meant to spoil a request, so such a run says nothing.
 std::uint64_t evidence_weight_of(const Scenario& scenario, const RunFigures& figures) {
     if (figures.fault_counts.empty()) return 5;
     return has_step_of<Chaos>(scenario) ? 1 : 0;
@@ -19,6 +21,9 @@ std::uint64_t evidence_weight_of(const Scenario& scenario, const RunFigures& fig
 
 }  // namespace
 
+// Copies the statistics of an ended run into `figures`: its length, its operations, the faults that
+// took effect, and the checks that compared something. They show whether a run that passed has
+// tested anything.
 void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
                  RunFigures& figures) {
     const sim::World& world = cluster.world();

@@ -45,7 +45,7 @@ void note_forgetful_starts(const sim::World& world, RunResult& result) {
 
 bool has_forgetful_start(const RunResult& result) {
     return std::any_of(result.exemptions.begin(), result.exemptions.end(),
-                       [](const Exemption& each) { return each.id == forgetful_id; });
+                       [](const Exemption& exemption) { return exemption.id == forgetful_id; });
 }
 
 }  // namespace whitewater::scenarios

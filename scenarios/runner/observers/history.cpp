@@ -28,6 +28,9 @@ std::string server_details(const linearizability::Violation& violation,
 
 }  // namespace
 
+// Checks that the clients' history is linearizable. Returns how that was decided, and a finding if
+// it isn't, or if the search used up its budget. The order of the commits is tried first, which
+// almost always spares the search.
 JudgedHistory check_history(const kv::OperationTracker& operations,
                             const linearizability::SearchBudget& budget) {
     const linearizability::History& history = operations.history();

@@ -10,28 +10,31 @@
 
 namespace whitewater::scenarios {
 
+// Adds the adapter's warnings to the result, and an exemption for each halt after a disk error. If
+// the simulated disk has lost data in a way that only POSIX allows, but neither ext4 nor XFS, the
+// judge gets each later failure again with that fact, because it may then count less.
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result) {
-    for (const raft::Notice& each : cluster.notices()) {
-        if (each.kind == raft::Notice::Kind::warning) {
-            result.warnings.push_back(adapter_warning_prefix + each.text);
+    for (const raft::Notice& notice : cluster.notices()) {
+        if (notice.kind == raft::Notice::Kind::warning) {
+            result.warnings.push_back(adapter_warning_prefix + notice.text);
             continue;
         }
         const raft::JudgeRow& row = *row_for("halt", raft::FindingFact::after_disk_error);
         result.exemptions.push_back({std::string(row.exemption),
-                                     fmt::format("the halt with '{}'", each.text),
+                                     fmt::format("the halt with '{}'", notice.text),
                                      std::string(row.reason)});
     }
     const sim::Seq loss = cluster.world().first_posix_loss();
     if (loss == 0) return;
-    for (Finding& each : std::exchange(result.findings, {})) {
-        if (each.event < loss || gravity_of(each).empty() ||
-            each.gravity == raft::Gravity::advice) {
-            result.findings.push_back(std::move(each));
+    for (Finding& finding : std::exchange(result.findings, {})) {
+        if (finding.event < loss || gravity_of(finding).empty() ||
+            finding.gravity == raft::Gravity::advice) {
+            result.findings.push_back(std::move(finding));
             continue;
         }
-        if (each.sentence.ends_with('.')) each.sentence.pop_back();
-        each.facts.add(raft::FindingFact::after_posix_loss);
-        judge.admit(std::move(each), result);
+        if (finding.sentence.ends_with('.')) finding.sentence.pop_back();
+        finding.facts.add(raft::FindingFact::after_posix_loss);
+        judge.admit(std::move(finding), result);
     }
     if (result.findings.empty() && cluster.failed_consensus())
         result.exemptions.push_back(

@@ -38,13 +38,15 @@ std::string difference_at(NodeId id, const kv::Cluster& cluster) {
 
 }  // namespace
 
+// Returns a clause that names the first difference between two stores: a key's value, else the
+// revision, else the sessions or versions. Returns "" if they are equal. `here` and `there` say
+// where each store is, such as "at n1".
 std::string difference_of(const kv::Store& first, const std::string& here, const kv::Store& second,
                           const std::string& there) {
     if (first.hash() == second.hash()) return {};
     auto keys = first.contents();
     keys.merge(second.contents());
-    for (const auto& pair : keys) {
-        const std::string& key = pair.first;
+    for (const auto& [key, value] : keys) {
         if (first.read(key) != second.read(key))
             return fmt::format("the key {} is {} {}, but {} {}", printable(key),
                                shown(first.read(key)), here, shown(second.read(key)), there);
@@ -59,22 +61,22 @@ std::string difference_of(const kv::Store& first, const std::string& here, const
 }
 
 void StateDifferences::look(const kv::Cluster& cluster) {
-    const std::vector<raft::Violation>& all = cluster.safety().findings().all();
-    for (; seen_ < all.size(); ++seen_) {
-        const raft::Violation& each = all[seen_];
-        if (each.id == "state_machine_safety.different_states" ||
-            each.id == "state_machine_safety.snapshot_differs")
+    const std::vector<raft::Violation>& violations = cluster.safety().findings().all();
+    for (; seen_ < violations.size(); ++seen_) {
+        const raft::Violation& violation = violations[seen_];
+        if (violation.id == "state_machine_safety.different_states" ||
+            violation.id == "state_machine_safety.snapshot_differs")
             differences_.push_back(
-                {each.id, each.event, difference_at(each.involved.front(), cluster)});
+                {violation.id, violation.event, difference_at(violation.involved.front(), cluster)});
     }
-    seen_ = all.size();  // the list shrinks when known violations are set aside
+    seen_ = violations.size();  // the list shrinks when known violations are set aside
 }
 
 void StateDifferences::add_to(std::vector<Finding>& findings) const {
     for (Finding& finding : findings)
-        for (const Seen& each : differences_)
-            if (each.id == finding.id && each.event == finding.event)
-                finding.sentence += each.sentence;
+        for (const Seen& difference : differences_)
+            if (difference.id == finding.id && difference.event == finding.event)
+                finding.sentence += difference.sentence;
 }
 
 }  // namespace whitewater::scenarios

@@ -13,6 +13,9 @@ namespace whitewater::scenarios {
 constexpr int suspicious_count = 10;
 constexpr std::size_t equal_draws = 4;
 
+// Updates the signs of a mishandled timer after one step of a server: ticks without time passing, a
+// timer that clients' requests postpone, and elections that come too early. `input` is null if the
+// step had none. timer_hint() reads these signs later.
 void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft::Input* input,
                       const raft::Effects& effects) {
     using namespace raft;
@@ -32,9 +35,9 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
     for (const FileChange& change : effects.file_changes) syncs += change.is_sync() ? 1 : 0;
     // n1 and n2 rightly begin an election every 20 ms if they are asked to hand over that often.
     if (std::get_if<TransferLeadership>(input) != nullptr) early_elections = 0;
-    for (const Observation& seen : effects.observations) {
-        if (seen.kind == ObservationKind::role_changed) leads = seen.role == raft::Role::leader;
-        if (seen.kind != ObservationKind::voted || seen.peer != settings.self) continue;
+    for (const Observation& observation : effects.observations) {
+        if (observation.kind == ObservationKind::role_changed) leads = observation.role == raft::Role::leader;
+        if (observation.kind != ObservationKind::voted || observation.peer != settings.self) continue;
         if (early_elections < suspicious_count)
             early_elections =
                 now < last_candidacy + settings.election_min / 2 ? early_elections + 1 : 0;
@@ -43,6 +46,9 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
     }
 }
 
+// Returns a sentence about a likely mistake in an adapter's timers, or "". It looks for a server
+// that ticks without end, campaigns too early, or gets no tick, and for voters that all draw the
+// same timeouts. Such mistakes look like a stall of the Raft.
 std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) {
     const auto& settings = cluster.settings().raft;
     const char* const rounding = ". Check whether a division rounds a timeout down to 0.";
@@ -73,11 +79,11 @@ std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) 
     const auto are_close = [&](Duration a, Duration b) {
         return std::max(a - b, b - a) < (settings.election_max - settings.election_min) / 16;
     };
-    const std::vector<Duration>& model = servers[(*voters.begin()).value].waits;
+    const std::vector<Duration>& first_waits = servers[(*voters.begin()).value].waits;
     for (const NodeId id : voters)
-        if (const std::vector<Duration>& own = servers[id.value].waits;
-            own.size() < equal_draws ||
-            !std::equal(own.begin(), own.end(), model.begin(), are_close))
+        if (const std::vector<Duration>& its_waits = servers[id.value].waits;
+            its_waits.size() < equal_draws ||
+            !std::equal(its_waits.begin(), its_waits.end(), first_waits.begin(), are_close))
             return {};
     return names_of(voters) +
            " began their elections at the same moments. Check that each draws "

@@ -21,6 +21,8 @@ const Tally::FeatureRequests* unmet_demand(const Tally& tally, const WatchedFeat
                                                                              : &found->second;
 }
 
+// Returns why a search without failures has still proved nothing: no run passed, no operation was
+// answered, or a declared feature never worked although enough runs asked for it.
 std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
     if (tally.failed > 0) return {};
     if (tally.inapplicable > 0 && tally.passed == 0)
@@ -50,15 +52,17 @@ std::string listed(std::string_view title, const std::vector<std::string_view>& 
 }  // namespace
 
 RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known) {
-    RunResult all;
+    RunResult search;
     std::vector<Finding> findings = reasons_for_vacuity(tally);
-    if (findings.empty()) return all;
-    all.verdict = Verdict::vacuous;
-    all.findings = std::move(findings);
-    if (all.findings.front().name != "campaign") ignore_known(all, known);
-    return all;
+    if (findings.empty()) return search;
+    search.verdict = Verdict::vacuous;
+    search.findings = std::move(findings);
+    if (search.findings.front().name != "campaign") ignore_known(search, known);
+    return search;
 }
 
+// Returns the summary's line about how many checks compared something in any run. It names those
+// that were skipped or had nothing to compare, and the features that had too few chances to work.
 std::string coverage_line(const Tally& tally) {
     if (!tally.checked) return {};
     std::vector<std::string_view> skipped;

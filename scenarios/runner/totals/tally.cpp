@@ -48,6 +48,24 @@ void add_figures(const RunResult& result, Tally& tally) {
     }
 }
 
+// Merges the warnings of one run into those that a search keeps. A warning of the adapter is kept
+// if any run has it, once for each remedy. Any other warning is kept only if every run has it.
+void merge_warnings(const std::vector<std::string>& of_run, std::vector<std::string>& kept) {
+    const auto is_of_adapter = [](const std::string& warning) {
+        return warning.starts_with(adapter_warning_prefix);
+    };
+    std::erase_if(kept, [&](const std::string& warning) {
+        return !is_of_adapter(warning) && std::count(of_run.begin(), of_run.end(), warning) == 0;
+    });
+    for (const std::string& warning : of_run) {
+        const auto has_same_remedy = [&](const std::string& earlier) {
+            return is_of_adapter(earlier) && remedy_in(earlier) == remedy_in(warning);
+        };
+        if (is_of_adapter(warning) && std::none_of(kept.begin(), kept.end(), has_same_remedy))
+            kept.push_back(warning);
+    }
+}
+
 std::string run_count(std::uint64_t runs) {
     return fmt::format("{} run{}", runs, runs == 1 ? "" : "s");
 }
@@ -82,28 +100,19 @@ bool is_alike(const Group<Exemption>& a, const Group<Exemption>& b) {
 
 }  // namespace
 
+// Counts a run in the totals of a search, and groups its exemptions, advice, and failure by their
+// IDs. Returns true if the run failed, and has the lowest seed so far among those with its ID.
 bool Tally::add(const RunResult& result, std::size_t scenario) {
     const RunId run{result.seed, scenario};
     if (runs++ == 0) warnings = result.warnings;
-    const auto is_of_adapter = [](const std::string& each) {
-        return each.starts_with(adapter_warning_prefix);
-    };
-    std::erase_if(warnings, [&](const std::string& warning) {
-        return !is_of_adapter(warning) &&
-               std::count(result.warnings.begin(), result.warnings.end(), warning) == 0;
-    });
-    for (const std::string& each : result.warnings) {
-        const auto is_alike = [&](const std::string& kept) {
-            return is_of_adapter(kept) && remedy_in(kept) == remedy_in(each);
-        };
-        if (is_of_adapter(each) && std::none_of(warnings.begin(), warnings.end(), is_alike))
-            warnings.push_back(each);
-    }
+    merge_warnings(result.warnings, warnings);
     std::set<std::string> counted;
-    for (const Exemption& each : result.exemptions)
-        if (counted.insert(each.id + each.under).second)
-            join((each.under.empty() ? exemptions : consequences[each.under])[each.id], each, run);
-    for (const Finding& each : result.advice) join(advice[each.id], each, run);
+    for (const Exemption& exemption : result.exemptions) {
+        if (!counted.insert(exemption.id + exemption.under).second) continue;
+        auto& groups = exemption.under.empty() ? exemptions : consequences[exemption.under];
+        join(groups[exemption.id], exemption, run);
+    }
+    for (const Finding& finding : result.advice) join(advice[finding.id], finding, run);
     add_figures(result, *this);
     if (is_inconclusive(result)) {
         ++(was_ended_by_known(result) ? ended : inapplicable);
@@ -119,14 +128,16 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
     return join(failures[finding.id], finding, run);
 }
 
+// Returns the summary's lines about what didn't count: for each exemption, how many runs had it,
+// the first of those, and why. Exemptions with the same reason, count, and first run share a line.
 std::string exemption_counts(const Tally& tally, const std::function<std::string(RunId)>& name_of) {
     std::string text;
     std::set<std::string> printed;
     for (const auto& [id, group] : tally.exemptions) {
         if (printed.contains(id)) continue;
         std::vector<std::string> ids;
-        for (const auto& [other, same] : tally.exemptions)
-            if (other == id || is_alike(same, group)) ids.push_back(other);
+        for (const auto& [other_id, other_group] : tally.exemptions)
+            if (other_id == id || is_alike(other_group, group)) ids.push_back(other_id);
         printed.insert(ids.begin(), ids.end());
         const Exemption& first = group.example;
         text += printable(fmt::format("exempt in {} of {} runs: {}, first with {}{}, because {}",
@@ -135,8 +146,8 @@ std::string exemption_counts(const Tally& tally, const std::function<std::string
                                       first.reason)) +
                 "\n";
         if (!first.remedy.empty()) text += printable("  to check that, " + first.remedy) + "\n";
-        if (const auto found = tally.consequences.find(id); found != tally.consequences.end())
-            text += consequence_lines(found->second, name_of);
+        if (const auto led_to = tally.consequences.find(id); led_to != tally.consequences.end())
+            text += consequence_lines(led_to->second, name_of);
     }
     return text;
 }

@@ -30,27 +30,29 @@ Draft followed_by(Draft draft, Action action) {
     return draft;
 }
 
-// Adds up to three drafts that insert the write before the step `at`. In the first, all other steps
+// Adds up to three drafts that insert the write before the step `position`. In the first, all other steps
 // keep their times. In the other two, one of the last steps comes as soon as the write is
 // acknowledged, before any follower hears of the commit. A follower of libraft that had heard of it
 // would shut down, and end the run.
-void add_with_write(Draft draft, std::size_t at, ClientOperation put, std::vector<Draft>& drafts) {
+void add_with_write(Draft draft, std::size_t position, ClientOperation put, std::vector<Draft>& drafts) {
     const auto insert = [](Draft& into, std::size_t index, Draft::TimedStep step) {
         into.steps.insert(into.steps.begin() + static_cast<std::ptrdiff_t>(index), std::move(step));
     };
     // Drop the client's retries. A deposed leader would refuse one, and the client would stop
     // waiting for the answer to its first attempt.
     const OnLinks retries{{only_machine(put.client), put.via.value_or(Selector())}, MessageRule{}};
-    insert(draft, at, {{}, FaultStep{retries, seconds(2), true}});
-    insert(drafts.emplace_back(draft), at, {{}, put});
+    insert(draft, position, {{}, FaultStep{.fault = retries, .lasting = seconds(2), .is_precaution = true}});
+    insert(drafts.emplace_back(draft), position, {{}, put});
     put.name = "witness";
-    insert(draft, at, {{}, put});
+    insert(draft, position, {{}, put});
     const Await acknowledged{{HasOutcome{put.name, {Outcome{}}}, {}}, {}, seconds(2)};
-    for (std::size_t i = draft.steps.size() - 1, count = 0; --i > at && count < 2;) {
-        if (draft.steps[i].after == Duration{}) continue;
+    constexpr std::size_t most_variants = 2;
+std::size_t variants = 0;
+// The last step is the final read, which keeps its time.
+for (std::size_t i = draft.steps.size() - 2; i > position && variants < most_variants; --i) { if (draft.steps[i].after == Duration{}) continue;
         drafts.emplace_back(draft).steps[i].after = {};
         insert(drafts.back(), i, {{}, acknowledged});
-        ++count;
+        ++variants;
     }
 }
 
@@ -66,8 +68,8 @@ Selector only_machine(NodeId machine) {
 
 const Finding& gravest_of_failure(const RunResult& result) {
     const Finding* gravest = &result.findings.front();
-    for (const Finding& each : result.findings)
-        if (each.id == gravest->id && each.gravity < gravest->gravity) gravest = &each;
+    for (const Finding& finding : result.findings)
+        if (finding.id == gravest->id && finding.gravity < gravest->gravity) gravest = &finding;
     return *gravest;
 }
 
@@ -78,16 +80,16 @@ bool is_less_severe(const Finding& finding, const Finding& other) {
 
 std::string first_hazard_in(const RunResult& result) {
     const Finding* first = nullptr;
-    for (const Finding& each : result.findings)
-        if (each.gravity == raft::Gravity::hazard &&
-            (first == nullptr || each.event < first->event))
-            first = &each;
+    for (const Finding& finding : result.findings)
+        if (finding.gravity == raft::Gravity::hazard &&
+            (first == nullptr || finding.event < first->event))
+            first = &finding;
     return first == nullptr ? "" : first->id;
 }
 
 const Finding* wrong_answer_in(const RunResult& result) {
-    for (const Finding& each : result.findings)
-        if (each.verdict == Verdict::not_linearizable) return &each;
+    for (const Finding& finding : result.findings)
+        if (finding.verdict == Verdict::not_linearizable) return &finding;
     return nullptr;
 }
 
@@ -111,6 +113,9 @@ void make_put(ClientOperation& operation, const Draft& draft) {
     operation.value = std::to_string(number);
 }
 
+// Returns up to two variants of the draft: one with empty logs at the start, and one with a crash
+// in place of each wiped disk. A maintainer would doubt a failure that needs such unusual
+// conditions.
 std::vector<Draft> without_preset_logs_or_wipes(const Draft& draft) {
     std::vector<Draft> drafts;
     if (!draft.setup.logs.empty()) drafts.emplace_back(draft).setup.logs.clear();
@@ -118,33 +123,38 @@ std::vector<Draft> without_preset_logs_or_wipes(const Draft& draft) {
     bool has_wipe = false;
     for (Draft::TimedStep& step : crashing.steps) {
         auto* fault = std::get_if<FaultStep>(&step.action);
-        auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
-        if (on == nullptr || !std::holds_alternative<Wipe>(on->fault)) continue;
-        on->fault = Crash{};
+        auto* on_machines = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        if (on_machines == nullptr || !std::holds_alternative<Wipe>(on_machines->fault)) continue;
+        on_machines->fault = Crash{};
         has_wipe = true;
     }
     if (has_wipe) drafts.push_back(std::move(crashing));
     return drafts;
 }
 
+// Returns one variant for each crash that can be made gentler: a power loss becomes a `kill`, and a
+// `kill` becomes a `stop`. A failure that survives this doesn't depend on our model of a disk.
 std::vector<Draft> with_gentler_crashes(const Draft& draft) {
     std::vector<Draft> drafts;
     Draft gentler = draft;
     for (Draft::TimedStep& step : gentler.steps) {
         auto* fault = std::get_if<FaultStep>(&step.action);
-        auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
-        auto* crash = on != nullptr ? std::get_if<Crash>(&on->fault) : nullptr;
+        auto* on_machines = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        auto* crash = on_machines != nullptr ? std::get_if<Crash>(&on_machines->fault) : nullptr;
         if (crash == nullptr || crash->style == CrashStyle::stopped) continue;
         const bool is_kill = crash->style == CrashStyle::killed;
         if (is_kill && (crash->at || fault->lasting)) continue;  // `stop` can have neither
-        const auto style =
+        const auto original_style =
             std::exchange(crash->style, is_kill ? CrashStyle::stopped : CrashStyle::killed);
         drafts.push_back(gentler);
-        crash->style = style;
+        crash->style = original_style;
     }
     return drafts;
 }
 
+// Returns variants that end with a read, so that a client sees the lost write. Each of the last
+// written keys is read in three ways: by c1, by a new client a second later, and by that client
+// after `heal`. The new client asks `server`, unless that is nobody.
 std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
     std::vector<Draft> drafts;
     for (const std::string& key : last_written_keys(draft)) {
@@ -163,10 +173,12 @@ std::vector<Draft> with_final_read(const Draft& draft, NodeId server) {
     return drafts;
 }
 
-// This uses a new client that asks only one server. An ordinary client retries: in Figure 8 of the
-// Raft paper, c1 sends its write to both leaders, so it survives whichever entry is lost.
+// Returns variants in which a new client writes a new key before some step, and reads it at the
+// end. They try each position, server, and seed, in the hope that one write gets lost. The client
+// asks only one server. An ordinary client retries: in Figure 8 of the Raft paper, c1 sends its
+// write to both leaders, so it survives whichever entry is lost.
 std::vector<Draft> with_write_and_final_read(const Draft& draft) {
-    constexpr std::size_t count = 500;
+    constexpr std::size_t most_drafts = 500;
     if (draft.setup.clients >= max_clients) return {};
     ClientOperation get;
     get.client = client(draft.setup.clients + 1);
@@ -176,11 +188,11 @@ std::vector<Draft> with_write_and_final_read(const Draft& draft) {
     ClientOperation put = get;
     make_put(put, draft);
     std::vector<Draft> drafts;
-    for (std::uint64_t seed = 1; drafts.size() < count; reading.setup.seed = seed++)
-        for (std::size_t at = reading.steps.size(); at-- > 0 && drafts.size() < count;)
+    for (std::uint64_t seed = 1; drafts.size() < most_drafts; reading.setup.seed = seed++)
+        for (std::size_t position = reading.steps.size(); position-- > 0 && drafts.size() < most_drafts;)
             for (const NodeId server : NodeSet::first(draft.setup.nodes)) {
                 put.via = only_machine(server);
-                add_with_write(reading, at, put, drafts);
+                add_with_write(reading, position, put, drafts);
             }
     return drafts;
 }

@@ -1,4 +1,47 @@
 // Helps the shrinker prefer runs that convince a maintainer, and not just short ones.
+//
+// How the shrinker (shrinker.cpp) works. It keeps one best scenario, and runs simpler candidates.
+// The first candidate that fails in the same way becomes the best one. The rounds are:
+//  1. If the scenario has random faults or loads, try up to 200 seeds for an earlier failure. A
+//     stall or a vacuous run skips this.
+//  2. Write the random faults as single steps. Drop options, preset logs, and wiped disks.
+//  3. Simplify: remove halves of the steps, then quarters, down to single steps. Then try fewer
+//     machines, default settings, simpler steps, and rounder times. Repeat while anything helps.
+//  4. Write the clients' operations and the liveness phase as steps, too, and simplify again.
+//  5. Prefer a small seed. If a write was lost, try to end with a client that misses that write.
+// Removing a step changes all that happens after it, so a candidate may pass by luck. Once the
+// present seed gives no more, each simplification therefore also tries a few other seeds.
+//
+// What counts as the same failure. The danger is to slip to another bug, or to a scenario that is
+// itself wrong. So a candidate replaces the best scenario only if all of this is true:
+//  - Its first finding has the same verdict and the same ID. The time, the servers, the seed, and
+//    the sentence may all differ.
+//  - Its gravest finding with that ID is no less severe. Harm is worse than a hazard, which is
+//    worse than advice. At equal gravity, a finding about a write is worse than one about a read.
+//    A more severe candidate is accepted, and then sets the bar for all later ones.
+//  - If it has a hazard (a broken rule of Raft), its earliest one has the ID of the first hazard
+//    that the shrinker has accepted. A candidate without any hazard passes this test.
+//  - No server returns with an empty or older disk, unless one does in the best scenario, too. Any
+//    Raft can lose data then.
+//  - It has the same mark, if the caller gave a function for marks, such as the earliest symptom.
+//  - It shows a client's wrong answer, once the shrinker has reached one for a lost write.
+//  - If the finding is a failed step, the candidate doesn't fail a correct Raft. To find out, the
+//    shrinker runs it on our own Raft without any planted bug. If that fails with the same ID, the
+//    candidate is rejected, unless the best scenario fails our Raft in that way, too.
+//
+// An example of the last rule. A library never repairs a follower that has restarted:
+//
+//     crash n2
+//     c1 put x 1
+//     isolate n3 for 50ms
+//     restart n2
+//     await committed 1 on n2 within 2s       fails, because of the bug
+//
+// Without `isolate`, the library still fails, and our Raft passes, so that step goes. Without
+// `restart n2`, the same `await` times out with the same ID, and the scenario is shorter. But no
+// Raft could meet it with n2 down, and it would still fail after the bug is fixed. Our Raft fails
+// it, too, so `restart n2` stays. The result keeps what the bug needs in order to show, and also
+// what a correct Raft needs in order to pass. That makes it a regression test.
 #pragma once
 
 #include <string>

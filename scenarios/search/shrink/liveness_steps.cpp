@@ -38,13 +38,13 @@ struct Repairs {
             clocks.insert(event.node);
         if (event.kind == sim::Kind::resume) paused.insert(event.node);
         if (event.kind != sim::Kind::fault_off || !fault) return;
-        const auto* on = std::get_if<sim::OnMachines>(&*fault);
-        if (on == nullptr)
+        const auto* on_machines = std::get_if<sim::OnMachines>(&*fault);
+        if (on_machines == nullptr)
             heals_network = true;
         else if (sim::row_of(*fault).verb == "disk")
-            disks = disks | on->nodes;
+            disks = disks | on_machines->nodes;
         else if (sim::row_of(*fault).verb == "apply")
-            state_machines = state_machines | on->nodes;
+            state_machines = state_machines | on_machines->nodes;
     }
 
     std::string text() const {
@@ -77,27 +77,28 @@ std::string repairs_at(const sim::Record& start, const sim::Trace& trace) {
         const std::optional<sim::Fault> fault = sim::fault_of(trace, event.seq);
         repairs.note(event, fault);
         if (event.kind != sim::Kind::fault_on || !fault) continue;
-        const auto* on = std::get_if<sim::OnMachines>(&*fault);
-        faults += on != nullptr && std::holds_alternative<Restart>(on->fault)
-                      ? repairs.restarts(on->nodes)
-                      : sim::fault_as_step(trace, event.seq) + "\n";
+        const auto* on_machines = std::get_if<sim::OnMachines>(&*fault);
+        if (on_machines != nullptr && std::holds_alternative<Restart>(on_machines->fault))
+faults += repairs.restarts(on_machines->nodes);
+else
+faults += sim::fault_as_step(trace, event.seq) + "\n";
     }
     return repairs.text() + faults;
 }
 
 // Returns a key that no step uses, to stand in for the private key of the liveness phase.
 std::string unused_key(const Scenario& scenario) {
-    std::uint64_t of_loads = 0;
+    std::uint64_t keys_of_loads = 0;
     for (const Step& step : scenario.steps)
         if (const auto* load = std::get_if<Load>(&step.action))
-            of_loads = std::max(of_loads, load->keys);
-    for (std::uint64_t ordinal = of_loads + 1;; ++ordinal) {
+            keys_of_loads = std::max(keys_of_loads, load->keys);
+    for (std::uint64_t ordinal = keys_of_loads + 1;; ++ordinal) {
         std::string key = kv::key_name(ordinal);
-        const auto uses_it = [&](const Step& step) {
+        const auto uses_key = [&](const Step& step) {
             const auto* operation = std::get_if<ClientOperation>(&step.action);
             return operation != nullptr && operation->key == key;
         };
-        if (std::none_of(scenario.steps.begin(), scenario.steps.end(), uses_it)) return key;
+        if (std::none_of(scenario.steps.begin(), scenario.steps.end(), uses_key)) return key;
     }
 }
 
@@ -122,10 +123,10 @@ std::string rest_of_phase(const Scenario& plain, const sim::Trace& trace, const 
         if (event.kind == sim::Kind::fault_on && event.cause != start.seq)
             add(event.time, sim::fault_as_step(trace, event.seq));
         if (!has_kind(event, kv::TraceKind::invoke)) continue;
-        const std::string who = name_of(plain.setup.clients == 0 ? client(1) : event.node);
+        const std::string client_name = name_of(plain.setup.clients == 0 ? client(1) : event.node);
         add(event.time, static_cast<kv::OperationKind>(event.label) == kv::OperationKind::get
-                            ? fmt::format("{} get {}", who, key)
-                            : fmt::format("{} put {} {}", who, key, ++value));
+                            ? fmt::format("{} get {}", client_name, key)
+                            : fmt::format("{} put {} {}", client_name, key, ++value));
     }
     return text + wait_for(failure.at + microseconds(1) - now);
 }
@@ -146,13 +147,16 @@ Time end_of_steps(const Scenario& scenario, const sim::Trace& trace, const sim::
 }
 
 void omit_default_style(Action& action, const Setup& setup) {
-    auto* on = std::get_if<OnMachines>(&std::get<FaultStep>(action).fault);
-    auto* crash = on == nullptr ? nullptr : std::get_if<Crash>(&on->fault);
+    auto* on_machines = std::get_if<OnMachines>(&std::get<FaultStep>(action).fault);
+    auto* crash = on_machines == nullptr ? nullptr : std::get_if<Crash>(&on_machines->fault);
     if (crash != nullptr && crash->style == setup.disk.crash) crash->style.reset();
 }
 
 }  // namespace
 
+// Returns drafts that have `liveness off`, and ordinary steps for what the liveness phase did up to
+// the failure. Such steps can be shrunk. They meet other random latencies than the phase did, so
+// several drafts differ in their written values and final wait, and one may still fail.
 std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& trace,
                                        const Finding& failure) {
     const sim::Record* start = start_of_phase(trace);
@@ -163,12 +167,12 @@ std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& 
     const bool has_load = has_step_of<Load>(head);
     const std::string repairs = (has_load ? "stop load\n" : "") + repairs_at(*start, trace);
     std::vector<Draft> drafts;
-    for (std::uint64_t set = 0; set < value_variants; ++set) {
+    for (std::uint64_t variant = 0; variant < value_variants; ++variant) {
         std::optional<Draft> draft =
-            followed_by(head, repairs + rest_of_phase(plain, trace, failure, set * 10));
+            followed_by(head, repairs + rest_of_phase(plain, trace, failure, variant * 10));
         if (!draft) break;
         draft->setup.limit = std::max(draft->setup.limit, failure.at - Time{} + seconds(2));
-        if (set == 0) drafts.push_back(*draft);
+        if (variant == 0) drafts.push_back(*draft);
         draft->rest = draft->rest + seconds(1);
         drafts.push_back(std::move(*draft));
     }

@@ -56,32 +56,34 @@ Scenario small_chain_like(const Scenario& model, std::uint64_t seed) {
 
 }  // namespace
 
-// Keeps the first result if no chain fails in the same way, or if the second result is longer.
+// Replaces a large result that depends on randomly lost messages: searches chains of three servers
+// for the same failure, and shrinks the first one that has it. Keeps the first result if no chain
+// fails in the same way, or if the second result is longer and too long to read.
 void Shrinker::start_again_with_three_servers() {
     if (!is_large_and_lucky(best_.scenario)) return;
-    Shrunk first = best_;
+    Shrunk first_result = best_;
     needs_wrong_answer_ = false;
-    std::optional<Scenario> found;
+    std::optional<Scenario> failing_chain;
     std::uint64_t events = 0;
-    for (std::uint64_t seed = 1; seed <= most_small_chains && !found; ++seed) {
+    for (std::uint64_t seed = 1; seed <= most_small_chains && !failing_chain; ++seed) {
         if (events > executor_.events_for_other_seeds() || executor_.is_interrupted()) return;
-        const Scenario chain = small_chain_like(first.scenario, seed);
+        const Scenario chain = small_chain_like(first_result.scenario, seed);
         if (!executor_.is_applicable(chain)) continue;
         executor_.run({chain}, {}, [&](const RunResult& result) {
             ++best_.runs;
             events += result.figures.records;
-            if (is_same_failure(result)) found = chain;
+            if (is_same_failure(result)) failing_chain = chain;
             return false;
         });
     }
     most_events_ = default_max_events;
     // The user sees no step backwards while the chain shrinks.
     const Report report = std::exchange(report_, {});
-    if (found && adopt_first({*found})) shrink_best();
+    if (failing_chain && adopt_first({*failing_chain})) shrink_best();
     report_ = report;
-    first.runs = best_.runs;
-    if (best_.scenario.steps.size() > std::max(first.scenario.steps.size(), readable_steps))
-        best_ = std::move(first);
+    first_result.runs = best_.runs;
+    if (best_.scenario.steps.size() > std::max(first_result.scenario.steps.size(), readable_steps))
+        best_ = std::move(first_result);
 }
 
 }  // namespace whitewater::scenarios

@@ -21,7 +21,7 @@ constexpr Duration shortest_think_time = milliseconds(20);
 // Returns a random handwritten scenario, by rendezvous hashing. Adding a scenario to the library
 // therefore changes the choice of very few seeds.
 const Opening& choose_opening(const Draws& draws) {
-    const auto lot = [&](const Opening& each) { return draws[each.name].between(0, 1U << 30U); };
+    const auto lot = [&](const Opening& opening) { return draws[opening.name].between(0, 1U << 30U); };
     return *std::max_element(openings().begin(), openings().end(),
                              [&](const Opening& a, const Opening& b) { return lot(a) < lot(b); });
 }
@@ -33,10 +33,10 @@ bool is_safe_to_vary(const Scenario& opening) {
     if (setup.must || setup.mutation || setup.raft.reads == ReadMethod::local) return false;
     return std::none_of(opening.steps.begin(), opening.steps.end(), [&](const Step& step) {
         const auto* fault = std::get_if<FaultStep>(&step.action);
-        const auto* on = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
-        if (on == nullptr) return std::holds_alternative<Chaos>(step.action);
-        return is_permanent(on->fault) || row_of(on->fault).verb == "restore" ||
-               (setup.raft.reads == ReadMethod::lease && row_of(on->fault).verb == "clock");
+        const auto* on_machines = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        if (on_machines == nullptr) return std::holds_alternative<Chaos>(step.action);
+        return is_permanent(on_machines->fault) || row_of(on_machines->fault).verb == "restore" ||
+               (setup.raft.reads == ReadMethod::lease && row_of(on_machines->fault).verb == "clock");
     });
 }
 
@@ -65,18 +65,20 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
         return std::nullopt;
     if (swarm.has_files && !suits_slow_saves(opening)) return std::nullopt;
     if (!has_only_usable_faults(opening, swarm)) return std::nullopt;
-    Setup given = std::exchange(swarm.base, opening).setup;
+    Setup users_setup = std::exchange(swarm.base, opening).setup;
     swarm.base.setup.requirements.reset();  // only its assertions needed them, and we drop those
     for (const Feature feature : features_of(swarm.base))
         if (swarm.missing.contains(feature)) return std::nullopt;
-    const std::set<Setting> harmless{mutation, option, raft_audit};
-    const SettingRows from = setting_rows(given);
-    const SettingRows to = setting_rows(swarm.base.setup);
-    for (std::size_t i = 0; i < from.size(); ++i) {
-        if (!harmless.contains(from[i].setting) && !swarm.fixed.contains(from[i].setting)) continue;
+    // Copy the user's settings to the opening. Only these may change it, because its steps don't
+// depend on them.
+const std::set<Setting> harmless{mutation, option, raft_audit};
+    const SettingRows users_rows = setting_rows(users_setup);
+    const SettingRows opening_rows = setting_rows(swarm.base.setup);
+    for (std::size_t i = 0; i < users_rows.size(); ++i) {
+        if (!harmless.contains(users_rows[i].setting) && !swarm.fixed.contains(users_rows[i].setting)) continue;
         const Setup before = swarm.base.setup;
-        copy_value(from[i], to[i]);
-        if (!harmless.contains(from[i].setting) && swarm.base.setup != before) return std::nullopt;
+        copy_value(users_rows[i], opening_rows[i]);
+        if (!harmless.contains(users_rows[i].setting) && swarm.base.setup != before) return std::nullopt;
     }
     if (!swarm.fixed.contains(clients))
         swarm.base.setup.clients = std::max(opening.setup.clients, clients_of_opponent);
@@ -87,7 +89,9 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     return swarm;
 }
 
-// Returns the step with other times, or nullopt to leave it out.
+// Returns a random variant of a handwritten step, or nullopt to leave it out. Assertions are
+// dropped, because they needn't hold in a variant, and so is one of twelve faults and requests.
+// Waits, repetitions, and loads get other lengths, and are kept short.
 std::optional<Action> varied(Action action, const Draws& draws) {
     if (const auto* watch = std::get_if<Watch>(&action))
         action = Wait{watch->lasting.value_or(Duration{})};
@@ -120,21 +124,24 @@ std::string steps_after_opening(const Draws& draws, const Setup& setup, const Sw
 
 }  // namespace
 
+// Draws a scenario that begins like a handwritten one, which reaches a state that random faults
+// seldom do. It varies the settings, keeps at least half of the steps, and may add random ones.
+// Returns nullopt if the chosen opening doesn't suit this Raft or the user's settings.
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     const Opening& chosen = choose_opening(draws["opening"]);
     const Result<Scenario> opening = parse(chosen.text, std::string(chosen.name));
     if (!opening || !is_safe_to_vary(opening.value())) return std::nullopt;
-    const std::optional<Swarm> around = swarm_for_opening(opening.value(), swarm);
-    if (!around) return std::nullopt;
+    const std::optional<Swarm> fitted_swarm = swarm_for_opening(opening.value(), swarm);
+    if (!fitted_swarm) return std::nullopt;
 
     Scenario head;
-    head.setup = random_setup(draws, *around);
+    head.setup = random_setup(draws, *fitted_swarm);
     head.setup.seed = seed;
     head.setup.is_lenient = true;
     const std::vector<Step>& steps = opening.value().steps;
-    const auto size = static_cast<std::uint32_t>(steps.size());
-    const std::uint32_t kept = draws["whole"].one_in(2) ? size : draws.between(size / 2, size);
-    for (std::uint32_t i = 0; i < kept; ++i) {
+    const auto step_count = static_cast<std::uint32_t>(steps.size());
+    const std::uint32_t kept_steps = draws["whole"].one_in(2) ? step_count : draws.between(step_count / 2, step_count);
+    for (std::uint32_t i = 0; i < kept_steps; ++i) {
         std::optional<Action> action = varied(steps[i].action, draws[std::to_string(i)]);
         if (!action) continue;
         head.steps.emplace_back().action = std::move(*action);
@@ -143,7 +150,7 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
     label(head);
     Result<Scenario> whole =
         parse(fmt::format("# It begins like @{}.\n\n{}\n{}", chosen.name, print(head),
-                          steps_after_opening(draws, head.setup, *around)),
+                          steps_after_opening(draws, head.setup, *fitted_swarm)),
               fmt::format("swarm {}", seed));
     if (!whole) return std::nullopt;  // for example, a `repeat` block has lost its steps
     for (const Feature feature : features_of(whole.value()))

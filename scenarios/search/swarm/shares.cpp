@@ -28,7 +28,7 @@ constexpr std::int64_t events_per_step = 6;
 std::int64_t operations_of(const Load& load, const Setup& setup) {
     if (load.operations) return static_cast<std::int64_t>(*load.operations);
     std::int64_t clients = 0;
-    for (const Range<NodeId>& some : load.clients) clients += some.max.value - some.min.value + 1;
+    for (const Range<NodeId>& client_range : load.clients) clients += client_range.max.value - client_range.min.value + 1;
     const Duration cycle = (load.every.min + load.every.max + round_trip(setup)) / 2;
     return clients * load.lasting.value_or(Duration{}).us / cycle.us;
 }
@@ -43,6 +43,8 @@ Duration time_of_service_check(const Setup& setup, const Swarm& swarm) {
     return setup.raft.election.max * (is_long && is_for_guest(swarm) ? 40 : 4);
 }
 
+// Estimates from the text how many events one server has in a run of the scenario. It adds fixed
+// costs for the steps and the operations, and the heartbeats during all waits.
 std::int64_t events_of_one_server(const Scenario& scenario, const Swarm& swarm) {
     const Setup& setup = scenario.setup;
     std::int64_t events = events_of_start_and_recovery;

@@ -97,7 +97,7 @@ std::string Chain::timeouts(std::int64_t count) const {
     return to_text(two_digits(script.setup().raft.election.min * count));
 }
 
-// An operation takes about a round trip, and then comes the wait.
+// Returns a random time that spans several operations. Each takes about a round trip and a pause.
 std::string Chain::time_of_freeze() {
     const Duration usual = (trip + pace) * dials["span"].any_of({4, 12, 12, 25});
     return to_text(two_digits(usual * script.draw().any_of({50, 70, 100, 140, 200}) / 100));
@@ -119,6 +119,9 @@ void Chain::add_request(const std::string& request, const std::string& via) {
     if (clients > 0) script.add("c{} {} via {}", requests_++ % clients + 1, request, via);
 }
 
+// Draws a chain: a small cluster, the kinds of operations and freezes that it uses, and a number of
+// rounds. Each round has one operation, and perhaps a freeze before it and a read after it. The
+// freezes outlast several rounds, so old messages and saves overlap with new operations.
 Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     const auto leadership = draws["leadership"].any_of({Leadership::contested, Leadership::steady});
     Setup setup = setup_for_chain(draws["setup"], swarm, leadership);
@@ -126,10 +129,10 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     Script script(draws["steps"], setup, swarm.missing);
     Chain chain(script, swarm, leadership);
     const Draws& dials = chain.dials;
-    const std::uint32_t share = dials["share"].any_of({50U, 80U});
-    std::vector<Move> operations = weighted_subset(operations_for(chain), share, dials);
+    const std::uint32_t percent_kept = dials["share"].any_of({50U, 80U});
+    std::vector<Move> operations = weighted_subset(operations_for(chain), percent_kept, dials);
     add_weighted(writing_for(chain), dials, operations);
-    const std::vector<Move> freezes = weighted_subset(freezes_for(chain), share * 7 / 10, dials);
+    const std::vector<Move> freezes = weighted_subset(freezes_for(chain), percent_kept * 7 / 10, dials);
     const std::uint32_t percent_freezes = chain.is_steady
                                               ? dials["freezes"].any_of({10U, 15U, 25U})
                                               : dials["freezes"].any_of({15U, 30U, 45U});
@@ -138,7 +141,7 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     add_lasting_lag(chain);
     // Only the end of a run shows a stall, and later operations often free what was stuck. So two
     // chains of five are short.
-    for (int left = dials["length"].any_of({4, 10, 40, 60, 100}); left > 0; --left) {
+    for (int rounds_left = dials["length"].any_of({4, 10, 40, 60, 100}); rounds_left > 0; --rounds_left) {
         if (chain.happens(percent_freezes)) write_one_of(freezes, chain);
         if (!dials["never awaits"].one_in(5))
             script.add("await leader within {}", chain.timeouts(2));

@@ -16,10 +16,37 @@
 //     wait       11ms
 //     ...
 //
-// A freeze outlasts 4 to 25 operations. When it ends, messages, saves, or entries of several terms
-// ago meet the present. Nothing here knows the cluster's state. Many steps therefore do nothing,
-// and a chain needs `lenient on`. As in the whole swarm, each run leaves out many kinds of
-// operations and freezes, and so has more of the others.
+// A chain first elects a leader, and then has 4, 10, 40, 60, or 100 rounds. A round is: perhaps a
+// freeze; in most chains, a short wait for a leader; one operation; perhaps a read; and a random
+// pause. An operation is a write, an election, a transfer, a change of members, a snapshot, a quick
+// reboot, or a few steps that combine those. A freeze holds or drops messages, slows a disk or a
+// state machine, stops a clock, or pauses or isolates a server. It ends by itself, and the next
+// step doesn't wait for that, so several freezes may overlap.
+//
+// All times derive from the trip, the time to replicate an entry: two of the longest latencies,
+// and the longest save. With 3 ms and 5 ms, a trip is 11 ms. The pace, which is the mean pause, is
+// 30% to 120% of a trip; say 70%, or 7.7 ms. Each chain also has a span of 4, 12, or 25 operations.
+// With 12, a typical freeze lasts 12 * (11 + 7.7) = 224 ms, and each one gets 50% to 200% of that.
+// The shortest election timeout is only 3, 6, or 12 trips, here 33 to 132 ms, unless the user has
+// fixed it. So slower links stretch a whole chain, and its operations overlap in the same way. If
+// a Raft needs a longer timeout, the chain slows the links and disks to match.
+//
+// In the steps above, n2 leads, and the replies to appends can't reach n3 for 240 ms. That is
+// harmless until the transfer makes n3 the leader. Then n3 appends, hears no reply, and may be
+// deposed and elected again. When the freeze ends, it gets all held replies, perhaps from an
+// earlier term, or from servers that are no longer members. A Raft that counts those commits an
+// entry which no majority has.
+//
+// The whole text is drawn from the seed before the run, so nothing here knows the cluster's state.
+// Selectors such as `leader` are resolved only when their step runs. Many steps therefore match no
+// server, are refused, or time out. A chain has `lenient on`, so such a step doesn't fail the run.
+// It has no assertions either: only the usual checks of safety and of the final recovery judge it.
+// So a chain must not break what a correct Raft relies on. With leases, for example, it never
+// freezes a clock or lets one jump. It also has no step that the Raft's adapter doesn't support.
+//
+// As in the whole swarm, each chain leaves out many kinds of steps, and so has more of the others.
+// It keeps each kind of operation with a chance of 50% or 80%, and each kind of freeze with 35% or
+// 56%. Only writes are always kept, because without them, logs never differ.
 #pragma once
 
 #include <cstdint>
@@ -82,7 +109,8 @@ class Chain {
     const Duration pace;                            // the mean wait after an operation
     const bool applies_late;                        // a slow state machine is more than a pause
     const std::vector<std::string> own_operations;  // a few of those that the adapter declares
-    // The same server should be behind, and then stand, or get the read.
+    // The server that faults, elections, and reads prefer. Many bugs need the same server to fall
+    // behind, and then to campaign or to get a read.
     std::string victim;
 
   private:

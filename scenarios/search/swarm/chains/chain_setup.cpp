@@ -15,6 +15,8 @@ class ChainSetup {
     ChainSetup(const Draws& draws, Swarm swarm, Leadership leadership)
         : draws_(draws), leadership_(leadership), swarm_(std::move(swarm)) {}
 
+    // Fixes the settings that a chain depends on, such as a small cluster and short timeouts, and
+    // lets the swarm draw all others. A setting that the user has fixed stays as it is.
     Setup draw() {
         draw_servers();
         const bool has_free_times =
@@ -48,9 +50,9 @@ class ChainSetup {
 
     void draw_servers() {
         // Whole servers are large.
-        const std::uint32_t most = has(Feature::visible_log) ? 5 : 3;
+        const std::uint32_t most_voters = has(Feature::visible_log) ? 5 : 3;
         const std::uint32_t voters = draws_["nodes"].any_of({2U, 3U, 3U, 3U, 4U, 5U});
-        fix(Setting::nodes, setup_.nodes, std::clamp(voters, fewest_voters(swarm_.missing), most));
+        fix(Setting::nodes, setup_.nodes, std::clamp(voters, fewest_voters(swarm_.missing), most_voters));
         const bool has_room = setup_.machines() + 2 <= max_nodes;
         if (has_room && has(Feature::learners))
             fix(Setting::learners, setup_.learners, draws_["learners"].between(0, 1));
@@ -60,8 +62,9 @@ class ChainSetup {
         fix(Setting::clients, setup_.clients, draws_["clients"].any_of({3U, 3U, 6U}));
     }
 
-    // An election should take about as long as a few operations. A Raft that needs a longer timeout
-    // gets slower links and disks, so that its timers still expire in the middle of a chain.
+    // Draws the latency, the sync time, the election timeout, and the heartbeat. An election should
+    // take about as long as a few operations. A Raft that needs a longer timeout gets slower links
+    // and disks, so that its timers still expire in the middle of a chain.
     void draw_times() {
         using Times = Range<Duration>;
         const auto latency = draws_["latency"].any_of<Times>({{milliseconds(1), milliseconds(3)},
@@ -73,16 +76,16 @@ class ChainSetup {
         const std::int64_t trips = leadership_ == Leadership::steady
                                        ? draws_["trips"].any_of({6, 12})
                                        : draws_["trips"].any_of({3, 3, 6});
-        const auto election_with = [&](std::int64_t factor) {
+        const auto election_with = [&](std::int64_t slowdown) {
             if (is_free(Setting::network_latency))
-                setup_.network.latency = {latency.min * factor, latency.max * factor};
+                setup_.network.latency = {latency.min * slowdown, latency.max * slowdown};
             if (is_free(Setting::disk_sync))
-                setup_.disk.sync = {sync.min * factor, sync.max * factor};
+                setup_.disk.sync = {sync.min * slowdown, sync.max * slowdown};
             return two_digits(trip_of_chain(setup_, swarm_) * trips);
         };
-        const std::int64_t factor =
+        const std::int64_t slowdown =
             std::max<std::int64_t>(1, swarm_.min_election.us / election_with(1).us);
-        const Duration election = std::max(election_with(factor), swarm_.min_election);
+        const Duration election = std::max(election_with(slowdown), swarm_.min_election);
         swarm_.fixed.insert({Setting::network_latency, Setting::disk_sync});
 
         const std::uint32_t heartbeats = std::max(2U, swarm_.min_heartbeats_per_election);

@@ -128,6 +128,8 @@ void split_cluster(Chain& chain) {
                    lasting);
 }
 
+// Lists all kinds of freezes, which are faults that outlast several operations. Each row says
+// whether the chain's Raft and cluster allow it.
 std::vector<Move> freezes_for(const Chain& chain) {
     const bool has_peers = chain.script.servers().size() > 1;
     const bool has_kinds = has_peers && chain.may_write("kind of message");

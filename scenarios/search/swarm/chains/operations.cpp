@@ -21,7 +21,7 @@ bool should_remove(Chain& chain) {
 
 std::string other_voter(Chain& chain) {
     if (chain.happens(25)) return "former leader";
-    // A server without a vote would stand in vain, while `elect` keeps all others silent.
+    // A server without a vote would campaign in vain, while `elect` keeps all others silent.
     return chain.happens(35) ? chain.server() + " except learners spares"
                              : "one of voters except leader";
 }
@@ -35,7 +35,7 @@ void transfer(Chain& chain) {
     chain.script.add("transfer leadership to {} for 1ms", other_voter(chain));
 }
 
-// The successor stands late or never, and the leader meanwhile gives up and takes writes again.
+// The successor campaigns late or never, and the leader meanwhile gives up and takes writes again.
 void hinder_transfer(Chain& chain) {
     Script& script = chain.script;
     const std::string successor = chain.name_server("one of voters except leader");
@@ -137,7 +137,9 @@ void depose_leader(Chain& chain) {
     elect(chain);
 }
 
-// The leader is cut off, so it doesn't learn of its successor. Later, it gets a read.
+// Adds steps that test for a stale read. They cut the leader off, so that it doesn't learn of its
+// successor, and let that successor serve a write. Then the old leader gets a read, which it must
+// not answer with the old value.
 void strand_leader(Chain& chain) {
     Script& script = chain.script;
     const std::string lasting = chain.time_of_freeze();
@@ -217,6 +219,8 @@ Move writing_for(const Chain& chain) {
     return {.name = "writes", .write = write_values, .weight = weight_of_work(chain)};
 }
 
+// Lists all kinds of operations except writes, each with whether the chain's Raft and cluster allow
+// it. In a steady chain, those that leave the leader in office weigh more.
 std::vector<Move> operations_for(const Chain& chain) {
     const bool has_peers = chain.script.servers().size() > 1;
     const bool can_elect = has_peers && chain.may_write("elect");

@@ -37,6 +37,8 @@ class ApplicationGame {
     std::string timeouts(int count) const { return to_text(two_digits(script_.timeout() * count)); }
     bool has_stalls() const { return script_.setup().raft.stalls != Ratio{}; }
 
+    // Adds one round: a few requests, perhaps an administrator's request, and mostly one
+    // disturbance of a random victim. At its end, all servers run again and get time to converge.
     void round() {
         const NodeId victim =
             script_.one_of(script_.draw().one_in(4) ? script_.servers() : voters());

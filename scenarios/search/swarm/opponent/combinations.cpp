@@ -20,24 +20,28 @@ void elect_among(NodeSet group, NodeId candidate, Script& script) {
 
 }  // namespace
 
+// Adds steps in which a leader's entries reach only a minority, a rival leads for a term, and the
+// first leader returns. If the rival hasn't overwritten those entries, this is Figure 8 of the
+// paper: the leader must not commit them by counting replicas. Otherwise, its old replies or slow
+// syncs may complete now, and must not count for the new entries at the same indexes.
 void bring_leader_back(Script& script) {
     const Draws draws = script.draw();
     const NodeId first = script.position.leader;
     const NodeSet alone = NodeSet::of(first);
     const NodeSet voters = script.position[first].voters;
-    const std::uint32_t minority = voters.size() - script.position.majority_for(first);
-    const NodeSet few = script.random_superset(alone, voters, minority);
-    const NodeSet others = voters - few;
+    const std::uint32_t minority_size = voters.size() - script.position.majority_for(first);
+    const NodeSet minority_group = script.random_superset(alone, voters, minority_size);
+    const NodeSet others = voters - minority_group;
     const NodeId rival = script.one_of(others);
-    const bool holds_answers = few != alone && draws["late answers"].one_in(2);
+    const bool holds_answers = minority_group != alone && draws["late answers"].one_in(2);
     // A slow first leader is still writing the entries that get replaced.
     const bool is_slow = draws["slow disk"].one_in(3);
-    script.connect_only(few);
+    script.connect_only(minority_group);
     if (is_slow) script.delay_syncs(first, script.timeout() * 2);
     if (holds_answers)
-        script.add("hold append_entries_reply from {} to {}", names_of(few - alone),
+        script.add("hold append_entries_reply from {} to {}", names_of(minority_group - alone),
                    name_of(first));
-    write_to(few, is_slow ? 5 : draws["writes"].between(1, 5), script);
+    write_to(minority_group, is_slow ? 5 : draws["writes"].between(1, 5), script);
 
     elect_among(others, rival, script);
     const bool overwrites = is_slow || draws["overwrites"].one_in(2);
@@ -54,19 +58,22 @@ void bring_leader_back(Script& script) {
         return elect_among(voters - alone, rival, script);
     }
     const NodeSet group =
-        script.random_superset(alone, others | alone, minority + (is_slow ? 1 : 0));
+        script.random_superset(alone, others | alone, minority_size + (is_slow ? 1 : 0));
     if (is_slow) script.delay_syncs(first, script.timeout());
     write_to(group, 1, script);
     if (holds_answers) {
-        script.add("cut {} -> {} for {}", name_of(first), names_of(few - alone),
+        script.add("cut {} -> {} for {}", name_of(first), names_of(minority_group - alone),
                    to_text(script.trip()));
-        script.connect_only(group | few);
+        script.connect_only(group | minority_group);
         script.add("release");
         script.wait(script.trip() / 2);
     }
     elect_among(voters - group, script.one_of(others - group), script);
 }
 
+// Adds steps in which a cut-off leader appends entries and perhaps a change of members, which a
+// rival then replaces. Back as a follower, it gets the held replies from its own term. It must
+// ignore them, and must undo its change.
 void bring_leader_back_to_follow(Script& script) {
     const Draws draws = script.draw();
     const NodeId first = script.position.leader;
@@ -89,20 +96,23 @@ void bring_leader_back_to_follow(Script& script) {
     write_to(script.servers(), 1, script);
 }
 
+// Adds steps that test for a stale read. The others elect a new leader and write, while the old
+// leader hears nothing of it. It then gets a read, and the held replies to its earlier heartbeats.
+// Those must neither confirm the read nor extend a lease.
 void depose_unnoticed(Script& script) {
     const Draws draws = script.draw();
-    const NodeId old = script.position.leader;
-    const NodeSet others = script.servers() - NodeSet::of(old);
+    const NodeId old_leader = script.position.leader;
+    const NodeSet others = script.servers() - NodeSet::of(old_leader);
     if (others.is_empty()) return;
-    const std::string links = fmt::format("from {} to {}", names_of(others), name_of(old));
+    const std::string links = fmt::format("from {} to {}", names_of(others), name_of(old_leader));
     const std::string lasting = to_text(script.timeout() * 3);
     const bool is_partial = draws["partial"].one_in(4);
     if (!is_partial) script.add("hold append_entries_reply {}", links);
     if (!script.has_leases() && draws["frozen"].one_in(2))
-        script.add("clock {} freezes for {}", name_of(old), lasting);
-    script.read(old, Script::Answer::ignored);
+        script.add("clock {} freezes for {}", name_of(old_leader), lasting);
+    script.read(old_leader, Script::Answer::ignored);
     script.wait(script.trip() + script.setup().raft.heartbeat * draws["rounds"].between(0, 1));
-    script.add("cut {} -> {} for {}", name_of(old),
+    script.add("cut {} -> {} for {}", name_of(old_leader),
                is_partial ? name_of(script.one_of(others)) : names_of(others), lasting);
     for (const char* kind : {"append_entries", "request_vote"})
         script.add("drop {} {} for {}", kind, links, lasting);
@@ -112,7 +122,7 @@ void depose_unnoticed(Script& script) {
     }
     script.add("await leader among {} within {}", names_of(others), to_text(script.timeout() * 2));
     script.write(nobody, Script::Answer::awaited);
-    script.read(old, Script::Answer::ignored);
+    script.read(old_leader, Script::Answer::ignored);
     script.wait(script.trip() / 2);
     script.add("release");
     script.wait(script.trip());
@@ -120,13 +130,16 @@ void depose_unnoticed(Script& script) {
     script.position.replicate(script.servers());
 }
 
+// Adds steps in which the followers that have granted a lease restart, and at once get a rival's
+// held vote requests. If they have forgotten the lease, the rival wins while it is still valid, and
+// the old leader serves a stale read.
 void restart_under_lease(Script& script) {
-    const NodeId old = script.position.leader;
-    const NodeSet followers = script.position.followers_of(old);
+    const NodeId old_leader = script.position.leader;
+    const NodeSet followers = script.position.followers_of(old_leader);
     const NodeId rival = script.one_of(followers);
-    const std::string all = names_of(script.servers());
-    script.add("hold request_vote from {} to {}", name_of(rival), all);
-    script.add("cut {} -> {} for {}", name_of(old), name_of(rival), to_text(script.timeout() * 2));
+    const std::string all_servers = names_of(script.servers());
+    script.add("hold request_vote from {} to {}", name_of(rival), all_servers);
+    script.add("cut {} -> {} for {}", name_of(old_leader), name_of(rival), to_text(script.timeout() * 2));
     script.wait(script.timeout() + script.trip());
     script.connect_only(followers | NodeSet::of(rival));
     script.reboot(followers - NodeSet::of(rival));
@@ -136,6 +149,9 @@ void restart_under_lease(Script& script) {
     script.position.replicate(followers);
 }
 
+// Adds steps in which a cut-off leader begins a change of members that nobody hears of. The next
+// leader either reaches only learners, or makes a competing change, after which the first leader
+// campaigns again. Two such changes must not yield disjoint majorities.
 void leave_change_open(Script& script) {
     const NodeId first = script.position.leader;
     const NodeSet voters = script.position[first].voters;
@@ -160,28 +176,30 @@ void leave_change_open(Script& script) {
     elect_among(script.servers() - group, first, script);
 }
 
-// With the voters n1 n2 n3, adding n4 and n5 allows two disjoint majorities: n2 n3 of the old
-// voters, and n1 n4 n5 of the new. With five voters, removing two allows n3 n4 n5 and n1 n2.
+// Adds steps in which a majority of the old voters applies several changes of members too late, and
+// is then cut off. Both sides get a write, and only one may commit it. With the voters n1 n2 n3,
+// adding n4 and n5 allows two disjoint majorities: n2 n3 of the old voters, and n1 n4 n5 of the
+// new. With five voters, removing two allows n3 n4 n5 and n1 n2.
 void campaign_with_old_members(Script& script) {
     script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
     const NodeId first = script.position.leader;
     const NodeSet leader = NodeSet::of(first);
-    const NodeSet before = script.position[first].voters;
-    const NodeId slow = script.one_of(before - leader);
+    const NodeSet old_voters = script.position[first].voters;
+    const NodeId slow = script.one_of(old_voters - leader);
     const NodeSet rivals =
-        script.random_superset(NodeSet::of(slow), before - leader, before.size() / 2 + 1);
-    const std::uint32_t changes = rivals.size() - (before - rivals).size() + 1;
-    const NodeSet added = script.random_superset({}, script.servers() - before, changes);
+        script.random_superset(NodeSet::of(slow), old_voters - leader, old_voters.size() / 2 + 1);
+    const std::uint32_t changes = rivals.size() - (old_voters - rivals).size() + 1;
+    const NodeSet added = script.random_superset({}, script.servers() - old_voters, changes);
     const NodeSet removed =
         script.random_superset({}, rivals - NodeSet::of(slow), changes - added.size());
-    if ((before - removed).size() < script.fewest_voters()) return;
-    const Duration change = two_digits(script.round() * 8);
+    if ((old_voters - removed).size() < script.fewest_voters()) return;
+    const Duration time_per_change = two_digits(script.round() * 8);
     script.add("apply {} slow by {}", names_of(rivals),
-               to_text(change * changes + script.timeout() * 8));
+               to_text(time_per_change * changes + script.timeout() * 8));
     for (const NodeId id : added | removed) {
         script.add("{} {} for {}", added.contains(id) ? "add" : "remove", name_of(id),
-                   to_text(change));
-        script.wait(change);
+                   to_text(time_per_change));
+        script.wait(time_per_change);
     }
     script.add("partition {} | {}", names_of(rivals), names_of(script.servers() - rivals));
     script.write(first, Script::Answer::awaited);
@@ -189,15 +207,16 @@ void campaign_with_old_members(Script& script) {
     script.write(slow, Script::Answer::awaited);
 }
 
-// All servers restart first, so that none refuses a vote because it has recently heard from a
-// leader.
+// Adds steps in which two servers campaign in one term, and the slow one's requests arrive after
+// the fast one has won. The voters must not vote again, even after a restart. All servers restart
+// first, so that none refuses a vote because it has recently heard from a leader.
 void race_candidates(Script& script) {
     const Draws draws = script.draw();
     const NodeSet voters = script.position[script.position.leader].voters;
     const NodeId slow = script.one_of(voters);
     const NodeId fast = script.one_of(voters - NodeSet::of(slow));
     const NodeSet others = voters - NodeSet::of(slow, fast);
-    const std::string all = names_of(script.servers());
+    const std::string all_servers = names_of(script.servers());
     const std::string timeout = to_text(script.timeout());
     const bool is_behind = !script.setup().raft.pre_vote && draws["behind"].one_in(2);
     if (is_behind) write_to(script.servers() - NodeSet::of(slow), 1, script);
@@ -205,21 +224,21 @@ void race_candidates(Script& script) {
     script.reboot(script.servers());
     script.hasten_election(slow);
     script.add("await {0} is candidate within {1}\nhold request_vote from {0} to {2}",
-               name_of(slow), timeout, all);
+               name_of(slow), timeout, all_servers);
     if (is_behind)  // the loser must follow the winner, but get none of its entries
         script.add(
             "hold request_vote from {0} to {1}\ndrop append_entries_reply from {1} to {0} "
             "for {2}",
             name_of(fast), name_of(slow), timeout);
     else
-        script.add("hold append_entries from {} to {} for {}", name_of(fast), all, timeout);
+        script.add("hold append_entries from {} to {} for {}", name_of(fast), all_servers, timeout);
     script.hasten_election(fast);
     script.add("await {} is leader within {}", name_of(fast), timeout);
     if (draws["restart"].one_in(3)) script.reboot(others);
     if (draws["timeout"].one_in(2))
         for (const NodeId id : others) script.hasten_election(id);
     script.wait_up_to(script.trip() / 2);
-    script.add("release request_vote from {0} to {0}", all);
+    script.add("release request_vote from {0} to {0}", all_servers);
     script.wait(script.trip());
     script.position.previous = slow;
     script.position.leader = fast;

@@ -23,34 +23,35 @@ void interrupt_exchange(Script& script, NodeId peer) {
 
 }  // namespace
 
-// Prefers the most dangerous changes: those that give a majority to the servers that the leader
-// still reaches.
+// Adds a request for a random change of members, and waits only so long that later steps hit it in
+// a random phase. It prefers the most dangerous changes: those that give a majority to the servers
+// that the leader still reaches.
 void interrupt_change(Script& script) {
     const Draws draws = script.draw();
     NodeSet& voters = script.position[script.position.leader].voters;
     const NodeSet absent = voters - script.reached();
     const NodeSet newcomers = script.reached() - voters;
     const bool may_demote = script.may_use(Feature::learners) && script.may_use(Feature::demotion);
-    NodeSet next = voters;
+    NodeSet new_voters = voters;
     std::string request;
     if (script.may_use(Feature::joint_consensus) && draws["joint"].one_in(3)) {
-        const NodeSet from = draws["anybody"].one_in(3) ? script.servers() : script.reached();
-        next = script.random_superset({}, from, draws.between(1, from.size() + 1));
-        request = "members " + names_of(next);
-        if (may_demote && !(voters - next).is_empty() && draws["demotes"].one_in(2))
-            request += " learners " + names_of(voters - next);
+        const NodeSet choices = draws["anybody"].one_in(3) ? script.servers() : script.reached();
+        new_voters = script.random_superset({}, choices, draws.between(1, choices.size() + 1));
+        request = "members " + names_of(new_voters);
+        if (may_demote && !(voters - new_voters).is_empty() && draws["demotes"].one_in(2))
+            request += " learners " + names_of(voters - new_voters);
     } else if (!newcomers.is_empty() && draws["grows"].one_in(2)) {
-        next = voters | script.random_superset({}, newcomers, draws.between(1, 2));
-        request = "add " + names_of(next - voters);
+        new_voters = voters | script.random_superset({}, newcomers, draws.between(1, 2));
+        request = "add " + names_of(new_voters - voters);
     } else {
-        const NodeSet from = absent.is_empty() || draws["anybody"].one_in(4) ? voters : absent;
-        next = voters - script.random_superset({}, from, draws.any_of({1U, 1U, 2U}));
+        const NodeSet choices = absent.is_empty() || draws["anybody"].one_in(4) ? voters : absent;
+        new_voters = voters - script.random_superset({}, choices, draws.any_of({1U, 1U, 2U}));
         const bool demotes = may_demote && draws["demotes"].one_in(4);
-        request = demotes ? fmt::format("add {} as learner", names_of(voters - next))
-                          : "remove " + names_of(voters - next);
+        request = demotes ? fmt::format("add {} as learner", names_of(voters - new_voters))
+                          : "remove " + names_of(voters - new_voters);
     }
-    if (next.size() < script.fewest_voters()) return;
-    voters = next;
+    if (new_voters.size() < script.fewest_voters()) return;
+    voters = new_voters;
     // Each further heartbeat takes the change into its next phase.
     const Duration lasting =
         script.setup().raft.heartbeat * draws["phases"].any_of({0, 0, 1, 2, 4}) + milliseconds(1);
@@ -58,6 +59,9 @@ void interrupt_change(Script& script) {
     script.wait(lasting);
 }
 
+// Adds up to three joint changes that turn most voters into learners, each with a read in its
+// middle, and then a change back. Such a read needs a majority of the old voters, too. It adds
+// nothing if the Raft lacks a feature for that.
 void read_during_demotions(Script& script) {
     for (const Feature needed : {Feature::joint_consensus, Feature::learners, Feature::demotion})
         if (!script.may_use(needed)) return;
@@ -75,6 +79,9 @@ void read_during_demotions(Script& script) {
     }
 }
 
+// Adds a transfer of leadership, whose TimeoutNow may arrive after the leader has given up. In a
+// random phase, it either breaks the transfer off, or lets the successor win and sends the old
+// leader a read, which must not be stale.
 void interrupt_transfer(Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = script.position.leader;
@@ -98,6 +105,9 @@ void interrupt_transfer(Script& script) {
     script.position.replicate(script.reached());
 }
 
+// Adds steps that leave a follower behind, compact the leader's log, and interrupt the snapshot
+// that the follower then needs. If the snapshot has several chunks, the follower also restarts
+// between them, and must resume or start over.
 void interrupt_snapshot(Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = script.position.leader;
@@ -128,11 +138,13 @@ void interrupt_snapshot(Script& script) {
     interrupt_exchange(script, behind);
 }
 
+// Adds steps that restart a candidate, often before its term is durable, and let it campaign again.
+// It then gets the held votes from before the restart, which must not count for the new election.
 void interrupt_candidate(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeId candidate = script.one_of(voting_followers(script));
     const std::string name = name_of(candidate);
-    const auto stand = [&] {
+    const auto campaign = [&] {
         script.hasten_election(candidate);
         script.add("await {} is candidate within {}", name, to_text(script.timeout() * 2));
     };
@@ -142,12 +154,12 @@ void interrupt_candidate(Script& script) {
     script.write(leader, Script::Answer::awaited);
     script.position.replicate(script.servers() - NodeSet::of(candidate));
     script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(candidate));
-    stand();
+    campaign();
     script.add("hold request_vote_reply from {} to {}", names_of(script.servers()), name);
     script.wait(script.trip());
     script.reboot(NodeSet::of(candidate));
     script.add("disk {} mends", name);
-    stand();
+    campaign();
     script.add("release any from {} to {}", names_of(script.servers()), name);
     script.wait(script.trip() * 2);
 }
@@ -184,6 +196,9 @@ void interrupt_voter(Script& script) {
     script.repair();
 }
 
+// Disturbs up to three followers in turn. Each is cut off for an election timeout, after which it
+// must not depose the leader needlessly. Or it misses a write and its rejections are lost, so the
+// leader must retry by itself.
 void interrupt_follower(Script& script) {
     script.connect_only(script.servers());
     for (const NodeId id :

@@ -74,8 +74,9 @@ void Script::await_message(std::string_view kind, std::uint32_t count) {
         kind, count, to_text(timeout()));
 }
 
-// Each script keeps the others out in one way. Crashed or paused servers keep their terms, while
-// those behind a partition raise them, so the ways lead to different states.
+// Adds steps that let only the servers in `group` communicate. Each script keeps the others out in
+// one way. Crashed or paused servers keep their terms, while those behind a partition raise them,
+// so the ways lead to different states.
 void Script::connect_only(NodeSet group) {
     if (group.is_empty()) return;  // a cluster of one has no others
     const NodeSet before = std::exchange(reached_, group);

@@ -78,7 +78,8 @@ class ShortGame {
             crash_server(script_.one_of(voters() - NodeSet::of(absent)));
     }
 
-    // Each change has time to end, unless the servers restart or lose their leader in its middle.
+    // Adds two to four changes of members, each followed by reads and a write. Each change has time
+    // to end, unless the servers restart or lose their leader in its middle.
     void change_step_by_step() {
         for (std::uint32_t changes = draws_.between(2, 4); changes > 0; --changes) {
             const Draws draws = script_.draw();
@@ -193,6 +194,8 @@ class ShortGame {
 
 }  // namespace
 
+// Adds steps that elect a leader and replicate one write, and then play one random short game that
+// suits the cluster and the Raft's features. A game that is listed several times is more likely.
 void play_short_game(Script& script) {
     const Draws draws = script.draw();
     script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
@@ -216,21 +219,23 @@ void play_short_game(Script& script) {
     (game.*subjects[draws.index_below(subjects.size())])();
 }
 
-// Also drops the client's retry, because that would be a later write, and repair the loss.
+// Ends the script with a write whose appends or replies are lost, so the leader must resend them by
+// itself. It first repairs the cluster and lets it come to rest. It also drops the client's retry,
+// because that would be a later write, and repair the loss.
 void lose_last_write(Script& script) {
     if (script.setup().clients == 0 || script.servers().size() == 1) return;
-    const std::string all = names_of(script.servers());
+    const std::string all_servers = names_of(script.servers());
     script.repair();
-    if (!script.has_leases()) script.add("clock {} mends", all);
+    if (!script.has_leases()) script.add("clock {} mends", all_servers);
     for (std::uint32_t client = 1; client <= script.setup().clients; ++client)
         script.add("await c{} idle within {}", client, to_text(script.setup().timeout));
     script.add("await converged within {}", to_text(script.timeout() * 4));
     script.add("drop {0} from {1} to {1} for {2}",
-               script.draw().any_of({"append_entries", "append_entries_reply"}), all,
+               script.draw().any_of({"append_entries", "append_entries_reply"}), all_servers,
                to_text(two_digits(script.trip() * 3 / 2)));
     script.add("c1 put x last via leader");
     script.wait(script.trip());
-    script.add("drop request from c1 to {}", all);
+    script.add("drop request from c1 to {}", all_servers);
 }
 
 }  // namespace whitewater::scenarios

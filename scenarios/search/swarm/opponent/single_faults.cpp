@@ -25,19 +25,19 @@ class SingleFault {
         const Task task = draw_task();
         const bool is_late = draws_["late"].one_in(3);
         const Draws draws = draws_["message"];
-        const std::string all = names_of(script_.servers());
+        const std::string all_servers = names_of(script_.servers());
         if (draws["any"].one_in(3))
             script_.add("{} any #{} from {} to {}", is_late ? "hold" : "drop", draws.between(1, 4),
-                        name_of(draws.any_of({leader_, peer_})), all);
+                        name_of(draws.any_of({leader_, peer_})), all_servers);
         else
             script_.add("{0} {1} #{2} from {3} to {3}", is_late ? "hold" : "drop",
                         kinds_[draws.index_below(kinds_.size())], draws["which"].any_of({1, 1, 2}),
-                        all);
+                        all_servers);
         if (!draws_["at once"].one_in(3))  // so the task begins while the peer catches up
             script_.add(
                 "let before = now\nawait messages any from {} to {} >= {} since before "
                 "within {}",
-                name_of(peer_), all, draws_["moment"].between(1, 3), to_text(round() * 2));
+                name_of(peer_), all_servers, draws_["moment"].between(1, 3), to_text(round() * 2));
         (this->*task)();
         script_.wait(script_.timeout() + round());
         if (!is_late) return;
@@ -84,17 +84,17 @@ class SingleFault {
     // A snapshot reaches the server while older entries still wait, and newer ones follow it. The
     // server needs two rounds to get entries and to hear that they are committed.
     void overtake_a_slow_server() {
-        const Duration by = two_digits(round() * draws_["by"].between(4, 7));
+        const Duration delay = two_digits(round() * draws_["by"].between(4, 7));
         script_.add("{} {} slow by {}", draws_["disk"].one_in(4) ? "disk" : "apply", name_of(peer_),
-                    to_text(by));
+                    to_text(delay));
         script_.add("load c1..c3 put 100% on 2 keys every {} for {}",
-                    to_text(two_digits(round() / 3)), to_text(by + round() * 3));
+                    to_text(two_digits(round() / 3)), to_text(delay + round() * 3));
         script_.wait(round() * 2);
         script_.wait_up_to(round());
         script_.add("isolate {}", name_of(peer_));
         script_.wait(round());
         script_.add("snapshot {}\nheal", name_of(leader_));
-        script_.wait(by);
+        script_.wait(delay);
         if (draws_["restart"].one_in(3)) restart_peer();
     }
 
@@ -172,6 +172,8 @@ class SingleFault {
 
 }  // namespace
 
+// Adds steps that elect a leader and replicate one write, and then play one random game with a
+// single fault. A game that is listed several times is more likely, so most runs lose one message.
 void play_single_fault(Script& script) {
     const Setup& setup = script.setup();
     const Draws draws = script.draw();

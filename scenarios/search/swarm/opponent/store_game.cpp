@@ -18,6 +18,9 @@ class StoreRound {
           name_(name_of(victim_)),
           draws_(script.draw()) {}
 
+    // Adds one round against the victim's store: some work with a disturbance, and a restart.
+    // Mostly, the victim's process then ends and restarts once more, because only a restart shows
+    // what the store has failed to make durable.
     void play() {
         script_.add("restart all just in case");
         if (script_.uses_tactic("many entries", 3)) fill_log();
@@ -38,7 +41,13 @@ class StoreRound {
 
   private:
     using enum Script::Answer;
-    enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
+    // About how many writes, and as many syncs, a store needs for each kind of work.
+static constexpr std::uint32_t actions_of_append = 2;
+static constexpr std::uint32_t actions_of_recovery = 2;
+static constexpr std::uint32_t actions_of_vote = 6;
+static constexpr std::uint32_t actions_of_rewrite = 8;  // a snapshot, or replaced entries
+
+enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
 
     NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
     std::string await_limit() const { return to_text(two_digits(script_.timeout() * 2)); }
@@ -51,7 +60,7 @@ class StoreRound {
         if (is_dispensable && draws_["conflict"].one_in(4)) return replace_entries();
         if (draws_["vote"].one_in(4)) return vote();
         if (draws_["recovery"].one_in(5)) return recover();
-        disturb(2, [&] { write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored); });
+        disturb(actions_of_append, [&] { write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored); });
     }
 
     // Disturbs the victim while it saves a vote. Half of the time, it gets no appends, because the
@@ -62,7 +71,7 @@ class StoreRound {
         if (stays_alone && voters().size() >= 3 && draws_["late error"].one_in(2))
             fail_within_vote();
         else
-            disturb(6, [&] { script_.elect(script_.one_of(voters())); });
+            disturb(actions_of_vote, [&] { script_.elect(script_.one_of(voters())); });
         if (!stays_alone) return;
         script_.add("{} just in case\nheal", power_loss());
         restart();
@@ -82,7 +91,7 @@ class StoreRound {
     void compact() {
         write(nobody, draws_.between(1, 4), awaited);
         await_convergence();
-        disturb(8, [&] { script_.add("snapshot {}", name_); });
+        disturb(actions_of_rewrite, [&] { script_.add("snapshot {}", name_); });
         // No condition says that the snapshot is saved, so this waits for several syncs.
         script_.wait(script_.setup().disk.sync.max * 8);
     }
@@ -92,7 +101,7 @@ class StoreRound {
         go_on_without_victim(4);
         script_.add("snapshot leader");
         script_.wait(script_.setup().disk.sync.max * 8);
-        disturb(8, [&] { script_.add("heal"); });
+        disturb(actions_of_rewrite, [&] { script_.add("heal"); });
     }
 
     // The victim leads, and appends entries that nobody else gets. Fewer or more replace them.
@@ -106,7 +115,7 @@ class StoreRound {
         write(victim_, draws_["old"].between(1, 4), ignored);
         script_.wait(script_.trip());
         go_on_without_victim(draws_["new"].between(is_unheard ? 0 : 1, 2));
-        disturb(8, [&] { script_.add("heal"); });
+        disturb(actions_of_rewrite, [&] { script_.add("heal"); });
     }
 
     void go_on_without_victim(std::uint32_t writes) {
@@ -147,9 +156,8 @@ class StoreRound {
     // one.
     void schedule_crash(std::uint32_t actions) {
         const Draws draws = script_.draw();
-        const std::string_view moment =
-            actions > 2 && draws["rename"].one_in(5)
-                ? draws.any_of({"before rename", "after rename"})
+        const bool aims_at_rename = actions > actions_of_append && draws["rename"].one_in(5);
+const std::string_view moment = aims_at_rename ? draws.any_of({"before rename", "after rename"})
                 : draws.any_of(
                       {"before write", "after write", "before sync", "after sync", "after send"});
         const std::uint32_t most = moment.ends_with("rename") ? 2 : actions * 2;
@@ -183,7 +191,7 @@ class StoreRound {
     void restart() {
         script_.add("restart all just in case");
         if (script_.uses_tactic("in recovery", 3)) {
-            schedule_crash(2);
+            schedule_crash(actions_of_recovery);
             script_.add("await {0} is down within {1}\nrestart {0} just in case", name_,
                         to_text(two_digits(script_.setup().disk.sync.max * 4)));
         }

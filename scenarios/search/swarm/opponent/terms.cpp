@@ -10,6 +10,9 @@ class TermOfGame {
   public:
     explicit TermOfGame(Script& script) : script_(script), position_(script.position) {}
 
+    // Adds steps that elect a chosen candidate with the smallest majority, by connecting only those
+    // servers. Some tactics pick a candidate with a worse log, or too few voters, which a correct
+    // Raft must not elect. Others restart the voters or delay a vote.
     void hold_election() {
         const NodeId candidate = choose_candidate();
         const NodeSet alone = NodeSet::of(candidate);
@@ -69,6 +72,8 @@ class TermOfGame {
         return position_.supporters_of(id).size() >= position_.majority_for(id);
     }
 
+    // Picks the next leader. It prefers the previous leader, and servers that can win although they
+    // lack entries of the present one, because those overwrite entries.
     NodeId choose_candidate() {
         const Draws draws = script_.draw();
         if (draws["same"].one_in(12)) return position_.leader;
@@ -96,23 +101,26 @@ class TermOfGame {
         return draws["learners"].one_in(3) ? group : group | learners;
     }
 
+    // Adds steps for the leader's work with the servers that it reaches: reads, writes, and perhaps
+    // a change of members. The wait after them may be too short for replication, so that the term
+    // ends with unfinished work.
     void work() {
         const Draws draws = script_.draw();
-        const NodeId at = position_.leader;
+        const NodeId leader_id = position_.leader;
         delay_messages_or_disk();
         if (script_.may_use(Feature::membership) && script_.uses_tactic("changes", 1))
             interrupt_change(script_);
-        if (script_.uses_tactic("early reads", 2)) script_.read(at, Script::Answer::ignored);
+        if (script_.uses_tactic("early reads", 2)) script_.read(leader_id, Script::Answer::ignored);
         if (script_.setup().raft.follower_reads)
             script_.read(script_.one_of(script_.servers() - leader()), Script::Answer::ignored);
         for (int writes = draws["writes"].any_of({0, 1, 1, 2, 4}); writes > 0; --writes)
-            script_.write(at, Script::Answer::ignored);
+            script_.write(leader_id, Script::Answer::ignored);
         if (draws["briefly"].one_in(3))
             script_.wait_up_to(script_.trip() * 2);
         else
             script_.wait(script_.round() + script_.trip());
         if (script_.uses_tactic("late answers", 2)) {
-            script_.add("release any from {} to {}", names_of(script_.servers()), name_of(at));
+            script_.add("release any from {} to {}", names_of(script_.servers()), name_of(leader_id));
             script_.wait(script_.trip());
         }
         position_.replicate(script_.reached());
@@ -124,18 +132,18 @@ class TermOfGame {
     // in which their receiver leads again.
     void delay_messages_or_disk() {
         const Draws draws = script_.draw();
-        const std::string at = name_of(position_.leader);
+        const std::string leader_name = name_of(position_.leader);
         const std::string peer = name_of(script_.one_of(script_.reached() - leader()));
         if (script_.uses_tactic("late answers", 2))
             script_.add("hold append_entries_reply from {} to {}",
-                        draws["all"].one_in(3) ? names_of(script_.servers()) : peer, at);
+                        draws["all"].one_in(3) ? names_of(script_.servers()) : peer, leader_name);
         if (script_.uses_tactic("late requests", 4))
-            script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2), at,
+            script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2), leader_name,
                         peer, to_text(draws.any_of({script_.trip() * 2, script_.timeout() * 2})));
         if (script_.uses_tactic("slow disks", 3)) {
-            const Duration by = draws["by"].any_of({script_.trip() * 3, script_.timeout() * 2});
-            script_.add("disk {} slow by {} for {}", draws["own"].one_in(2) ? at : peer,
-                        to_text(by), to_text(by * 2));
+            const Duration delay = draws["by"].any_of({script_.trip() * 3, script_.timeout() * 2});
+            script_.add("disk {} slow by {} for {}", draws["own"].one_in(2) ? leader_name : peer,
+                        to_text(delay), to_text(delay * 2));
         }
     }
 
@@ -177,6 +185,9 @@ void play_terms(Script& script, std::uint32_t count) {
     }
 }
 
+// Adds the steps of a full attack on a fresh cluster. It elects a first leader, plays at most one
+// prepared combination that spans several terms, and then a few random terms. Each combination is
+// drawn only if the Raft has the features that it tests.
 void play_game(Script& script) {
     const Draws draws = script.draw();
     const NodeId first = script.one_of(NodeSet::first(script.setup().nodes));
