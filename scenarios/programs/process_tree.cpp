@@ -37,9 +37,9 @@ std::vector<TaskState> states_in(const std::string& folder) {
         fields >> state.letter >> state.parent;
         std::string skipped;
         // proc(5) numbers the fields from 1.
-constexpr int parent_field = 4;
-constexpr int user_time_field = 14;
-for (int field = parent_field + 1; field < user_time_field; ++field) fields >> skipped;
+        constexpr int parent_field = 4;
+        constexpr int user_time_field = 14;
+        for (int field = parent_field + 1; field < user_time_field; ++field) fields >> skipped;
         long in_kernel = 0;
         if (!(fields >> state.ticks >> in_kernel)) continue;
         state.ticks += in_kernel;
@@ -52,8 +52,10 @@ for (int field = parent_field + 1; field < user_time_field; ++field) fields >> s
 
 bool is_asleep(pid_t process) {
     const std::vector<TaskState> threads = states_in(fmt::format("/proc/{}/task", process));
-    return !threads.empty() && std::none_of(threads.begin(), threads.end(), [](const TaskState& thread) { return thread.letter == 'R' || thread.letter == 'T' || thread.letter == 't';
-    });
+    return !threads.empty() &&
+           std::none_of(threads.begin(), threads.end(), [](const TaskState& thread) {
+               return thread.letter == 'R' || thread.letter == 'T' || thread.letter == 't';
+           });
 }
 
 std::vector<pid_t> threads_of(pid_t process) {
@@ -66,7 +68,8 @@ std::vector<pid_t> threads_of(pid_t process) {
 Descendants descendants_of(pid_t process) {
     const std::vector<TaskState> processes = states_in("/proc");
     Descendants descendants;
-    for (std::size_t visited = 0; visited <= descendants.processes.size() && visited < processes.size(); ++visited) {
+    for (std::size_t visited = 0;
+         visited <= descendants.processes.size() && visited < processes.size(); ++visited) {
         const pid_t parent = visited == 0 ? process : descendants.processes[visited - 1];
         for (const TaskState& child : processes) {
             if (child.parent != parent) continue;

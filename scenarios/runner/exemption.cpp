@@ -50,10 +50,11 @@ std::string remedy_for(raft::EvidenceSet missing) {
 void exempt_skipped(const std::vector<raft::SkippedCheck>& skipped, std::vector<Exemption>& list) {
     // A guest that shows neither its disk nor its votes is a whole server, such as etcd. Its
     // adapter can't report more, so we suggest no remedy.
-    const bool is_whole_server = std::any_of(skipped.begin(), skipped.end(), [](const auto& skipped_check) {
-        return skipped_check.missing.contains(raft::Evidence::disk) &&
-               skipped_check.missing.contains(raft::Evidence::votes);
-    });
+    const bool is_whole_server =
+        std::any_of(skipped.begin(), skipped.end(), [](const auto& skipped_check) {
+            return skipped_check.missing.contains(raft::Evidence::disk) &&
+                   skipped_check.missing.contains(raft::Evidence::votes);
+        });
     for (const raft::SkippedCheck& skipped_check : skipped) {
         const std::string check(name_of(skipped_check.check));
         add_once({"not_checked." + check, check, raft::reason_for(skipped_check),
@@ -104,7 +105,8 @@ std::string exemption_lines(const std::vector<Exemption>& list) {
 nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list) {
     auto json = nlohmann::ordered_json::array();
     for (const Exemption& exemption : list) {
-        json.push_back({{"id", exemption.id}, {"what", exemption.what}, {"reason", exemption.reason}});
+        json.push_back(
+            {{"id", exemption.id}, {"what", exemption.what}, {"reason", exemption.reason}});
         if (!exemption.remedy.empty()) json.back()["remedy"] = exemption.remedy;
         if (!exemption.under.empty()) json.back()["under"] = exemption.under;
     }

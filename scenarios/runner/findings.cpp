@@ -33,13 +33,17 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
         text.remove_prefix(broken_promise_prefix.size());
         if (failure.name == "failure") finding.subcase = Subcase::broken_promise;
     }
-    const CrashReport reported{crash_reason(failure.kind, text), first_own_function(failure.frames)};
+    const CrashReport reported{crash_reason(failure.kind, text),
+                               first_own_function(failure.frames)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
-    const CrashReport fallback = has_ended ? CrashReport{std::string(last_own_line_in(text))} : reported;
+    const CrashReport fallback =
+        has_ended ? CrashReport{std::string(last_own_line_in(text))} : reported;
     const CrashReport printed = crash_in(text).value_or(fallback);
     CrashReport crash = printed;
-if (has_fields) crash = reported;
-else if (has_ended) crash = crash_at_end_of(text).value_or(fallback);
+    if (has_fields)
+        crash = reported;
+    else if (has_ended)
+        crash = crash_at_end_of(text).value_or(fallback);
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
@@ -183,9 +187,10 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
         entries.reserve(finding.entries.size());
         for (const raft::EntryId entry : finding.entries)
             entries.push_back({entry.index.value, entry.term.value});
-        trace.findings.push_back({name_of(finding.verdict), finding.name, finding.id, finding.sentence, finding.at,
-                                  finding.event, static_cast<std::uint64_t>(finding.where.line),
-                                  finding.servers, std::move(entries), finding.events, finding.operations,
+        trace.findings.push_back({name_of(finding.verdict), finding.name, finding.id,
+                                  finding.sentence, finding.at, finding.event,
+                                  static_cast<std::uint64_t>(finding.where.line), finding.servers,
+                                  std::move(entries), finding.events, finding.operations,
                                   std::string(gravity_of(finding))});
     }
 }
@@ -197,7 +202,8 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
     for (const sim::TraceFinding& stored : trace.findings) {
         const std::optional<Verdict> verdict = verdict_named(stored.verdict);
         if (!verdict) continue;
-        Finding& finding = findings.emplace_back(make_finding(*verdict, stored.id, stored.sentence));
+        Finding& finding =
+            findings.emplace_back(make_finding(*verdict, stored.id, stored.sentence));
         finding.name = stored.name;
         finding.at = stored.at;
         finding.event = stored.event;

@@ -80,7 +80,8 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
     kept_ = std::move(kept.value());
     causes_ = std::make_shared<scenarios::KnownCauses>();
     for (const auto& [name, value] : project.options) options_[name] = value.text;
-    for (const scenarios::ProjectValue& setting : project.settings) settings_.push_back(setting.text);
+    for (const scenarios::ProjectValue& setting : project.settings)
+        settings_.push_back(setting.text);
     for (const scenarios::Project::Known& known : project.known)
         if (known.id) run_options().known.insert(known.id.text);
     if (!run_options().fail_on) run_options().fail_on = raft::gravity_named(project.fail_on.text);

@@ -112,11 +112,14 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     const std::string_view rest = after(lines[0], " panicked at ");
     const bool is_quoted = rest.starts_with('\'');
     std::string_view message;
-if (is_quoted) message = rest.substr(1, rest.rfind("', ") - 1);
-else if (lines.size() > 1) message = lines[1];
-CrashReport crash{fmt::format("panic: {}", message)};
-    const auto end_of_quote = std::find_if(lines.begin(), lines.end(),
-                                  [](std::string_view line) { return has(line, "', ") && has(line, ".rs:"); });
+    if (is_quoted)
+        message = rest.substr(1, rest.rfind("', ") - 1);
+    else if (lines.size() > 1)
+        message = lines[1];
+    CrashReport crash{fmt::format("panic: {}", message)};
+    const auto end_of_quote = std::find_if(lines.begin(), lines.end(), [](std::string_view line) {
+        return has(line, "', ") && has(line, ".rs:");
+    });
     if (!is_quoted)
         crash = crash_in_file(crash.reason, rest);
     else if (end_of_quote != lines.end())
@@ -174,7 +177,8 @@ std::optional<CrashReport> thrown_error(RemainingLines lines) {
 // Parses a failed assert() of glibc: "a.out: log.c:7: append: Assertion `n > 0' failed."
 std::optional<CrashReport> c_assertion(RemainingLines lines) {
     if (!has(lines[0], ": Assertion ") || !has(lines[0], "' failed")) return std::nullopt;
-    const std::string_view condition = before(after(lines[0], ": Assertion "), "' failed").substr(1);
+    const std::string_view condition =
+        before(after(lines[0], ": Assertion "), "' failed").substr(1);
     return CrashReport{fmt::format("assertion `{}` failed", condition),
                        {function_in(before(lines[0], ": Assertion ")), std::string(condition)}};
 }
@@ -278,18 +282,19 @@ std::string function_in(std::string_view signature) {
 // lines there are.
 std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error) {
     constexpr std::size_t widest = 200;
-constexpr std::size_t most_without_crash = 5;
-constexpr std::size_t most_quoted = 12;
+    constexpr std::size_t most_without_crash = 5;
+    constexpr std::size_t most_quoted = 12;
     const std::vector<std::string_view> lines = lines_of(standard_error);
     if (lines.empty()) return {};
-    const std::initializer_list<std::string_view> endings = {"exit",    "crash",     "assertion", "hang",
-                                                 "failure", "exception", "adapter"};
+    const std::initializer_list<std::string_view> endings = {
+        "exit", "crash", "assertion", "hang", "failure", "exception", "adapter"};
     // Quote the last lines only if the program ended the run. Other findings may lie long before
     // them.
     const bool has_ended = std::count(endings.begin(), endings.end(), finding.name) > 0;
     const std::optional<CrashReport> crash =
         has_ended ? crash_at_end_of(standard_error) : std::nullopt;
-    const std::size_t tail_length = std::min<std::size_t>(has_ended ? most_without_crash : 0, lines.size());
+    const std::size_t tail_length =
+        std::min<std::size_t>(has_ended ? most_without_crash : 0, lines.size());
     const std::size_t first = crash ? crash->line : lines.size() - tail_length;
     const std::size_t count = std::min<std::size_t>(most_quoted, lines.size() - first);
     std::string text = "  standard error:\n";

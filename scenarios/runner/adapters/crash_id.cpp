@@ -151,7 +151,7 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
 // Returns true for a part of a function's name that the compiler has added. An edit may change it.
 bool is_generated(std::string part) {
     constexpr std::size_t rust_hash_length = 17;  // an 'h' and 16 hexadecimal digits
-if (part.size() == rust_hash_length && part[0] == 'h' && is_number(part.substr(1))) return true;
+    if (part.size() == rust_hash_length && part[0] == 'h' && is_number(part.substr(1))) return true;
     std::erase_if(part, is_digit);
     return part.empty() || is_one_of(" func gowrap deferwrap -range -fm {{closure}} ", part);
 }

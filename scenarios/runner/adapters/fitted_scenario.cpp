@@ -34,7 +34,8 @@ std::set<MessageKind> selected_kinds(const Scenario& scenario) {
     std::set<MessageKind> kinds;
     for (const Step& step : scenario.steps) {
         if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on_links = std::get_if<OnLinks>(&fault->fault); on_links && !fault->is_precaution)
+            if (const auto* on_links = std::get_if<OnLinks>(&fault->fault);
+                on_links && !fault->is_precaution)
                 kinds.insert(on_links->message_kind);
         if (const auto* chaos = std::get_if<Chaos>(&step.action))
             for (const ChaosClause& clause : chaos->clauses)

@@ -85,7 +85,9 @@ class EachVoter final : public ServiceCheck {
     Finding finding() const {
         const bool is_elected = has_led_ && !campaign_;
         const char* const unserved = probe_.has_written() ? "read" : "write";
-const std::string problem = is_elected ? fmt::format("was elected, but had served no {}", unserved) : "had not become the leader, although the others were held back for it";
+        const std::string problem =
+            is_elected ? fmt::format("was elected, but had served no {}", unserved)
+                       : "had not become the leader, although the others were held back for it";
         Finding stall = make_finding(
             Verdict::liveness, is_elected ? "recovery.cannot_serve" : "recovery.cannot_lead",
             fmt::format("the cluster had recovered, but by {}, the voter {} {}: {}",
@@ -93,8 +95,8 @@ const std::string problem = is_elected ? fmt::format("was elected, but had serve
                         describe(cluster_)));
         stall.servers = {voter_};
         stall.facts = {{raft::FindingFact::needs_vote_of_leader, needs_vote_of_leader()},
-                      {raft::FindingFact::members_changed,
-                       !cluster_.configuration().voters().contains(voter_)}};
+                       {raft::FindingFact::members_changed,
+                        !cluster_.configuration().voters().contains(voter_)}};
         return stall;
     }
 

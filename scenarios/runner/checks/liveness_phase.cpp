@@ -169,11 +169,11 @@ std::vector<Exemption> LivenessPhase::exemptions() const {
     const NodeSet outside = cluster_.configuration().members() - required_;
     if (has_core_ && !outside.is_empty())
         relaxed.push_back({"recovery.outside_core", "the recovery of " + list_of(outside),
-                       "`liveness core` runs only a majority"});
+                           "`liveness core` runs only a majority"});
     if (!ever_stopped_.is_empty())
         relaxed.push_back({"recovery.removed_server",
-                       fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
-                       "without PreVote, a removed server can disrupt every leader"});
+                           fmt::format("recovery while {} kept running", list_of(ever_stopped_)),
+                           "without PreVote, a removed server can disrupt every leader"});
     for (Exemption& extension : limit_.exemptions()) relaxed.push_back(std::move(extension));
     return relaxed;
 }
@@ -335,7 +335,7 @@ Finding LivenessPhase::failure() const {
     const bool needs_members =
         clients_.are_done() && !cluster_.safety().findings().has({raft::Evidence::members});
     constexpr std::uint64_t many_elections = 10;
-const bool has_many_terms =
+    const bool has_many_terms =
         cluster_.elections() >= elections_before_ + many_elections ||
         (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + many_elections);
     if (missing_members().is_empty())

@@ -32,7 +32,7 @@ class ReadBack final : public ServiceCheck {
         kv::Task task;
         task.via = waiting_.lowest();
         const Key run_key = Key(cluster_.settings().seed).with("read back");
-task.op = {run_key.with(task.via.value).with(*next_).bits() | 1};  // an ID is never 0
+        task.op = {run_key.with(task.via.value).with(*next_).bits() | 1};  // an ID is never 0
         task.request = kv::Request::get(*next_);
         task.timeout = timeout_;
         task.done = [this](const kv::OperationResult& result) {

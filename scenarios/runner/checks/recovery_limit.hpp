@@ -89,8 +89,8 @@ class RecoveryLimit {
     Time began_;
     Duration usual_;
     Duration added_;  // the sum of `extensions_`
-Duration for_overload_;
-std::uint64_t chunk_;  // the bytes in one chunk of a snapshot
+    Duration for_overload_;
+    std::uint64_t chunk_;  // the bytes in one chunk of a snapshot
     Duration time_per_chunk_;
     std::vector<Exemption> extensions_;
 

@@ -40,7 +40,8 @@ struct Evaluator {
     bool operator()(const HasLeader& test) const {
         if (test.among) {
             evaluation.needs(*test.among, Running::one);
-            if (evaluation.question == Question::what_it_saw) (*this)(HasRole{*test.among, Role::leader});
+            if (evaluation.question == Question::what_it_saw)
+                (*this)(HasRole{*test.among, Role::leader});
         } else {
             if (evaluation.question == Question::missing_for_never && cluster.up().is_empty())
                 evaluation.answer = "every node was down at " + to_text(cluster.world().now());
@@ -93,7 +94,8 @@ struct Evaluator {
             test.who, [&](NodeId id) { return holds(term_of(id), test.comparison, term); },
             [&](NodeId id) { return NodePredicate::has(fmt::format("term {}", term_of(id))); });
         if (has_base)
-            evaluation.saw([&] { return fmt::format(", and '{}' is term {}", test.base, base->second); });
+            evaluation.saw(
+                [&] { return fmt::format(", and '{}' is term {}", test.base, base->second); });
         return is_true;
     }
 
@@ -104,7 +106,8 @@ struct Evaluator {
         return evaluation.holds_for_nodes(
             test.who, [&](NodeId id) { return has_value(id) == wanted; },
             [&](NodeId id) {
-                return has_value(id) ? NodePredicate::has("it") : NodePredicate{"lacks it", "lack it"};
+                return has_value(id) ? NodePredicate::has("it")
+                                     : NodePredicate{"lacks it", "lack it"};
             });
     }
 
@@ -135,8 +138,9 @@ struct Evaluator {
     bool operator()(const StoreHolds& test) const { return store(test.who, test.key, test.value); }
     bool operator()(const StoreLacks& test) const { return store(test.who, test.key, {}); }
 
-    // n1 and n2 both campaign in term 1, and n1 wins. If it appends no empty entry, all have the same
-    // term and the same empty log, although n2 is a candidate until the first heartbeat arrives.
+    // n1 and n2 both campaign in term 1, and n1 wins. If it appends no empty entry, all have the
+    // same term and the same empty log, although n2 is a candidate until the first heartbeat
+    // arrives.
     bool operator()(const Converged&) const {
         const bool agree = cluster.is_converged();
         for (const NodeId id : agree ? cluster.converging_members() : NodeSet()) {
@@ -167,8 +171,8 @@ struct Evaluator {
             const auto running = std::count_if(conditions.loads.begin(), conditions.loads.end(),
                                                [](const auto& load) { return !load->is_over(); });
             if (running > 0)
-                return fmt::format("{} of {} loads {} not ended yet", running, conditions.loads.size(),
-                                   running == 1 ? "has" : "have");
+                return fmt::format("{} of {} loads {} not ended yet", running,
+                                   conditions.loads.size(), running == 1 ? "has" : "have");
             return is_done ? "every load is done"
                            : "the last operations of a load have no answer yet";
         });

@@ -69,9 +69,13 @@ std::string FaultsInForce::clause() const {
         const auto noted = steps_.find(active.cause);
         if (noted == steps_.end()) continue;  // such as a fault of `elect`
         const Step* step = noted->second.step;
-        if (std::holds_alternative<Chaos>(step->action)) { drawn.push_back(fmt::format("'{}' (chaos, since {})", active.text, to_text(active.since))); continue; }
-const auto of_line = listed.emplace(step->at.line, ListedFault{step, active.since}).first;
-add(of_line->second, active.fault, cluster_.up());
+        if (std::holds_alternative<Chaos>(step->action)) {
+            drawn.push_back(
+                fmt::format("'{}' (chaos, since {})", active.text, to_text(active.since)));
+            continue;
+        }
+        const auto of_line = listed.emplace(step->at.line, ListedFault{step, active.since}).first;
+        add(of_line->second, active.fault, cluster_.up());
     }
     std::vector<std::string> faults;
     faults.reserve(listed.size() + drawn.size());

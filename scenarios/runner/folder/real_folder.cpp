@@ -123,7 +123,9 @@ class RealFolder final : public raft::guest::Folder {
     std::string first_difference() const override {
         return on_real_disk([this] {
             std::set<std::string> real_paths;
-            for (const auto& on_disk : fs::recursive_directory_iterator(folder_.path())) real_paths.insert(on_disk.path().native().substr(folder_.path().native().size() + 1));
+            for (const auto& on_disk : fs::recursive_directory_iterator(folder_.path()))
+                real_paths.insert(
+                    on_disk.path().native().substr(folder_.path().native().size() + 1));
             for (const FileTree::PathEntry& entry : reported_.list())
                 if (real_paths.erase(entry.path) == 0 || !is_same(entry)) return entry.path;
             return real_paths.empty() ? std::string() : *real_paths.begin();

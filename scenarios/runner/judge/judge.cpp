@@ -94,7 +94,8 @@ void excuse_named(RunResult& result, const std::set<std::string>& known,
 void list_known(RunResult& result) {
     exempt_known(result.known, result.exemptions);
     for (const ExcusedFinding& excused : result.excused) {
-        if (excused.is_consequence) exempt_consequence(excused.finding.id, excused.word, result.exemptions);
+        if (excused.is_consequence)
+            exempt_consequence(excused.finding.id, excused.word, result.exemptions);
         if (!result.findings.empty() || !ends_the_run(excused.finding)) continue;
         exempt_rest_of_run(excused.word, result.exemptions);
         Finding& end = result.findings.emplace_back(
@@ -113,12 +114,12 @@ void put_in_order(std::vector<Finding>& findings) {
     std::stable_sort(findings.begin(), findings.end(), [](const Finding& a, const Finding& b) {
         return raft::precedence_of(a.name) < raft::precedence_of(b.name);
     });
-    const auto first_warning = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) {
-        return raft::is_early_warning(finding.name);
-    });
-    const bool has_wrong_answer = std::any_of(findings.begin(), first_warning, [](const Finding& finding) {
-        return finding.verdict == Verdict::not_linearizable;
-    });
+    const auto first_warning =
+        std::find_if(findings.begin(), findings.end(),
+                     [](const Finding& finding) { return raft::is_early_warning(finding.name); });
+    const bool has_wrong_answer = std::any_of(
+        findings.begin(), first_warning,
+        [](const Finding& finding) { return finding.verdict == Verdict::not_linearizable; });
     if (has_wrong_answer)
         for (auto warning = first_warning; warning != findings.end(); ++warning)
             warning->verdict = Verdict::not_linearizable;
@@ -136,7 +137,8 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
     const int line = finding.where.line;
     const std::string what = has_failed ? fmt::format("the failure of line {}", line)
                                         : fmt::format("that line {} had no effect", line);
-    const std::string of_server = finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
+    const std::string of_server =
+        finding.servers.empty() ? "" : " of " + name_of(finding.servers.front());
     list.push_back({id, line == 0 ? finding.id + of_server : what, std::string(row.reason)});
 }
 
@@ -147,9 +149,12 @@ void name_in_exemption(const Finding& finding, const raft::JudgeRow& row,
 void add_violations(const raft::Findings& violations, RunResult& result) {
     for (Finding& finding : findings_of(violations)) result.findings.push_back(std::move(finding));
     const raft::Violation* harm = violations.first_property();
-    for (const raft::Violation& advice : violations.advice()) if (harm == nullptr || advice.event < harm->event) result.advice.push_back(finding_of(advice));
+    for (const raft::Violation& advice : violations.advice())
+        if (harm == nullptr || advice.event < harm->event)
+            result.advice.push_back(finding_of(advice));
     for (const raft::ExcusedViolation& excused : violations.excused())
-        result.excused.push_back({finding_of(excused.violation), excused.word, excused.is_consequence});
+        result.excused.push_back(
+            {finding_of(excused.violation), excused.word, excused.is_consequence});
     result.known = violations.ignored();
 }
 
@@ -216,7 +221,8 @@ void Judge::conclude(RunResult& result, const raft::Findings& violations,
     excuse_named(result, known, result.findings);
     std::erase_if(result.findings, [&](const Finding& finding) {
         const std::string word = known_cause_of(finding, result, violations, cause_of);
-        if (!word.empty()) result.excused.push_back({.finding = finding, .word = word, .is_consequence = true});
+        if (!word.empty())
+            result.excused.push_back({.finding = finding, .word = word, .is_consequence = true});
         return !word.empty();
     });
     conclude(result);

@@ -30,8 +30,8 @@ sim::Record answer_to(OperationId op, const sim::Trace& trace) {
 
 // Returns the result of a run from its trace alone. Without a scenario, there are no failed steps
 // or stalls, so only violations and wrong answers can be findings.
-scenarios::RunResult result_of(const raft::Findings& violations, const linearizability::Verdict& verdict,
-                               const sim::Trace& trace) {
+scenarios::RunResult result_of(const raft::Findings& violations,
+                               const linearizability::Verdict& verdict, const sim::Trace& trace) {
     scenarios::RunResult result;
     add_violations(violations, result);
     if (verdict.violation)

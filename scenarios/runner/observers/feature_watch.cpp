@@ -16,7 +16,8 @@ using raft::ObservationKind;
 // A wrapper of one server's consensus. It tells the watch which features were asked for and worked.
 class FeatureWatch::ReportingServer final : public raft::Consensus {
   public:
-    ReportingServer(FeatureWatch& watch, raft::Settings settings, std::unique_ptr<raft::Consensus> inner)
+    ReportingServer(FeatureWatch& watch, raft::Settings settings,
+                    std::unique_ptr<raft::Consensus> inner)
         : watch_(watch), settings_(std::move(settings)), inner_(std::move(inner)) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
@@ -132,7 +133,8 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
             if (const auto* item = std::get_if<raft::SequenceItem>(&report)) note_report(*item);
         for (const raft::Observation& observation : effects.observations) {
             if (observation.kind == ObservationKind::snapshot_taken) watch_.worked_.set(snapshots);
-            if (observation.kind == ObservationKind::snapshot_loaded) note_loaded_snapshot(observation);
+            if (observation.kind == ObservationKind::snapshot_loaded)
+                note_loaded_snapshot(observation);
             if (observation.kind == ObservationKind::configured) note_members(observation);
             if (observation.kind == ObservationKind::role_changed) note_role(observation);
         }
@@ -166,7 +168,8 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
 
     void note_members(const raft::Observation& observation) {
         const raft::Configuration& used = members_ = observation.configuration;
-        if (observation.entry.index == raft::Index{}) return;  // a spare may report no members at first
+        if (observation.entry.index == raft::Index{})
+            return;  // a spare may report no members at first
         if (used != first_members()) watch_.worked_.set(members);
         if (!(used.learners() - settings_.learners).is_empty()) watch_.worked_.set(learners);
         if (used.is_joint()) watch_.worked_.set(joint);

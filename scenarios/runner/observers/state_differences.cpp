@@ -66,8 +66,8 @@ void StateDifferences::look(const kv::Cluster& cluster) {
         const raft::Violation& violation = violations[seen_];
         if (violation.id == "state_machine_safety.different_states" ||
             violation.id == "state_machine_safety.snapshot_differs")
-            differences_.push_back(
-                {violation.id, violation.event, difference_at(violation.involved.front(), cluster)});
+            differences_.push_back({violation.id, violation.event,
+                                    difference_at(violation.involved.front(), cluster)});
     }
     seen_ = violations.size();  // the list shrinks when known violations are set aside
 }

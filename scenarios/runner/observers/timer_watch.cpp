@@ -36,8 +36,10 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
     // n1 and n2 rightly begin an election every 20 ms if they are asked to hand over that often.
     if (std::get_if<TransferLeadership>(input) != nullptr) early_elections = 0;
     for (const Observation& observation : effects.observations) {
-        if (observation.kind == ObservationKind::role_changed) leads = observation.role == raft::Role::leader;
-        if (observation.kind != ObservationKind::voted || observation.peer != settings.self) continue;
+        if (observation.kind == ObservationKind::role_changed)
+            leads = observation.role == raft::Role::leader;
+        if (observation.kind != ObservationKind::voted || observation.peer != settings.self)
+            continue;
         if (early_elections < suspicious_count)
             early_elections =
                 now < last_candidacy + settings.election_min / 2 ? early_elections + 1 : 0;

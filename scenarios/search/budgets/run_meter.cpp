@@ -143,7 +143,8 @@ void RunMeter::on_details(sim::Details details) {
 }
 
 // Returns the counts of wasted work, and then those of the duties. A budget gets an empty count if
-// the run can't be judged by it: the Raft doesn't report enough, or has a design that it doesn't fit.
+// the run can't be judged by it: the Raft doesn't report enough, or has a design that it doesn't
+// fit.
 BudgetCounts RunMeter::counts() const {
     const duties::Model& model = duties_->model;
     BudgetCounts measured;
@@ -167,9 +168,9 @@ std::vector<Exemption> RunMeter::exemptions() const {
     std::vector<Exemption> for_designs;
     for (const RaftDesign& design : raft_designs)
         if (design.is_used(duties_->model))
-            for_designs.push_back({design.id,
-                           fmt::format("the budgets {}", fmt::join(design.exempt_budgets, ", ")),
-                           design.reason});
+            for_designs.push_back(
+                {design.id, fmt::format("the budgets {}", fmt::join(design.exempt_budgets, ", ")),
+                 design.reason});
     return for_designs;
 }
 

@@ -30,26 +30,29 @@ Draft followed_by(Draft draft, Action action) {
     return draft;
 }
 
-// Adds up to three drafts that insert the write before the step `position`. In the first, all other steps
-// keep their times. In the other two, one of the last steps comes as soon as the write is
+// Adds up to three drafts that insert the write before the step `position`. In the first, all other
+// steps keep their times. In the other two, one of the last steps comes as soon as the write is
 // acknowledged, before any follower hears of the commit. A follower of libraft that had heard of it
 // would shut down, and end the run.
-void add_with_write(Draft draft, std::size_t position, ClientOperation put, std::vector<Draft>& drafts) {
+void add_with_write(Draft draft, std::size_t position, ClientOperation put,
+                    std::vector<Draft>& drafts) {
     const auto insert = [](Draft& into, std::size_t index, Draft::TimedStep step) {
         into.steps.insert(into.steps.begin() + static_cast<std::ptrdiff_t>(index), std::move(step));
     };
     // Drop the client's retries. A deposed leader would refuse one, and the client would stop
     // waiting for the answer to its first attempt.
     const OnLinks retries{{only_machine(put.client), put.via.value_or(Selector())}, MessageRule{}};
-    insert(draft, position, {{}, FaultStep{.fault = retries, .lasting = seconds(2), .is_precaution = true}});
+    insert(draft, position,
+           {{}, FaultStep{.fault = retries, .lasting = seconds(2), .is_precaution = true}});
     insert(drafts.emplace_back(draft), position, {{}, put});
     put.name = "witness";
     insert(draft, position, {{}, put});
     const Await acknowledged{{HasOutcome{put.name, {Outcome{}}}, {}}, {}, seconds(2)};
     constexpr std::size_t most_variants = 2;
-std::size_t variants = 0;
-// The last step is the final read, which keeps its time.
-for (std::size_t i = draft.steps.size() - 2; i > position && variants < most_variants; --i) { if (draft.steps[i].after == Duration{}) continue;
+    std::size_t variants = 0;
+    // The last step is the final read, which keeps its time.
+    for (std::size_t i = draft.steps.size() - 2; i > position && variants < most_variants; --i) {
+        if (draft.steps[i].after == Duration{}) continue;
         drafts.emplace_back(draft).steps[i].after = {};
         insert(drafts.back(), i, {{}, acknowledged});
         ++variants;
@@ -189,7 +192,8 @@ std::vector<Draft> with_write_and_final_read(const Draft& draft) {
     make_put(put, draft);
     std::vector<Draft> drafts;
     for (std::uint64_t seed = 1; drafts.size() < most_drafts; reading.setup.seed = seed++)
-        for (std::size_t position = reading.steps.size(); position-- > 0 && drafts.size() < most_drafts;)
+        for (std::size_t position = reading.steps.size();
+             position-- > 0 && drafts.size() < most_drafts;)
             for (const NodeId server : NodeSet::first(draft.setup.nodes)) {
                 put.via = only_machine(server);
                 add_with_write(reading, position, put, drafts);

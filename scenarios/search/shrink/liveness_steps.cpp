@@ -79,9 +79,9 @@ std::string repairs_at(const sim::Record& start, const sim::Trace& trace) {
         if (event.kind != sim::Kind::fault_on || !fault) continue;
         const auto* on_machines = std::get_if<sim::OnMachines>(&*fault);
         if (on_machines != nullptr && std::holds_alternative<Restart>(on_machines->fault))
-faults += repairs.restarts(on_machines->nodes);
-else
-faults += sim::fault_as_step(trace, event.seq) + "\n";
+            faults += repairs.restarts(on_machines->nodes);
+        else
+            faults += sim::fault_as_step(trace, event.seq) + "\n";
     }
     return repairs.text() + faults;
 }

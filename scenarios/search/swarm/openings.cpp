@@ -21,7 +21,9 @@ constexpr Duration shortest_think_time = milliseconds(20);
 // Returns a random handwritten scenario, by rendezvous hashing. Adding a scenario to the library
 // therefore changes the choice of very few seeds.
 const Opening& choose_opening(const Draws& draws) {
-    const auto lot = [&](const Opening& opening) { return draws[opening.name].between(0, 1U << 30U); };
+    const auto lot = [&](const Opening& opening) {
+        return draws[opening.name].between(0, 1U << 30U);
+    };
     return *std::max_element(openings().begin(), openings().end(),
                              [&](const Opening& a, const Opening& b) { return lot(a) < lot(b); });
 }
@@ -33,10 +35,12 @@ bool is_safe_to_vary(const Scenario& opening) {
     if (setup.must || setup.mutation || setup.raft.reads == ReadMethod::local) return false;
     return std::none_of(opening.steps.begin(), opening.steps.end(), [&](const Step& step) {
         const auto* fault = std::get_if<FaultStep>(&step.action);
-        const auto* on_machines = fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
+        const auto* on_machines =
+            fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
         if (on_machines == nullptr) return std::holds_alternative<Chaos>(step.action);
         return is_permanent(on_machines->fault) || row_of(on_machines->fault).verb == "restore" ||
-               (setup.raft.reads == ReadMethod::lease && row_of(on_machines->fault).verb == "clock");
+               (setup.raft.reads == ReadMethod::lease &&
+                row_of(on_machines->fault).verb == "clock");
     });
 }
 
@@ -70,15 +74,18 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     for (const Feature feature : features_of(swarm.base))
         if (swarm.missing.contains(feature)) return std::nullopt;
     // Copy the user's settings to the opening. Only these may change it, because its steps don't
-// depend on them.
-const std::set<Setting> harmless{mutation, option, raft_audit};
+    // depend on them.
+    const std::set<Setting> harmless{mutation, option, raft_audit};
     const SettingRows users_rows = setting_rows(users_setup);
     const SettingRows opening_rows = setting_rows(swarm.base.setup);
     for (std::size_t i = 0; i < users_rows.size(); ++i) {
-        if (!harmless.contains(users_rows[i].setting) && !swarm.fixed.contains(users_rows[i].setting)) continue;
+        if (!harmless.contains(users_rows[i].setting) &&
+            !swarm.fixed.contains(users_rows[i].setting))
+            continue;
         const Setup before = swarm.base.setup;
         copy_value(users_rows[i], opening_rows[i]);
-        if (!harmless.contains(users_rows[i].setting) && swarm.base.setup != before) return std::nullopt;
+        if (!harmless.contains(users_rows[i].setting) && swarm.base.setup != before)
+            return std::nullopt;
     }
     if (!swarm.fixed.contains(clients))
         swarm.base.setup.clients = std::max(opening.setup.clients, clients_of_opponent);
@@ -140,7 +147,8 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
     head.setup.is_lenient = true;
     const std::vector<Step>& steps = opening.value().steps;
     const auto step_count = static_cast<std::uint32_t>(steps.size());
-    const std::uint32_t kept_steps = draws["whole"].one_in(2) ? step_count : draws.between(step_count / 2, step_count);
+    const std::uint32_t kept_steps =
+        draws["whole"].one_in(2) ? step_count : draws.between(step_count / 2, step_count);
     for (std::uint32_t i = 0; i < kept_steps; ++i) {
         std::optional<Action> action = varied(steps[i].action, draws[std::to_string(i)]);
         if (!action) continue;

@@ -28,7 +28,8 @@ constexpr std::int64_t events_per_step = 6;
 std::int64_t operations_of(const Load& load, const Setup& setup) {
     if (load.operations) return static_cast<std::int64_t>(*load.operations);
     std::int64_t clients = 0;
-    for (const Range<NodeId>& client_range : load.clients) clients += client_range.max.value - client_range.min.value + 1;
+    for (const Range<NodeId>& client_range : load.clients)
+        clients += client_range.max.value - client_range.min.value + 1;
     const Duration cycle = (load.every.min + load.every.max + round_trip(setup)) / 2;
     return clients * load.lasting.value_or(Duration{}).us / cycle.us;
 }

@@ -13,15 +13,18 @@ auto is_answered_predicate(const Model& model, NodeId client) {
 // Returns true if the leader has a lease, or has enough recent replies to claim one. The round of
 // heartbeats that a follower has answered may have begun a heartbeat interval before that message.
 bool could_hold_lease(const Model& model, const TrackedServer& server) {
-    if (server.leading.lease_end > model.now() + model.immediate_limit && server.clock.changed < server.role_began)
+    if (server.leading.lease_end > model.now() + model.immediate_limit &&
+        server.clock.changed < server.role_began)
         return true;
-    if (server.leading.asked_to_transfer != long_ago || server.members.voters().size() < 2) return false;
-    const Time round_began =
-        server.reached_by_quorum(&Peer::answered_send_time, model.now()) - model.raft.heartbeat * 11 / 10;
+    if (server.leading.asked_to_transfer != long_ago || server.members.voters().size() < 2)
+        return false;
+    const Time round_began = server.reached_by_quorum(&Peer::answered_send_time, model.now()) -
+                             model.raft.heartbeat * 11 / 10;
     const Duration timeout = model.raft.election.min;
     const Duration lease_length = timeout - timeout * model.raft.drift_bound.ppm / Ratio::one;
-const Time last_interruption = std::max({server.role_began, server.members_began, server.disturbed_until, server.slow_sync_ended});
-return round_began > last_interruption && model.now() - round_began < lease_length * 3 / 4;
+    const Time last_interruption = std::max(
+        {server.role_began, server.members_began, server.disturbed_until, server.slow_sync_ended});
+    return round_began > last_interruption && model.now() - round_began < lease_length * 3 / 4;
 }
 
 Time last_member_added(const TrackedServer& server) {
@@ -36,21 +39,24 @@ void on_read(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     LeaderState& leading = server.leading;
     const NodeId client = event.record.peer;
-    const bool is_ready = event.can_handle_now && server.is_settled() && model.has(Feature::majorities);
+    const bool is_ready =
+        event.can_handle_now && server.is_settled() && model.has(Feature::majorities);
     if (is_ready && model.raft.reads == ReadMethod::lease && could_hold_lease(model, server))
         model.expect_in_role("unused_leases", server, model.immediate_limit,
-                          is_answered_predicate(model, client));
+                             is_answered_predicate(model, client));
     // A read must start a round of heartbeats at once only if no earlier round is open. Otherwise,
     // it may wait for that round to end, or for a lost RPC to time out.
-    const bool must_start_round = is_ready && model.raft.reads == ReadMethod::index && leading.reads.empty() &&
-                          (!model.uses_rpcs() || model.is_faultless()) &&
-                          server.reached_by_quorum(&Peer::answered_send_time, model.now()) >
-                              std::max(leading.last_open_read, last_member_added(server));
+    const bool must_start_round = is_ready && model.raft.reads == ReadMethod::index &&
+                                  leading.reads.empty() &&
+                                  (!model.uses_rpcs() || model.is_faultless()) &&
+                                  server.reached_by_quorum(&Peer::answered_send_time, model.now()) >
+                                      std::max(leading.last_open_read, last_member_added(server));
     if (must_start_round)
         model.expect_in_role("late_reads", server, model.immediate_limit,
-                          [&server, seq = model.seq()] { return server.sent > seq; });
+                             [&server, seq = model.seq()] { return server.sent > seq; });
     const Time round = must_start_round ? model.now() : model.now() + model.heartbeat_limit;
-leading.reads.push_back({.client = client, .op = event.record.op, .arrived = model.now(), .round = round});
+    leading.reads.push_back(
+        {.client = client, .op = event.record.op, .arrived = model.now(), .round = round});
 }
 
 // Expects the leader to answer its oldest open read once a quorum has replied to that read's round
@@ -60,9 +66,10 @@ void on_confirmation(Model& model, TrackedServer& server) {
     if (!server.is_settled() || !model.has(Feature::majorities) || !model.is_unblocked(server) ||
         server.reached_by_quorum(&Peer::answered_send_time, model.now()) < read.round)
         return;
-    if (std::max({server.disturbed_until, server.slow_sync_ended, server.members_began}) < read.arrived)
+    if (std::max({server.disturbed_until, server.slow_sync_ended, server.members_began}) <
+        read.arrived)
         model.expect_in_role("late_reads", server, model.immediate_limit,
-                          is_answered_predicate(model, read.client));
+                             is_answered_predicate(model, read.client));
     read.round = Time::never();
 }
 
@@ -73,16 +80,18 @@ void on_read_at_follower(Model& model, TrackedServer& server) {
     if (!model.raft.follower_reads || !model.has(Feature::follower_reads)) return;
     // n1 gets the first heartbeat of n3 and then a read, and handles both in one batch. It then
     // changes its term or its leader, but it has not lost the leader that it asks.
-    const bool has_handled_heartbeat = server.highest_term_heard <= server.term && server.leader == server.heard_from;
+    const bool has_handled_heartbeat =
+        server.highest_term_heard <= server.term && server.leader == server.heard_from;
     if (has_handled_heartbeat) server.readers.push_back(server.received_from);
     if (!model.is_faultless() || !leader.leads() || !leader.is_settled() ||
         !leader.others().contains(server.id))
         return;
-    model.expect_in_role("unused_follower_reads", server, model.heartbeat_limit + model.longest_round * 4,
-                      [&model, &server, &leader, seq = model.seq()] {
-                          return server.last_client_success > seq || !model.is_faultless() ||
-                                 leader.last_state_change > seq || server.committed < leader.committed;
-                      });
+    model.expect_in_role(
+        "unused_follower_reads", server, model.heartbeat_limit + model.longest_round * 4,
+        [&model, &server, &leader, seq = model.seq()] {
+            return server.last_client_success > seq || !model.is_faultless() ||
+                   leader.last_state_change > seq || server.committed < leader.committed;
+        });
 }
 
 // Handles a client's request. A leader must serve a read, and must not append a command while it
@@ -97,11 +106,12 @@ void on_request(Model& model, const TrackedEvent& event) {
     if (server.leads()) {
         model.count_done("refused_requests", server);
         if (is_read) on_read(model, event);
-        if (model.has(Feature::own_raft) && server.last() >= server.committed + model.raft.uncommitted)
+        if (model.has(Feature::own_raft) &&
+            server.last() >= server.committed + model.raft.uncommitted)
             model.expect_in_role("ignored_overload", server, same_instant,
-                              [&server, last = server.last(), commit = server.committed] {
-                                  return server.last() == last || server.committed > commit;
-                              });
+                                 [&server, last = server.last(), commit = server.committed] {
+                                     return server.last() == last || server.committed > commit;
+                                 });
         // If the client has given this operation up, we no longer know whether it was a read. It
         // may have started a round, so stop assuming that the leader has no open reads.
         if (!model.is_current(server.received_from, event.record.op))
@@ -110,14 +120,15 @@ void on_request(Model& model, const TrackedEvent& event) {
                model.is_within_timeout(server, server.heard_leader)) {
         if (is_read) on_read_at_follower(model, server);
         model.expect_in_role("ignored_requests", server, model.immediate_limit,
-                          [&server, seq = model.seq()] { return server.sent > seq; });
+                             [&server, seq = model.seq()] { return server.sent > seq; });
     }
 }
 
 // Returns true if the leader surely has room for another request. Only our Raft obeys
 // `uncommitted`. A guest may have any limit, so it must have nothing pending.
 bool has_room(const Model& model, const TrackedServer& server) {
-    if (model.has(Feature::own_raft)) return server.last() - server.committed < model.raft.uncommitted;
+    if (model.has(Feature::own_raft))
+        return server.last() - server.committed < model.raft.uncommitted;
     return server.last() == server.committed && server.leading.reads.empty();
 }
 
@@ -132,20 +143,26 @@ bool answers_at_once(const TrackedEvent& answer) {
 void close_read(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     std::vector<LeaderState::Read>& reads = server.leading.reads;
-    const auto read = std::find_if(reads.begin(), reads.end(), [&](const auto& open_read) { return open_read.op == event.record.op; });
+    const auto read = std::find_if(reads.begin(), reads.end(), [&](const auto& open_read) {
+        return open_read.op == event.record.op;
+    });
     if (read == reads.end()) return;
-    const bool is_served_at_once = answers_at_once(event) && event.message->answer == TrackedMessage::Answer::yes;
-    if (is_served_at_once && model.raft.reads == ReadMethod::lease && server.members.voters().size() > 1) {
+    const bool is_served_at_once =
+        answers_at_once(event) && event.message->answer == TrackedMessage::Answer::yes;
+    if (is_served_at_once && model.raft.reads == ReadMethod::lease &&
+        server.members.voters().size() > 1) {
         const Time heard_quorum = server.reached_by_quorum(&Peer::last_any_message, model.now());
         if (heard_quorum < model.now() - model.immediate_limit)
-            model.count_case("wrong_status", server, {.is_neglected = server.leading.lease_end == Time{}});
+            model.count_case("wrong_status", server,
+                             {.is_neglected = server.leading.lease_end == Time{}});
     }
     reads.erase(read);
     server.leading.last_open_read = std::max(server.leading.last_open_read, model.now());
 }
 
-// Notes an answer to a client, and judges it if it is an immediate refusal. A follower must name the
-// leader that it has just heard. A leader needs a reason to refuse, such as a transfer or a backlog.
+// Notes an answer to a client, and judges it if it is an immediate refusal. A follower must name
+// the leader that it has just heard. A leader needs a reason to refuse, such as a transfer or a
+// backlog.
 void on_answer_to_client(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     const TrackedMessage& message = *event.message;
@@ -155,10 +172,14 @@ void on_answer_to_client(Model& model, const TrackedEvent& event) {
     if (message.answer != TrackedMessage::Answer::no || !answers_at_once(event)) return;
     if (server.highest_term_heard > server.term) return;  // it may already know a newer leader
     if (!server.leads()) {
-        const bool knows_leader = server.heard_from != nobody && model.is_within_timeout(server, server.heard_leader) && server.candidacy.timeout_now_term < server.term;
+        const bool knows_leader = server.heard_from != nobody &&
+                                  model.is_within_timeout(server, server.heard_leader) &&
+                                  server.candidacy.timeout_now_term < server.term;
         if (knows_leader)
-            model.count_case("wrong_redirects", server, {.is_neglected = message.leader != server.heard_from});
-    } else if (server.is_settled() && server.is_voter() && !model.may_be_transferring(server) && has_room(model, server)) {
+            model.count_case("wrong_redirects", server,
+                             {.is_neglected = message.leader != server.heard_from});
+    } else if (server.is_settled() && server.is_voter() && !model.may_be_transferring(server) &&
+               has_room(model, server)) {
         model.count_neglected("refused_requests", server);
     }
 }
@@ -168,13 +189,15 @@ void on_answer_to_client(Model& model, const TrackedEvent& event) {
 void watch_readers(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     if (event.gets_unknown_message()) server.readers.clear();
-    const bool has_other_leader = event.is(Trigger::changes_role) && event.record.peer != server.leader;
+    const bool has_other_leader =
+        event.is(Trigger::changes_role) && event.record.peer != server.leader;
     if (!has_other_leader && !event.is(Trigger::changes_term)) return;
     for (const NodeId client : server.readers)
-        model.expect("abandoned_reads", server, model.heartbeat_limit,
-                  [&server, leader = server.leader, is_answered = is_answered_predicate(model, client)] {
-                      return is_answered() || server.leader == leader;
-                  });
+        model.expect(
+            "abandoned_reads", server, model.heartbeat_limit,
+            [&server, leader = server.leader, is_answered = is_answered_predicate(model, client)] {
+                return is_answered() || server.leader == leader;
+            });
     server.readers.clear();
 }
 
@@ -194,7 +217,8 @@ void watch_clients(Model& model, const TrackedEvent& event) {
         on_confirmation(model, server);
     if (!event.is(Trigger::changes_role) || Role{event.record.label} == Role::leader) return;
     for (const LeaderState::Read& read : server.leading.reads)
-        model.expect("abandoned_reads", server, model.heartbeat_limit, is_answered_predicate(model, read.client));
+        model.expect("abandoned_reads", server, model.heartbeat_limit,
+                     is_answered_predicate(model, read.client));
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -38,9 +38,9 @@ Duration Model::free_time_since(const TrackedServer& server, Time since) const {
 
 bool Model::is_link_steady(const TrackedServer& server, NodeId other) const {
     const TrackedServer& peer = servers_[other.value];
-    const Time last_trouble =
-        std::max({server.links[other.value].last_loss_or_delay,
-                  peer.links[server.id.value].last_loss_or_delay, server.restarted, peer.restarted});
+    const Time last_trouble = std::max({server.links[other.value].last_loss_or_delay,
+                                        peer.links[server.id.value].last_loss_or_delay,
+                                        server.restarted, peer.restarted});
     // n1's call with entry 5 is lost, and its later calls on that connection wait behind it. Only
     // the transport knows for how long, but the next leader has new connections.
     if (uses_rpcs() && last_trouble >= (server.leads() ? server : peer).role_began) return false;
@@ -67,7 +67,8 @@ void Model::count_at(Duty duty, NodeId server, Time time, DutyCase outcome) {
     count.first_bad_time = time;
 }
 
-void Model::expect(Duty duty, const TrackedServer& server, Duration within, std::function<bool()> is_done) {
+void Model::expect(Duty duty, const TrackedServer& server, Duration within,
+                   std::function<bool()> is_done) {
     new_expectations_.push_back({duty, &server, now_, within, std::move(is_done)});
 }
 

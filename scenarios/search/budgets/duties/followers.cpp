@@ -13,31 +13,38 @@ void on_replication(Model& model, const TrackedEvent& event) {
     const TrackedMessage& message = *event.message;
     const Link& link = server.links[event.record.peer.value];
     const sim::Seq seq = model.seq();
-    if (message.kind == MessageKind::append_entries && !model.is_link_steady(server, event.record.peer)) return;
+    if (message.kind == MessageKind::append_entries &&
+        !model.is_link_steady(server, event.record.peer))
+        return;
     model.expect("unanswered_appends", server, model.immediate_limit,
-              [&server, &link, &message, seq] { return link.answered > seq || server.term > message.term; });
+                 [&server, &link, &message, seq] {
+                     return link.answered > seq || server.term > message.term;
+                 });
     const bool is_append = message.kind == MessageKind::append_entries;
     // The entry that both logs must share: the one before an append, or the last of a snapshot.
-const std::uint64_t shared_index = is_append ? message.prev : message.index;
-const std::uint64_t shared_term = is_append ? message.prev_term : message.last_term;
-const bool matches_log = shared_term != 0 && server.term_at(shared_index) == shared_term;
-if (!matches_log || message.term != server.term) return;
+    const std::uint64_t shared_index = is_append ? message.prev : message.index;
+    const std::uint64_t shared_term = is_append ? message.prev_term : message.last_term;
+    const bool matches_log = shared_term != 0 && server.term_at(shared_index) == shared_term;
+    if (!matches_log || message.term != server.term) return;
     const std::uint64_t last_new_index = message.index > message.prev ? message.index : 0;
     if (is_append)
-        model.expect_in_role("refused_appends", server, model.immediate_limit, [&link, seq, last_new_index] {
-            return link.last_grant_or_ack > seq && link.acknowledged >= last_new_index;
-        });
+        model.expect_in_role(
+            "refused_appends", server, model.immediate_limit, [&link, seq, last_new_index] {
+                return link.last_grant_or_ack > seq && link.acknowledged >= last_new_index;
+            });
     // Expect the follower to advance its commit index, but only up to `prev`, since it may first
     // save the new entries. Skip index 1, because nobody reports the commit of a bootstrap entry.
     const std::uint64_t commit = std::min(message.commit, message.prev);
-    if (commit > std::max<std::uint64_t>(server.committed, 1) && model.is_reported(raft::Evidence::commits))
+    if (commit > std::max<std::uint64_t>(server.committed, 1) &&
+        model.is_reported(raft::Evidence::commits))
         model.expect_in_role("late_commits", server, model.immediate_limit,
-                          [&server, commit] { return server.committed >= commit; });
+                             [&server, commit] { return server.committed >= commit; });
 }
 
 // Compares the two logs when a follower rejects an append, and notes in the rejection where the
 // leader should retry (§3.5).
-void compare_logs(const TrackedServer& follower, const TrackedServer& leader, TrackedMessage& rejection) {
+void compare_logs(const TrackedServer& follower, const TrackedServer& leader,
+                  TrackedMessage& rejection) {
     const std::uint64_t prev = rejection.request->prev;
     if (!leader.leads() || leader.term != rejection.term) return;
     std::uint64_t last_common_index = std::min(prev, follower.last());
@@ -58,14 +65,16 @@ void compare_logs(const TrackedServer& follower, const TrackedServer& leader, Tr
 void watch_followers(Model& model, const TrackedEvent& event) {
     const TrackedServer& server = event.server;
     TrackedMessage* message = event.message;
-    if (event.is(Trigger::gets) && event.can_handle_now && message->replicates() && message->term >= server.term)
+    if (event.is(Trigger::gets) && event.can_handle_now && message->replicates() &&
+        message->term >= server.term)
         on_replication(model, event);
-    if (event.is(Trigger::sends) && message->answer == TrackedMessage::Answer::no && message->request != nullptr &&
-        message->request->prev != 0 && message->request->term == message->term)
+    if (event.is(Trigger::sends) && message->answer == TrackedMessage::Answer::no &&
+        message->request != nullptr && message->request->prev != 0 &&
+        message->request->term == message->term)
         compare_logs(server, model[event.record.peer], *message);
     if (event.is(Trigger::writes))
         model.expect("unsynced_writes", server, model.immediate_limit,
-                  [&server, file = event.record.label] { return !server.is_dirty.at(file); });
+                     [&server, file = event.record.label] { return !server.is_dirty.at(file); });
 }
 
 }  // namespace whitewater::scenarios::duties

@@ -9,16 +9,17 @@ namespace {
 // room. `last` is the last index of the leader's log.
 void expect_entries(Model& model, TrackedServer& server, const Peer& peer, std::uint64_t last) {
     if (!peer.is_replicating || peer.match != peer.max_match) return;
-    if (std::max(peer.sent, peer.match) >= last || !model.is_within_timeout(server, peer.last_reply))
+    if (std::max(peer.sent, peer.match) >= last ||
+        !model.is_within_timeout(server, peer.last_reply))
         return;
     const bool pipelines = peer.prev != 0 && peer.in_flight.size() < model.raft.inflight &&
                            model.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
                            model.has(Feature::inflight);
     const bool may_wait = peer.is_awaited && !model.has(Feature::inflight);
     if (pipelines || (peer.match >= peer.sent && !may_wait))
-        model.expect_in_role("late_entries", server, model.immediate_limit, [&peer, seq = model.seq()] {
-            return peer.last_data > seq || !peer.is_replicating;
-        });
+        model.expect_in_role(
+            "late_entries", server, model.immediate_limit,
+            [&peer, seq = model.seq()] { return peer.last_data > seq || !peer.is_replicating; });
 }
 
 // Sets what is expected of a leader whose follower has acknowledged new entries. It must send any
@@ -31,11 +32,12 @@ void on_acknowledgement(Model& model, TrackedServer& server, Peer& peer) {
     // A leader may forget the match index of a silent follower.
     NodeSet holders = NodeSet::of(server.id);
     for (const NodeId id : server.others())
-        if (server.peer(id).match >= peer.match && model.is_within_timeout(server, server.peer(id).last_reply))
+        if (server.peer(id).match >= peer.match &&
+            model.is_within_timeout(server, server.peer(id).last_reply))
             holders.insert(id);
     if (server.term_at(peer.match) == server.term && server.members.is_met_by(holders))
         model.expect_in_role("late_commits", server, model.immediate_limit,
-                          [&server, index = peer.match] { return server.committed >= index; });
+                             [&server, index = peer.match] { return server.committed >= index; });
 }
 
 // Updates the leader's knowledge of a peer from a message of that peer, and expects a reaction. Any
@@ -51,7 +53,8 @@ void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
     if (!is_unknown && (!message.answers_leader() || message.term != server.term)) return;
     if (message.kind != MessageKind::install_snapshot_reply) peer.resends = {long_ago, long_ago};
     const std::uint64_t previous_max_match = peer.max_match;
-    if (message.answer == TrackedMessage::Answer::yes) peer.max_match = std::max(previous_max_match, message.index);
+    if (message.answer == TrackedMessage::Answer::yes)
+        peer.max_match = std::max(previous_max_match, message.index);
     if (is_unknown || (message.answer == TrackedMessage::Answer::untold && !message.has_details))
         peer.max_match = std::max(previous_max_match, model[event.record.peer].last());
     std::erase_if(peer.in_flight, [&peer](std::uint64_t last) { return last <= peer.max_match; });
@@ -67,7 +70,8 @@ void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
     if (!model.is_within_timeout(server, peer.last_reply))
         peer.match = 0;  // the leader may have forgotten it
     peer.last_reply = model.now();
-    if (is_current) peer.answered_send_time = std::max(peer.answered_send_time, message.request->sent);
+    if (is_current)
+        peer.answered_send_time = std::max(peer.answered_send_time, message.request->sent);
     if (message.answer == TrackedMessage::Answer::yes) {
         peer.match = std::max(peer.match, message.index);
         if (message.index == server.last() && event.can_handle_now) peer.caught_up = model.now();
@@ -76,10 +80,11 @@ void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
         peer.is_replicating = true;
         peer.is_awaited = !model.is_link_steady(server, event.record.peer);
         on_acknowledgement(model, server, peer);
-    } else if (message.answer == TrackedMessage::Answer::no && event.can_handle_now && !peer.gets_snapshot &&
-               message.request->prev == peer.prev && peer.prev > peer.max_match) {
+    } else if (message.answer == TrackedMessage::Answer::no && event.can_handle_now &&
+               !peer.gets_snapshot && message.request->prev == peer.prev &&
+               peer.prev > peer.max_match) {
         model.expect_in_role("late_repairs", server, model.immediate_limit,
-                          [&peer, seq = model.seq()] { return peer.last_backtrack > seq; });
+                             [&peer, seq = model.seq()] { return peer.last_backtrack > seq; });
     }
 }
 
@@ -95,44 +100,56 @@ void on_retransmission(Model& model, const TrackedEvent& event, Peer& peer) {
     const bool is_repair = cause != nullptr && cause->answer == TrackedMessage::Answer::no &&
                            cause->request != nullptr && cause->request->prev != 0;
     if (is_repair && cause->last_common_index != 0 && message.prev < cause->request->prev) {
-        const bool skips_too_little = message.prev > std::max(cause->highest_retry_prev, peer.max_match);
-model.count_case("slow_repairs", server, {.is_neglected = skips_too_little});
-        model.count_case("long_repairs", server, {.is_neglected = message.prev < cause->last_common_index});
+        const bool skips_too_little =
+            message.prev > std::max(cause->highest_retry_prev, peer.max_match);
+        model.count_case("slow_repairs", server, {.is_neglected = skips_too_little});
+        model.count_case("long_repairs", server,
+                         {.is_neglected = message.prev < cause->last_common_index});
     }
-    const bool is_outdated =
-        is_repair && cause->request->prev > std::max(peer.sent, peer.prev) && message.prev >= peer.prev;
+    const bool is_outdated = is_repair && cause->request->prev > std::max(peer.sent, peer.prev) &&
+                             message.prev >= peer.prev;
     // The third retransmission within a third of a heartbeat, with no answer or fault to prompt it.
-const bool is_hasty =
+    const bool is_hasty =
         model.now() - peer.resends[0] < model.raft.heartbeat / 3 &&
-        std::max(server.disturbed_until, peer.last_any_message + model.immediate_limit) < peer.resends[0] &&
+        std::max(server.disturbed_until, peer.last_any_message + model.immediate_limit) <
+            peer.resends[0] &&
         server.clock.is_accurate();
     // A new leader sends its first entries twice at the instant of its election.
-const bool is_double = model.now() == server.role_began && server.disturbed_until < model.now() &&
+    const bool is_double = model.now() == server.role_began &&
+                           server.disturbed_until < model.now() &&
                            peer.last_any_message < model.now();
     // True if the follower's previous answer is too old to be the one that the leader reacts to.
     // n1 accepts entry 14 and then 15, while n3 waits for a save, or its clock stands still. n3
     // then handles both answers in one batch, and sends entry 15 for the first.
     const Time could_react = std::max(peer.previous_any_message, server.synced);
-    const bool has_clear_cause = model.now() - could_react > model.immediate_limit && server.clock.is_accurate();
-    const bool repeats_acknowledged = message.prev < std::min(peer.match, model[event.record.peer].last());
-    const bool is_needless = is_hasty || is_double || (has_clear_cause && (is_outdated || repeats_acknowledged));
-model.count_case("needless_resends", server, {.is_neglected = server.synced < model.now() && is_needless});
+    const bool has_clear_cause =
+        model.now() - could_react > model.immediate_limit && server.clock.is_accurate();
+    const bool repeats_acknowledged =
+        message.prev < std::min(peer.match, model[event.record.peer].last());
+    const bool is_needless =
+        is_hasty || is_double || (has_clear_cause && (is_outdated || repeats_acknowledged));
+    model.count_case("needless_resends", server,
+                     {.is_neglected = server.synced < model.now() && is_needless});
     // Don't time retransmissions that waited for a save. They leave together, however far apart the
     // leader made them.
     if (server.synced < model.now()) peer.resends = {peer.resends[1], model.now()};
     peer.in_flight.clear();
-    if (cause == nullptr || cause->answer != TrackedMessage::Answer::yes) peer.is_replicating = false;
+    if (cause == nullptr || cause->answer != TrackedMessage::Answer::yes)
+        peer.is_replicating = false;
 }
 
 // Checks an append against the settings `inflight` and `batch`. A case counts only where a limit
 // matters: when the window is full, or when more entries wait than fit into one message.
-void count_limits(Model& model, const TrackedServer& server, Peer& peer, const TrackedMessage& append) {
+void count_limits(Model& model, const TrackedServer& server, Peer& peer,
+                  const TrackedMessage& append) {
     // With this backlog, a leader should send several entries at once, unless they are large.
     constexpr std::uint64_t long_backlog = 4;
     constexpr std::uint64_t large_message_bytes = 4096;
     if (peer.in_flight.size() <= 1 && server.synced < model.now()) peer.may_seem_lost = false;
-    if (peer.in_flight.size() >= model.raft.inflight && !peer.may_seem_lost && model.has(Feature::inflight))
-        model.count_case("ignored_inflight", server, {.is_neglected = peer.in_flight.size() > model.raft.inflight});
+    if (peer.in_flight.size() >= model.raft.inflight && !peer.may_seem_lost &&
+        model.has(Feature::inflight))
+        model.count_case("ignored_inflight", server,
+                         {.is_neglected = peer.in_flight.size() > model.raft.inflight});
     const std::uint64_t backlog = std::max(server.last(), append.index) - append.prev;
     if (backlog < 2 || !model.has(Feature::batch)) return;
     const std::uint64_t entries = append.index - append.prev;
@@ -151,7 +168,8 @@ void on_append_sent(Model& model, const TrackedEvent& event, Peer& peer) {
     if (message.index == 0 && message.has_details) return;  // a bare heartbeat
     peer.gets_snapshot = false;
     if (message.index != 0) peer.is_awaited = true;
-    if (!model.is_within_timeout(server, peer.last_reply) || server.slow_sync_ended > peer.last_reply)
+    if (!model.is_within_timeout(server, peer.last_reply) ||
+        server.slow_sync_ended > peer.last_reply)
         peer.may_seem_lost = true;
     if (message.prev < peer.prev) peer.last_backtrack = model.seq();
     if (message.prev == 0) {  // the beginning of the log, or the adapter doesn't tell
@@ -166,7 +184,9 @@ void on_append_sent(Model& model, const TrackedEvent& event, Peer& peer) {
         count_limits(model, server, peer, message);
         // In some Rafts, only heartbeats carry the commit index.
         if (message.commit != 0)
-            model.count_case("stale_commits", server, {.is_neglected = message.commit < std::min(server.committed_before, message.prev)});
+            model.count_case(
+                "stale_commits", server,
+                {.is_neglected = message.commit < std::min(server.committed_before, message.prev)});
     }
     peer.prev = message.prev;
 }
@@ -184,21 +204,26 @@ void on_elected(Model& model, const TrackedServer& server) {
 
 // Checks that a leader had a reason to step down (§6.2), and that a removed one calls a successor.
 void on_step_down(Model& model, const TrackedServer& server) {
-    const bool leaves_after_removal = !server.is_voter() && server.is_settled() && server.highest_term_heard <= server.leading.term;
-if (leaves_after_removal && model.has(Feature::transfers) &&
+    const bool leaves_after_removal = !server.is_voter() && server.is_settled() &&
+                                      server.highest_term_heard <= server.leading.term;
+    if (leaves_after_removal && model.has(Feature::transfers) &&
         model.is_within_timeout(server, server.reached_by_quorum(&Peer::last_reply, model.now())) &&
         server.disturbed_until < server.members_began)
         model.expect("missed_handovers", server, model.immediate_limit,
-                  [&server] { return server.leading.last_timeout_now != 0; });
-    if (server.highest_term_heard > server.leading.term || !server.is_voter() || server.members.is_joint()) return;
+                     [&server] { return server.leading.last_timeout_now != 0; });
+    if (server.highest_term_heard > server.leading.term || !server.is_voter() ||
+        server.members.is_joint())
+        return;
     if (server.leading.last_timeout_now != 0 || server.members_index < server.last_change) return;
-    const Time last_reply = std::max(server.reached_by_quorum(&Peer::last_reply, model.now()), server.role_began);
-    const bool has_quorum = model.is_within_timeout(server, last_reply) && model.has(Feature::majorities) &&
+    const Time last_reply =
+        std::max(server.reached_by_quorum(&Peer::last_reply, model.now()), server.role_began);
+    const bool has_quorum = model.is_within_timeout(server, last_reply) &&
+                            model.has(Feature::majorities) &&
                             std::max(server.disturbed_until, server.slow_sync_ended) < last_reply;
     // A leader that resigns on purpose may call its successors only afterwards.
     if (has_quorum || (!model.raft.check_quorum && model.has(Feature::no_check_quorum)))
         model.expect("hasty_step_downs", server, model.immediate_limit,
-                  [&server] { return server.leading.last_timeout_now != 0; });
+                     [&server] { return server.leading.last_timeout_now != 0; });
 }
 
 }  // namespace
@@ -208,7 +233,8 @@ if (leaves_after_removal && model.has(Feature::transfers) &&
 // whatever the leader was expected to send.
 void watch_leaders(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
-    if (event.is(Trigger::changes_role) && server.leads() != (Role{event.record.label} == Role::leader))
+    if (event.is(Trigger::changes_role) &&
+        server.leads() != (Role{event.record.label} == Role::leader))
         return server.leads() ? on_step_down(model, server) : on_elected(model, server);
     if (!server.leads()) return;
     if (event.is(Trigger::appends) || event.is(Trigger::changes_members))

@@ -51,14 +51,16 @@ TrackedEvent Model::read(Trigger what, const sim::Record& record, sim::Details d
 void Model::read_sent(TrackedEvent& event, sim::Details details) {
     const sim::Record& record = event.record;
     const TrackedServer& server = event.server;
-    TrackedMessage& message = event.is(Trigger::sends) ? messages_.emplace_back() : (to_client_ = {});
+    TrackedMessage& message =
+        event.is(Trigger::sends) ? messages_.emplace_back() : (to_client_ = {});
     event.message = &message;
     message.seq = seq_;
     message.sent = now_;
     // Adapters can't report the kinds that come after `other`.
-message.kind = std::min(MessageKind{record.label}, MessageKind::other);
+    message.kind = std::min(MessageKind{record.label}, MessageKind::other);
     // n2 follows, and passes a chunk of its own snapshot to n3. That doesn't make it n3's leader.
-    if (message.kind == MessageKind::install_snapshot && !server.leads() && server.leading.term != record.term)
+    if (message.kind == MessageKind::install_snapshot && !server.leads() &&
+        server.leading.term != record.term)
         message.kind = MessageKind::other;
     message.term = record.term;
     message.senders_term = server.term;
@@ -76,11 +78,15 @@ message.kind = std::min(MessageKind{record.label}, MessageKind::other);
     message.previous = server.links[record.peer.value].sent;
     if (message.sent == long_ago)
         event.what = Trigger::nothing;  // the transport resent it, not the server
-    message.is_for_transfer = message.kind == MessageKind::request_vote && message.term == server.candidacy.transfer_term;
+    message.is_for_transfer =
+        message.kind == MessageKind::request_vote && message.term == server.candidacy.transfer_term;
     const TrackedMessage* cause = server.cause_of(record);
     if (cause == nullptr || server.received_from != record.peer) return;
-    const bool is_fitting_reply = cause->replicates() ? message.answers_leader() : cause->asks_for_vote() && message.answers_vote();
-if (is_fitting_reply && server.links[record.peer.value].unanswered == 1) message.request = cause;
+    const bool is_fitting_reply = cause->replicates()
+                                      ? message.answers_leader()
+                                      : cause->asks_for_vote() && message.answers_vote();
+    if (is_fitting_reply && server.links[record.peer.value].unanswered == 1)
+        message.request = cause;
 }
 
 // Finds the message of a `deliver` event, and decides whether the server must react to it. It
@@ -96,7 +102,8 @@ void Model::read_delivered(TrackedEvent& event) {
     const TrackedMessage& message = *event.message;
     Link& link = event.server.links[record.peer.value];
     const bool may_have_timed_out = uses_rpcs() && now_ - message.sent > raft.election.min / 2;
-    if (message.previous != link.newest_received || may_have_timed_out) link.last_loss_or_delay = now_;
+    if (message.previous != link.newest_received || may_have_timed_out)
+        link.last_loss_or_delay = now_;
     const bool may_be_dropped = uses_rpcs() && (message.replicates() || message.answers_leader()) &&
                                 !is_link_steady(event.server, record.peer);
     event.is_intact = !message.may_be_damaged && !may_be_dropped && message.term != 0 &&
@@ -117,20 +124,23 @@ void Model::follow_sent(const TrackedEvent& event) {
     const bool answers_several = link.unanswered > 1;
     if (is_reply) link.unanswered = 0;
     if (message.answers_leader() && event.record.peer == event.server.leader) {
-const bool answers_this_term = message.request != nullptr && message.request->term == message.term;
-event.server.answered_leader = answers_this_term ? now_ : event.server.heard_leader;
-}
+        const bool answers_this_term =
+            message.request != nullptr && message.request->term == message.term;
+        event.server.answered_leader = answers_this_term ? now_ : event.server.heard_leader;
+    }
     if (!is_reply && message.kind != MessageKind::other) return;
     link.answered = seq_;
     if (message.answer != TrackedMessage::Answer::no) link.last_grant_or_ack = seq_;
-    if (message.answers_vote() && message.answer != TrackedMessage::Answer::no) event.server.quiet_since = now_;
+    if (message.answers_vote() && message.answer != TrackedMessage::Answer::no)
+        event.server.quiet_since = now_;
     if (message.answers_vote()) return;
     const std::uint64_t term = is_reply && message.term != 0 ? message.term : event.server.term;
     if (term > link.term) link.acknowledged = 0;
     link.term = std::max(link.term, term);
     if (message.answer == TrackedMessage::Answer::no) return;
     const bool is_index_unclear = message.index == 0 || answers_several;
-link.acknowledged = std::max(link.acknowledged, is_index_unclear ? event.server.last() : message.index);
+    link.acknowledged =
+        std::max(link.acknowledged, is_index_unclear ? event.server.last() : message.index);
 }
 
 // Updates a server for a message that it receives. Any message that may come from a leader moves
@@ -148,11 +158,13 @@ void Model::follow_delivered(const TrackedEvent& event) {
     if (message.kind != MessageKind::pre_vote && message.kind != MessageKind::pre_vote_reply)
         server.highest_term_heard = std::max(server.highest_term_heard, message.term);
     if (message.term == 0 || message.answer == TrackedMessage::Answer::no)
-        server.highest_term_heard = std::max(server.highest_term_heard, (*this)[server.received_from].term);
+        server.highest_term_heard =
+            std::max(server.highest_term_heard, (*this)[server.received_from].term);
     if (message.answers_vote() || message.answers_leader()) return;
     // A request for a vote must not restart the election timer. We allow it only if the candidate
     // is no voter in this server's configuration, so that this server can't ask it in turn.
-    if (!message.asks_for_vote() || !server.members.voters().contains(server.received_from)) server.quiet_since = now_;
+    if (!message.asks_for_vote() || !server.members.voters().contains(server.received_from))
+        server.quiet_since = now_;
     if (message.asks_for_vote()) return;
     server.may_have_heard_leader = now_;
     if (!event.can_handle_now || !message.replicates() || message.term < server.term) return;

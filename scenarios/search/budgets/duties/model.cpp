@@ -85,7 +85,8 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
     is_faultless_ = false;
     const FaultRow& row = sim::row_of(record);
     if (row.verb == "damage") damage_faults_.insert(record.a);
-    if (const auto delay_us = details.find(sim::DetailKey::by_us); delay_us && row.verb == "apply") {
+    if (const auto delay_us = details.find(sim::DetailKey::by_us);
+        delay_us && row.verb == "apply") {
         slow_applying_[record.a] = {details.nodes(sim::DetailKey::nodes) & machines,
                                     Duration{static_cast<std::int64_t>(*delay_us)}};
         disturb_slow_servers();
@@ -131,7 +132,8 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
         if (server.syncs++ == 0) server.sync_began = now_;
     } else if (record.kind == Kind::file_call) {
         // A store may need several syncs in a row for one change.
-        if (kv::is_file_sync(record) && server.syncs++ == 0 && server.synced < now_) server.sync_began = now_;
+        if (kv::is_file_sync(record) && server.syncs++ == 0 && server.synced < now_)
+            server.sync_began = now_;
     } else if (record.kind == Kind::sync_done || record.kind == Kind::file_synced) {
         --server.syncs;
         server.synced = now_;
@@ -143,11 +145,12 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
     if (record.kind == Kind::pause || record.kind == Kind::resume)
         server.is_paused = record.kind == Kind::pause;
     const bool is_restart = record.kind == Kind::boot && record.a > 1;
-if (is_restart) server.restarted = now_;
+    if (is_restart) server.restarted = now_;
     if (record.kind == Kind::crash) {
         // The chunks of a snapshot must survive only if they were written, and all is synced.
-const bool has_unsynced_writes = server.syncs > 0 || server.is_dirty != decltype(server.is_dirty){};
-if (has_unsynced_writes || !server.download.is_written) server.download = {};
+        const bool has_unsynced_writes =
+            server.syncs > 0 || server.is_dirty != decltype(server.is_dirty){};
+        if (has_unsynced_writes || !server.download.is_written) server.download = {};
         server.download.has_restarted = true;
         server.is_paused = false;
         static_cast<VolatileState&>(server) = {};
@@ -155,8 +158,10 @@ if (has_unsynced_writes || !server.download.is_written) server.download = {};
     if (record.kind != Kind::clock_changed) return;
     const Duration offset{static_cast<std::int64_t>(record.a)};
     const bool is_set_back = server.clock.drift_ppm == 0 && offset <= server.clock.offset;
-    server.clock = {.changed = now_, .offset = offset, .drift_ppm = static_cast<std::int64_t>(record.b),
-.last_ran_fast = is_set_back ? server.clock.last_ran_fast : now_};
+    server.clock = {.changed = now_,
+                    .offset = offset,
+                    .drift_ppm = static_cast<std::int64_t>(record.b),
+                    .last_ran_fast = is_set_back ? server.clock.last_ran_fast : now_};
 }
 
 void Model::add_peers(TrackedServer& server, NodeSet added) const {
@@ -190,14 +195,16 @@ void Model::follow_state(const TrackedEvent& event, TrackedServer& server) {
         if (server.leads()) server.may_have_heard_leader = now_;
         if (std::exchange(server.role, Role{record.label}) == Role{record.label}) return;
         server.role_began = now_;
-        if (server.role == Role::pre_candidate || server.role == Role::candidate) server.was_candidate = true;
+        if (server.role == Role::pre_candidate || server.role == Role::candidate)
+            server.was_candidate = true;
         server.last_state_change = seq_;
         if (!server.leads()) return;
         server.leading = {};
         server.leading.term = server.term;
         server.leading.peers.resize(servers_.size());
         // A leader that resumes its term may ignore answers to what it sent before the restart.
-        if (server.restarted != long_ago && server.term == server.term_at_start) server.leading.ever_members = machines;
+        if (server.restarted != long_ago && server.term == server.term_at_start)
+            server.leading.ever_members = machines;
         add_peers(server, server.others());
     } else if (kind == TraceKind::configured) {
         if (server.leads()) add_peers(server, event.members.members() - server.members.members());
@@ -223,13 +230,15 @@ void Model::follow_log(const sim::Record& record, TrackedServer& server) {
     const auto kind = static_cast<TraceKind>(record.kind);
     const std::uint64_t index = record.a;
     if (kind == TraceKind::committed) {
-        if (std::exchange(server.committed_at, now_) < now_) server.committed_before = server.committed;
+        if (std::exchange(server.committed_at, now_) < now_)
+            server.committed_before = server.committed;
         server.committed = index;
     }
     if (index == 0 || index > seq_) return;  // each entry of a sound log has had an event
     if (kind == TraceKind::snapshot_loaded) {
         server.log.clear();
-        server.committed = server.snapshot = server.saved_snapshot = server.installed_snapshot = index;
+        server.committed = server.snapshot = server.saved_snapshot = server.installed_snapshot =
+            index;
         server.last_change = 0;
     } else if (kind != TraceKind::appended && kind != TraceKind::truncated) {
         return;

@@ -96,7 +96,9 @@ class Model {
     // Like time_since(), but counts only from the server's last sync, which may have blocked it.
     Duration free_time_since(const TrackedServer& server, Time since) const;
     // Returns true if no sync, stall, or other fault can be blocking the server now.
-    bool is_unblocked(const TrackedServer& server) const { return server.syncs == 0 && server.disturbed_until <= now_; }
+    bool is_unblocked(const TrackedServer& server) const {
+        return server.syncs == 0 && server.disturbed_until <= now_;
+    }
     // Returns true if the link has lately lost nothing. After a loss, a transport may drop messages
     // until it has reconnected.
     bool is_link_steady(const TrackedServer& server, NodeId other) const;
@@ -107,25 +109,31 @@ class Model {
     bool may_be_transferring(const TrackedServer& server) const;
 
     // Counts one occasion on which the duty applied to the server, and whether it was neglected.
-void count_case(Duty duty, const TrackedServer& server, DutyCase outcome);
-void count_done(Duty duty, const TrackedServer& server) { count_case(duty, server, {.is_neglected = false}); }
-void count_neglected(Duty duty, const TrackedServer& server) { count_case(duty, server, {.is_neglected = true}); }
+    void count_case(Duty duty, const TrackedServer& server, DutyCase outcome);
+    void count_done(Duty duty, const TrackedServer& server) {
+        count_case(duty, server, {.is_neglected = false});
+    }
+    void count_neglected(Duty duty, const TrackedServer& server) {
+        count_case(duty, server, {.is_neglected = true});
+    }
     // Expects `is_done` to become true before the server has been unblocked for `within`, and
     // counts a good or a bad case. If a fault disturbs the server before then, it counts nothing.
-    void expect(Duty duty, const TrackedServer& server, Duration within, std::function<bool()> is_done);
+    void expect(Duty duty, const TrackedServer& server, Duration within,
+                std::function<bool()> is_done);
     // Like expect(), but a change of the server's role, term, or configuration also meets the
     // expectation.
     template <class Test>
     void expect_in_role(Duty duty, const TrackedServer& server, Duration within, Test is_done) {
-        expect(duty, server, within,
-               [&server, seq = seq_, is_done] { return server.last_state_change > seq || is_done(); });
+        expect(duty, server, within, [&server, seq = seq_, is_done] {
+            return server.last_state_change > seq || is_done();
+        });
     }
     // Expects the server to change its role, term, or configuration at once.
-void expect_state_change(Duty duty, const TrackedServer& server) {
-expect_in_role(duty, server, immediate_limit, [] { return false; });
-}
-// Returns the cases so far, in the order of `table`.
-const auto& counts() const { return counts_; }
+    void expect_state_change(Duty duty, const TrackedServer& server) {
+        expect_in_role(duty, server, immediate_limit, [] { return false; });
+    }
+    // Returns the cases so far, in the order of `table`.
+    const auto& counts() const { return counts_; }
 
     const RaftSettings& raft;
     const raft::Traits traits;

@@ -23,10 +23,10 @@ struct TrackedMessage {
     enum class Answer : std::uint8_t { untold, yes, no };
 
     sim::Seq seq = 0;
-    sim::Seq previous = 0;  // the previous message on the same link
-    Time sent;              // long_ago: it is a retransmission
-    std::uint64_t term = 0;  // the term in the message
-std::uint64_t senders_term = 0;  // the term that its sender was in
+    sim::Seq previous = 0;           // the previous message on the same link
+    Time sent;                       // long_ago: it is a retransmission
+    std::uint64_t term = 0;          // the term in the message
+    std::uint64_t senders_term = 0;  // the term that its sender was in
     std::uint64_t index = 0;
     std::uint64_t bytes = 0;
     const TrackedMessage* request = nullptr;  // the request that it answers, if that is certain
@@ -70,11 +70,11 @@ struct Link {
     sim::Seq sent = 0;
     sim::Seq answered = 0;               // the server's last message that may be a reply
     sim::Seq last_grant_or_ack = 0;      // its last message that may grant a vote or accept entries
-    std::uint64_t term = 0;                     // the highest term in its replies
-    std::uint64_t acknowledged = 0;             // the highest index that it has acknowledged in that term
+    std::uint64_t term = 0;              // the highest term in its replies
+    std::uint64_t acknowledged = 0;      // the highest index that it has acknowledged in that term
     sim::Seq newest_received = 0;        // the newest message that it has received
     Time last_loss_or_delay = long_ago;  // when a message to it was last lost, reordered, or late
-    std::uint64_t term_as_leader = 0;           // the term of its last message as a leader
+    std::uint64_t term_as_leader = 0;    // the term of its last message as a leader
     int unanswered = 0;                  // requests since its last reply
 };
 
@@ -96,12 +96,12 @@ struct Peer {
     std::uint64_t reported_match = 0;
     sim::Seq match_rose_at = 0;  // the event that last raised `max_match` and `match`
     // No append was rejected or resent since the match index last rose.
-bool is_replicating = false;
+    bool is_replicating = false;
 
     std::uint64_t prev = 0;                // the prevLogIndex of the last append
     std::uint64_t sent = 0;                // the last entry of the last append that had any
     std::vector<std::uint64_t> in_flight;  // the last index of each unanswered append
-    bool may_seem_lost = false;     // the leader may consider the unanswered appends lost
+    bool may_seem_lost = false;            // the leader may consider the unanswered appends lost
     std::array<Time, 2> resends{long_ago, long_ago};  // the last two unanswered retransmissions
     bool is_awaited = false;  // a leader that doesn't pipeline may be waiting for its answer
     sim::Seq last_data = 0;   // the last message with entries or a snapshot
@@ -157,16 +157,16 @@ struct Candidacy {
     NodeSet possible_supporters;  // the servers that may have granted it a pre-vote
     NodeSet supporters;
     std::uint64_t timeout_now_term = 0;  // the term of the last TimeoutNow
-    std::uint64_t transfer_term = 0;  // the term of the election that a TimeoutNow began
+    std::uint64_t transfer_term = 0;     // the term of the election that a TimeoutNow began
     // The server was asked for a vote by a candidate whose log may be worse.
-bool may_block_candidate = false;
+    bool may_block_candidate = false;
 };
 
 // The part of a snapshot that a follower has received.
 struct Download {
     const TrackedMessage* chunk = nullptr;  // the last one that arrived
     std::uint64_t end = 0;                  // the bytes that it has, by its last reply; 0: unknown
-    bool is_written = false;         // the follower wrote to its disk when it reached `end`
+    bool is_written = false;                // the follower wrote to its disk when it reached `end`
     bool has_restarted = false;
 };
 
@@ -174,12 +174,14 @@ struct Download {
 struct TrackedClock {
     static constexpr std::int64_t max_accurate_drift_ppm = 20'000;
 
-Time changed;
+    Time changed;
     Duration offset;
     std::int64_t drift_ppm = 0;
     Time last_ran_fast = long_ago;  // when it last jumped ahead or ran fast
 
-    bool is_accurate() const { return drift_ppm >= -max_accurate_drift_ppm && drift_ppm <= max_accurate_drift_ppm; }
+    bool is_accurate() const {
+        return drift_ppm >= -max_accurate_drift_ppm && drift_ppm <= max_accurate_drift_ppm;
+    }
     // Returns the true time of a reading, or slightly less. If it is frozen, that is unknown.
     Time true_time(LocalTime reading) const;
 };
@@ -230,7 +232,8 @@ struct VolatileState {
     Time may_have_heard_leader;
     Time quiet_since;  // nothing can have restarted its election timer since then
     std::uint64_t highest_term_heard = 0;
-    const TrackedMessage* last_received = nullptr;  // the last message, if it could handle that at once
+    const TrackedMessage* last_received =
+        nullptr;  // the last message, if it could handle that at once
     sim::Seq received_seq = 0;
     NodeId received_from;
     std::vector<NodeId> readers;  // clients whose reads wait for an answer of its leader
@@ -245,9 +248,9 @@ struct TrackedServer : VolatileState {
     Time disturbed_until;  // the end of the last start, pause, stall, slow apply, or clock change
     Time restarted = long_ago;
     bool is_paused = false;
-    bool is_replacement = false;     // it may abstain, because it has forgotten its votes
-    sim::Seq last_state_change = 0;  // the event that last changed its role, term, or members
-sim::Seq sent = 0;  // its last message to a server or a client
+    bool is_replacement = false;       // it may abstain, because it has forgotten its votes
+    sim::Seq last_state_change = 0;    // the event that last changed its role, term, or members
+    sim::Seq sent = 0;                 // its last message to a server or a client
     sim::Seq last_client_success = 0;  // its last successful answer to a client
     std::vector<Link> links;           // by NodeId
     Download download;
@@ -257,7 +260,9 @@ sim::Seq sent = 0;  // its last message to a server or a client
     NodeSet others() const { return members.members() - NodeSet::of(id); }
     std::uint64_t last() const { return log.size(); }
     // Returns the term of the entry at `index`, or 0 if it is unknown.
-    std::uint64_t term_at(std::uint64_t index) const { return index - 1 < last() ? log[index - 1].term : 0; }
+    std::uint64_t term_at(std::uint64_t index) const {
+        return index - 1 < last() ? log[index - 1].term : 0;
+    }
     bool has_own_commit() const { return term_at(committed) == term; }
     // Returns true if it has committed an entry of its term, and no change of members is pending.
     bool is_settled() const {

@@ -30,30 +30,38 @@ void on_vote_request(Model& model, const TrackedEvent& event) {
 
     // §4.2.3: a server that hears from a leader may ignore candidates, except for a successor.
     const Time last_contact = std::max(server.may_have_heard_leader, server.slow_sync_ended);
-const bool has_lost_leader = !server.leads() && model.time_since(server, last_contact) > model.raft.election.min * 5 / 4;
-const bool is_free_to_vote = message.is_for_transfer || has_lost_leader;
+    const bool has_lost_leader =
+        !server.leads() && model.time_since(server, last_contact) > model.raft.election.min * 5 / 4;
+    const bool is_free_to_vote = message.is_for_transfer || has_lost_leader;
     const bool must_listen = !is_pre_vote && !model.raft.check_quorum &&
-                             model.has(Feature::no_check_quorum) && model.raft.reads != ReadMethod::lease;
+                             model.has(Feature::no_check_quorum) &&
+                             model.raft.reads != ReadMethod::lease;
     const Link& link = server.links[candidate.value];
     const sim::Seq seq = model.seq();
     // n3 handles a vote and this request in one batch. The vote makes it the leader.
     const bool may_find_leader = !must_listen && !message.is_for_transfer;
     if (is_free_to_vote || must_listen)
-        model.expect("unanswered_votes", server, model.heartbeat_limit, [&link, &server, seq, may_find_leader] {
-            return link.answered > seq || (may_find_leader && server.leads());
-        });
-    const bool has_vote = message.term > server.term || (!is_pre_vote && server.leader == nobody &&
-                                              (server.vote == nobody || server.vote == candidate));
+        model.expect("unanswered_votes", server, model.heartbeat_limit,
+                     [&link, &server, seq, may_find_leader] {
+                         return link.answered > seq || (may_find_leader && server.leads());
+                     });
+    const bool has_vote =
+        message.term > server.term || (!is_pre_vote && server.leader == nobody &&
+                                       (server.vote == nobody || server.vote == candidate));
     if (!is_free_to_vote || !has_vote || may_be_behind) return;
-    if (server.leader != nobody && !message.is_for_transfer) return;  // a voter with a leader may refuse
+    if (server.leader != nobody && !message.is_for_transfer)
+        return;  // a voter with a leader may refuse
     // With priorities, a voter may prefer itself or a third server to this candidate.
     if (model.traits.has_priorities) return;
     // It may have handled another message first, so a newer term, log, or vote also excuses a
     // refusal.
-    model.expect("refused_votes", server, model.heartbeat_limit, [&server, &link, &message, seq, candidate] {
-        return link.last_grant_or_ack > seq || server.term > message.term || *is_behind(message, server) ||
-               (server.term == message.term && server.vote != nobody && server.vote != candidate);
-    });
+    model.expect("refused_votes", server, model.heartbeat_limit,
+                 [&server, &link, &message, seq, candidate] {
+                     return link.last_grant_or_ack > seq || server.term > message.term ||
+                            *is_behind(message, server) ||
+                            (server.term == message.term && server.vote != nobody &&
+                             server.vote != candidate);
+                 });
 }
 
 // Checks that a voter refuses a pre-vote if it has a leader, or the candidate can't win (§9.6). It
@@ -62,13 +70,15 @@ void on_pre_vote_reply(Model& model, const TrackedEvent& event) {
     const TrackedServer& server = event.server;
     const TrackedMessage& request = *event.message->request;
     const bool follows = server.heard_from != nobody && server.heard_from != event.record.peer &&
-                         server.leader == server.heard_from && model.is_within_timeout(server, server.heard_leader);
+                         server.leader == server.heard_from &&
+                         model.is_within_timeout(server, server.heard_leader);
     const bool has_leader = (follows || server.leads()) && request.term > server.term &&
                             request.has_details && request.last_term <= server.term;
-    const bool is_hopeless =
-        (request.term != 0 && request.term < server.term) || is_behind(request, server).value_or(false);
+    const bool is_hopeless = (request.term != 0 && request.term < server.term) ||
+                             is_behind(request, server).value_or(false);
     if (has_leader || is_hopeless)
-        model.count_case("lax_pre_votes", server, {.is_neglected = event.message->answer == TrackedMessage::Answer::yes});
+        model.count_case("lax_pre_votes", server,
+                         {.is_neglected = event.message->answer == TrackedMessage::Answer::yes});
 }
 
 // Checks that a server tells a stale leader its term, and adopts a newer term (§3.3). It may ignore
@@ -79,18 +89,24 @@ void on_other_term(Model& model, const TrackedEvent& event) {
     if (!server.members.members().contains(event.record.peer)) return;
     const Link& link = server.links[event.record.peer.value];
     if (message.term < server.term && message.replicates())
-        model.expect("untold_terms", server, model.heartbeat_limit, [&link, &message, seq = model.seq()] {
-            return link.answered > seq && link.term > message.term;
-        });
+        model.expect("untold_terms", server, model.heartbeat_limit,
+                     [&link, &message, seq = model.seq()] {
+                         return link.answered > seq && link.term > message.term;
+                     });
     const bool campaigns = server.role == Role::candidate || server.role == Role::pre_candidate;
-    const bool is_awaited = message.answers_vote() ? campaigns && message.answer == TrackedMessage::Answer::no
-                                             : message.answers_leader() && server.leads();
+    const bool is_awaited = message.answers_vote()
+                                ? campaigns && message.answer == TrackedMessage::Answer::no
+                                : message.answers_leader() && server.leads();
     // The refusal of a pre-vote may repeat the term that was asked about.
-    const bool is_echo = message.kind == MessageKind::pre_vote_reply && message.term != message.senders_term;
-    const bool is_timely_reply = is_awaited && model.now() - message.sent < model.raft.heartbeat && model.now() - link.sent_at < model.heartbeat_limit;
-if (message.term > server.term && !is_echo && (message.replicates() || is_timely_reply))
+    const bool is_echo =
+        message.kind == MessageKind::pre_vote_reply && message.term != message.senders_term;
+    const bool is_timely_reply = is_awaited && model.now() - message.sent < model.raft.heartbeat &&
+                                 model.now() - link.sent_at < model.heartbeat_limit;
+    if (message.term > server.term && !is_echo && (message.replicates() || is_timely_reply))
         model.expect("ignored_terms", server, model.immediate_limit,
-                  [&server, &message, was_leader = server.leads()] { return server.term >= message.term || (was_leader && !server.leads()); });
+                     [&server, &message, was_leader = server.leads()] {
+                         return server.term >= message.term || (was_leader && !server.leads());
+                     });
 }
 
 }  // namespace

@@ -132,7 +132,8 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     const std::uint32_t percent_kept = dials["share"].any_of({50U, 80U});
     std::vector<Move> operations = weighted_subset(operations_for(chain), percent_kept, dials);
     add_weighted(writing_for(chain), dials, operations);
-    const std::vector<Move> freezes = weighted_subset(freezes_for(chain), percent_kept * 7 / 10, dials);
+    const std::vector<Move> freezes =
+        weighted_subset(freezes_for(chain), percent_kept * 7 / 10, dials);
     const std::uint32_t percent_freezes = chain.is_steady
                                               ? dials["freezes"].any_of({10U, 15U, 25U})
                                               : dials["freezes"].any_of({15U, 30U, 45U});
@@ -141,7 +142,8 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     add_lasting_lag(chain);
     // Only the end of a run shows a stall, and later operations often free what was stuck. So two
     // chains of five are short.
-    for (int rounds_left = dials["length"].any_of({4, 10, 40, 60, 100}); rounds_left > 0; --rounds_left) {
+    for (int rounds_left = dials["length"].any_of({4, 10, 40, 60, 100}); rounds_left > 0;
+         --rounds_left) {
         if (chain.happens(percent_freezes)) write_one_of(freezes, chain);
         if (!dials["never awaits"].one_in(5))
             script.add("await leader within {}", chain.timeouts(2));

@@ -52,7 +52,8 @@ class ChainSetup {
         // Whole servers are large.
         const std::uint32_t most_voters = has(Feature::visible_log) ? 5 : 3;
         const std::uint32_t voters = draws_["nodes"].any_of({2U, 3U, 3U, 3U, 4U, 5U});
-        fix(Setting::nodes, setup_.nodes, std::clamp(voters, fewest_voters(swarm_.missing), most_voters));
+        fix(Setting::nodes, setup_.nodes,
+            std::clamp(voters, fewest_voters(swarm_.missing), most_voters));
         const bool has_room = setup_.machines() + 2 <= max_nodes;
         if (has_room && has(Feature::learners))
             fix(Setting::learners, setup_.learners, draws_["learners"].between(0, 1));

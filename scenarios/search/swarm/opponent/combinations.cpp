@@ -139,7 +139,8 @@ void restart_under_lease(Script& script) {
     const NodeId rival = script.one_of(followers);
     const std::string all_servers = names_of(script.servers());
     script.add("hold request_vote from {} to {}", name_of(rival), all_servers);
-    script.add("cut {} -> {} for {}", name_of(old_leader), name_of(rival), to_text(script.timeout() * 2));
+    script.add("cut {} -> {} for {}", name_of(old_leader), name_of(rival),
+               to_text(script.timeout() * 2));
     script.wait(script.timeout() + script.trip());
     script.connect_only(followers | NodeSet::of(rival));
     script.reboot(followers - NodeSet::of(rival));

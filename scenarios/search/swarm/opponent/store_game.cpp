@@ -42,12 +42,12 @@ class StoreRound {
   private:
     using enum Script::Answer;
     // About how many writes, and as many syncs, a store needs for each kind of work.
-static constexpr std::uint32_t actions_of_append = 2;
-static constexpr std::uint32_t actions_of_recovery = 2;
-static constexpr std::uint32_t actions_of_vote = 6;
-static constexpr std::uint32_t actions_of_rewrite = 8;  // a snapshot, or replaced entries
+    static constexpr std::uint32_t actions_of_append = 2;
+    static constexpr std::uint32_t actions_of_recovery = 2;
+    static constexpr std::uint32_t actions_of_vote = 6;
+    static constexpr std::uint32_t actions_of_rewrite = 8;  // a snapshot, or replaced entries
 
-enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
+    enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
 
     NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
     std::string await_limit() const { return to_text(two_digits(script_.timeout() * 2)); }
@@ -60,7 +60,9 @@ enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error }
         if (is_dispensable && draws_["conflict"].one_in(4)) return replace_entries();
         if (draws_["vote"].one_in(4)) return vote();
         if (draws_["recovery"].one_in(5)) return recover();
-        disturb(actions_of_append, [&] { write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored); });
+        disturb(actions_of_append, [&] {
+            write(nobody, draws_.any_of({1U, 1U, 2U, 5U}), ignored);
+        });
     }
 
     // Disturbs the victim while it saves a vote. Half of the time, it gets no appends, because the
@@ -157,9 +159,10 @@ enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error }
     void schedule_crash(std::uint32_t actions) {
         const Draws draws = script_.draw();
         const bool aims_at_rename = actions > actions_of_append && draws["rename"].one_in(5);
-const std::string_view moment = aims_at_rename ? draws.any_of({"before rename", "after rename"})
-                : draws.any_of(
-                      {"before write", "after write", "before sync", "after sync", "after send"});
+        const std::string_view moment =
+            aims_at_rename ? draws.any_of({"before rename", "after rename"})
+                           : draws.any_of({"before write", "after write", "before sync",
+                                           "after sync", "after send"});
         const std::uint32_t most = moment.ends_with("rename") ? 2 : actions * 2;
         has_lost_power_ = !draws["kill"].one_in(3);
         script_.add("{} {} #{} just in case", has_lost_power_ ? power_loss() : "kill " + name_,

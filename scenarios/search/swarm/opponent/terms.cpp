@@ -120,7 +120,8 @@ class TermOfGame {
         else
             script_.wait(script_.round() + script_.trip());
         if (script_.uses_tactic("late answers", 2)) {
-            script_.add("release any from {} to {}", names_of(script_.servers()), name_of(leader_id));
+            script_.add("release any from {} to {}", names_of(script_.servers()),
+                        name_of(leader_id));
             script_.wait(script_.trip());
         }
         position_.replicate(script_.reached());
@@ -138,8 +139,9 @@ class TermOfGame {
             script_.add("hold append_entries_reply from {} to {}",
                         draws["all"].one_in(3) ? names_of(script_.servers()) : peer, leader_name);
         if (script_.uses_tactic("late requests", 4))
-            script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2), leader_name,
-                        peer, to_text(draws.any_of({script_.trip() * 2, script_.timeout() * 2})));
+            script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2),
+                        leader_name, peer,
+                        to_text(draws.any_of({script_.trip() * 2, script_.timeout() * 2})));
         if (script_.uses_tactic("slow disks", 3)) {
             const Duration delay = draws["by"].any_of({script_.trip() * 3, script_.timeout() * 2});
             script_.add("disk {} slow by {} for {}", draws["own"].one_in(2) ? leader_name : peer,
