@@ -1,6 +1,6 @@
 // Helps the shrinker prefer runs that convince a maintainer, and not just short ones.
 //
-// How the shrinker (shrinker.cpp) works. It keeps one best scenario, and runs simpler candidates.
+// The shrinker (shrinker.cpp) keeps the best scenario so far, and runs simpler candidates.
 // The first candidate that fails in the same way becomes the best one. The rounds are:
 //  1. If the scenario has random faults or loads, try up to 200 seeds for an earlier failure. A
 //     stall or a vacuous run skips this.
@@ -12,8 +12,8 @@
 // Removing a step changes all that happens after it, so a candidate may pass by luck. Once the
 // present seed gives no more, each simplification therefore also tries a few other seeds.
 //
-// What counts as the same failure. The danger is to slip to another bug, or to a scenario that is
-// itself wrong. So a candidate replaces the best scenario only if all of this is true:
+// A shorter run may fail because of another bug, or because its scenario is wrong. So a candidate
+// counts as the same failure, and replaces the best scenario, only if all of this is true:
 //  - Its first finding has the same verdict and the same ID. The time, the servers, the seed, and
 //    the sentence may all differ.
 //  - Its gravest finding with that ID is no less severe. Harm is worse than a hazard, which is

@@ -13,8 +13,7 @@
 // the watcher calls Model::expect() with a time limit and a test, and the model counts the case
 // later. For example, n2 gets an append at 1.200 s, and must answer at once. With a heartbeat of
 // 50 ms, that means within 12.5 ms. If n2 syncs until 1.204 s, its time runs from then. If it is
-// paused or crashes first, the case doesn't count. table.hpp has the names and limits of all
-// duties.
+// paused or crashes first, the case doesn't count. table.hpp lists all duties.
 #pragma once
 
 #include <array>

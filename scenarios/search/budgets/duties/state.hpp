@@ -232,8 +232,8 @@ struct VolatileState {
     Time may_have_heard_leader;
     Time quiet_since;  // nothing can have restarted its election timer since then
     std::uint64_t highest_term_heard = 0;
-    const TrackedMessage* last_received =
-        nullptr;  // the last message, if it could handle that at once
+    // The last message that it has received, if it could handle that at once.
+    const TrackedMessage* last_received = nullptr;
     sim::Seq received_seq = 0;
     NodeId received_from;
     std::vector<NodeId> readers;  // clients whose reads wait for an answer of its leader

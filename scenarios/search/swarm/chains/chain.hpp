@@ -19,9 +19,9 @@
 // A chain first elects a leader, and then has 4, 10, 40, 60, or 100 rounds. A round is: perhaps a
 // freeze; in most chains, a short wait for a leader; one operation; perhaps a read; and a random
 // pause. An operation is a write, an election, a transfer, a change of members, a snapshot, a quick
-// reboot, or a few steps that combine those. A freeze holds or drops messages, slows a disk or a
-// state machine, stops a clock, or pauses or isolates a server. It ends by itself, and the next
-// step doesn't wait for that, so several freezes may overlap.
+// reboot, or a few steps that combine those. A freeze holds, drops, or repeats messages, slows a
+// disk or a state machine, stops a clock, or pauses or isolates a server. It ends by itself, and
+// the next step doesn't wait for that, so several freezes may overlap.
 //
 // All times derive from the trip, the time to replicate an entry: two of the longest latencies,
 // and the longest save. With 3 ms and 5 ms, a trip is 11 ms. The pace, which is the mean pause, is
