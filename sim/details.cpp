@@ -24,10 +24,11 @@ std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
     return groups;
 }
 
+// Adds a detail behind all others of its key, so that the list stays sorted by key.
 void DetailList::insert(DetailKey key, std::uint64_t value) {
     all_.push_back({.value = value, .key = key});
-    for (auto at = all_.end() - 1; at != all_.begin() && (at - 1)->key > key; --at)
-        std::iter_swap(at - 1, at);
+    for (auto added = all_.end() - 1; added != all_.begin() && (added - 1)->key > key; --added)
+        std::iter_swap(added - 1, added);
 }
 
 }  // namespace whitewater::sim

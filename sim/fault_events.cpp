@@ -107,6 +107,8 @@ Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
                            timeline.recorder.is_tracing() ? to_text(fault, message_kinds) : "");
 }
 
+// Rebuilds a fault from the trace's event that began or ended it: the label gives its kind, and the
+// details give its targets and parameters. Returns nullopt for any other event.
 std::optional<Fault> fault_of(const Record& event, Details details) {
     if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return std::nullopt;
     const auto kind = static_cast<std::uint8_t>(details.find(messages).value_or(any_kind));

@@ -34,6 +34,8 @@ void World::State::transmit_write(std::uint32_t slot, const Fate& fate) {
     hold_or_deliver(slot, fate);
 }
 
+// Marks a write as lost, and queues one retry for its stream. If the stream has already failed, the
+// write is dropped for good.
 void World::State::stall_write(std::uint32_t slot, DropCause why) {
     Packet& packet = packets[slot];
     Flow& flow = *packet.flow;
@@ -51,6 +53,8 @@ void World::State::stall_write(std::uint32_t slot, DropCause why) {
     queue.push(now + flow.label.retry_interval, EventKind::retry).slot = slot;
 }
 
+// Returns true if an arriving write may be delivered now, as TCP would: its stream is intact, and
+// all earlier writes have arrived. An early write waits, and is queued again when its turn comes.
 bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
     Flow& flow = *packets[slot].flow;
     const std::uint64_t wanted = flow.label.incarnation;
@@ -76,6 +80,8 @@ bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
     return true;
 }
 
+// Sends a stream's lost writes again, as TCP would, or waits for the next retry while the link or
+// the receiver is down. After a reset or a timeout, it fails the stream, and tells the sender.
 void World::State::retry_writes(const Event& event) {
     const std::shared_ptr<Flow> flow = packets[event.slot].flow;
     const NodeId from = packets[event.slot].from, to = packets[event.slot].to;
@@ -97,7 +103,8 @@ void World::State::retry_writes(const Event& event) {
             transmit_write(slot, network.decide_fate(from, to, packets[slot].label, now));
 }
 
-// Packets that still travel are dropped when they arrive.
+// Ends a stream, and drops its waiting writes. Those that still travel are dropped when they
+// arrive.
 void World::State::fail_stream(Flow& flow) {
     flow.has_failed = true;
     flows.erase(flow.key);

@@ -103,11 +103,12 @@ void add_changes(const State& before, const State& after, std::vector<std::strin
 // Returns what the rule expects of a server, as a clause that can follow "Expected:". Returns an
 // empty string for an unknown rule.
 std::string expectation_of(const Rule& rule) {
-    for (const Expectation& each : expectations)
-        if (each.rule == rule.name) return std::string(each.text);
+    for (const Expectation& expectation : expectations)
+        if (expectation.rule == rule.name) return std::string(expectation.text);
     return {};
 }
 
+// Returns the input that the server handled in this step, as a clause that can follow "when".
 std::string occasion_of(const Step& step) {
     if (step.input == nullptr) return "it started";
     if (step.is<DeadlinePassed>()) return "its timer fired";
@@ -118,9 +119,9 @@ std::string occasion_of(const Step& step) {
     if (step.is<ChangeMembers>()) return "it was asked to change the members";
     if (step.is<TransferLeadership>()) return "it was asked to transfer its leadership";
     if (!step.message) return "it got a damaged message from " + name_of(step.from);
-    const auto describe = [&step](const auto& m) {
-        return fmt::format("it got {} of term {} from {}", name_of(kind_of(m)), m.term.value,
-                           name_of(step.from));
+    const auto describe = [&step](const auto& message) {
+        return fmt::format("it got {} of term {} from {}", name_of(kind_of(message)),
+                           message.term.value, name_of(step.from));
     };
     return std::visit(describe, *step.message);
 }

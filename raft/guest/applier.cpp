@@ -18,14 +18,14 @@ void Applier::apply(std::uint64_t index, ByteView command) {
 
 std::optional<Applier::Mismatch> Applier::match_applied_entries() {
     std::optional<Mismatch> mismatch;
-    std::size_t found = 0;
-    while (found < unmatched_commands_.size() && !mismatch) {
+    std::size_t matched = 0;
+    while (matched < unmatched_commands_.size() && !mismatch) {
         mismatch = find_entry(
-            std::get<RecordedCall::Applying>(context_.call.actions[unmatched_commands_[found]]));
-        if (!mismatch) ++found;
+            std::get<RecordedCall::Applying>(context_.call.actions[unmatched_commands_[matched]]));
+        if (!mismatch) ++matched;
     }
     unmatched_commands_.erase(unmatched_commands_.begin(),
-                              unmatched_commands_.begin() + static_cast<std::ptrdiff_t>(found));
+                              unmatched_commands_.begin() + static_cast<std::ptrdiff_t>(matched));
     return mismatch;
 }
 
@@ -34,7 +34,8 @@ void Applier::require_applied_entries() {
         context_.fail("impossible state", mismatch->variant, std::move(mismatch->sentence));
 }
 
-// A server may save a snapshot, and apply older entries before it restores that one.
+// Finds the entry of an applied command, also in the logs that a snapshot has replaced. A server
+// may save a snapshot, and apply older entries before it restores that one.
 std::optional<Applier::Mismatch> Applier::find_entry(RecordedCall::Applying& applying) {
     if (applied_ < context_.disk.log().base().index)
         for (const Log& replaced : context_.disk.replaced_logs())
@@ -42,37 +43,38 @@ std::optional<Applier::Mismatch> Applier::find_entry(RecordedCall::Applying& app
     return find_entry_in(context_.disk.log(), applying);
 }
 
-// Finds the entry of an applied command in `log`. If the adapter gave index 0, it must be the next
-// command there.
+// Finds the entry of an applied command in `log`, and counts it as applied, together with the
+// entries without a command before it. Returns a mismatch unless it is the log's next command, with
+// the same bytes. The index 0 from the adapter means whichever command is next.
 std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log,
                                                         RecordedCall::Applying& applying) {
     const Index expected = next(skip_non_commands(
         log, applying.index == 0 ? log.last().index : previous({applying.index})));
-    const Index at = applying.index == 0 ? expected : Index{applying.index};
-    if (at != expected)
+    const Index index = applying.index == 0 ? expected : Index{applying.index};
+    if (index != expected)
         return Mismatch{"out_of_order", fmt::format("it applied the command at index {}, but the "
                                                     "next one is at index {}",
-                                                    at.value, expected.value)};
-    if (at > log.last().index)
+                                                    index.value, expected.value)};
+    if (index > log.last().index)
         return Mismatch{"beyond_log",
                         fmt::format("it applied a command at index {}, but its log ends at {}. If "
                                     "the library holds that entry in memory, begin its save when "
                                     "it is appended",
-                                    at.value, log.last().index.value)};
-    if (at <= log.base().index)
+                                    index.value, log.last().index.value)};
+    if (index <= log.base().index)
         return Mismatch{"not_restored", "it applied a command without restoring its snapshot"};
-    const Entry entry = log.at(at);
+    const Entry entry = log.at(index);
     const ByteView saved = Disk::data_of(entry);
     const ByteView command = part_of(context_.call.bytes, applying.command);
     if (!std::equal(saved.begin(), saved.end(), command.begin(), command.end()))
         return Mismatch{"other_command",
                         fmt::format("it applied {} bytes at index {}, which are not the {} bytes "
                                     "of the entry that it saved there",
-                                    command.size(), at.value, saved.size())};
-    applying.entries = apply_non_commands_up_to(log, previous(at));
-    context_.call.applied.push_back({{entry.term, at}, entry.kind, applying.command});
+                                    command.size(), index.value, saved.size())};
+    applying.entries = apply_non_commands_up_to(log, previous(index));
+    context_.call.applied.push_back({{entry.term, index}, entry.kind, applying.command});
     ++applying.entries.end;
-    applied_ = last_command_ = at;
+    applied_ = last_command_ = index;
     applied_term_ = entry.term;
     return std::nullopt;
 }
@@ -127,6 +129,8 @@ const Log& Applier::applied_log() const {
     return context_.disk.log();
 }
 
+// Returns the state after entry `index` for the adapter's snapshot. The commands of the current
+// call are only recorded so far, so this applies them to a copy of the state machine.
 ByteView Applier::state_at(Index index) {
     require_applied_entries();
     const Log& log = applied_log();
@@ -145,9 +149,9 @@ ByteView Applier::state_at(Index index) {
             entries.clear();
         } else if (const auto* applying = std::get_if<RecordedCall::Applying>(&action)) {
             for (std::size_t i = applying->entries.begin; i < applying->entries.end; ++i) {
-                const Applied& each = context_.call.applied[i];
-                entries.push_back(
-                    {each.entry, each.kind, part_of(context_.call.bytes, each.command)});
+                const Applied& applied_entry = context_.call.applied[i];
+                entries.push_back({applied_entry.entry, applied_entry.kind,
+                                   part_of(context_.call.bytes, applied_entry.command)});
             }
         }
     }

@@ -14,7 +14,7 @@ namespace whitewater::raft::guest {
 // the virtual functions for one that brings its own.
 //
 // An adapter may apply a command before it saves the entry, and need not know its index. So each
-// command is *unplaced* at first, until somebody needs to know its entry.
+// command is *unmatched* at first, until somebody needs to know its entry.
 class Applier {
   public:
     // Says why an applied command is not the next one in the log.

@@ -8,8 +8,8 @@
 
 namespace whitewater::raft::guest {
 
-Context::Context(Adapter& of, const Settings& given)
-    : adapter(of),
+Context::Context(Adapter& guest_adapter, const Settings& given)
+    : adapter(guest_adapter),
       settings(given),
       first_members(members_of(Configuration(given.voters, given.learners))),
       observer(given.self, configuration_of(first_members)) {}

@@ -32,8 +32,8 @@ struct MonotonicClock {
 };
 
 struct Context {
-    // `of` must outlive the context.
-    Context(Adapter& of, const Settings& given);
+    // `guest_adapter` must outlive the context.
+    Context(Adapter& guest_adapter, const Settings& given);
 
     bool has_own_state() const { return adapter.supports(WW_OWN_STATE); }
     bool hides_log() const { return adapter.supports(WW_HIDDEN_LOG); }

@@ -13,12 +13,12 @@ void DiskContents::apply(const ww_save& save) {
     hard_state_ = {{save.term}, {save.voted_for}};
     if (save.compact_index != 0) compact({save.compact_index});
     if (save.first_index != 0) replace_entries(save);
-    for (const ww_key& each : std::span(save.keys, save.key_count)) {
-        const std::string key(as_text(view_of(each.key)));
-        if (each.value.size == 0)
+    for (const ww_key& pair : std::span(save.keys, save.key_count)) {
+        const std::string key(as_text(view_of(pair.key)));
+        if (pair.value.size == 0)
             keys_.erase(key);
         else
-            keys_[key] = as_text(view_of(each.value));
+            keys_[key] = as_text(view_of(pair.value));
     }
 }
 
@@ -80,21 +80,22 @@ bool DiskContents::continues_snapshot() const {
     return end.index <= last() && at(end.index).term == end.term.value;
 }
 
+// Returns one save that would turn an empty disk into this one. It points into these contents.
 ListedSave DiskContents::as_one_save() const {
-    ListedSave all;
-    all.fields.term = hard_state_.term.value;
-    all.fields.voted_for = hard_state_.vote.value;
-    all.fields.keeps_log = 1;
-    all.fields.compact_index = previous(first_).value;
-    all.fields.first_index = first_.value;
+    ListedSave save;
+    save.fields.term = hard_state_.term.value;
+    save.fields.voted_for = hard_state_.vote.value;
+    save.fields.keeps_log = 1;
+    save.fields.compact_index = previous(first_).value;
+    save.fields.first_index = first_.value;
     if (const EntryId end = snapshot_.last(); end.index != Index{})
-        all.fields.snapshot = {end.index.value, end.term.value, bytes_of(snapshot_.state()),
-                               bytes_of(snapshot_.metadata())};
+        save.fields.snapshot = {end.index.value, end.term.value, bytes_of(snapshot_.state()),
+                                bytes_of(snapshot_.metadata())};
     for (Index index = first_; index <= last(); index = next(index))
-        all.entries.push_back(at(index));
+        save.entries.push_back(at(index));
     for (const auto& [key, value] : keys_)
-        all.keys.push_back({bytes_of(as_bytes(key)), bytes_of(as_bytes(value))});
-    return all;
+        save.keys.push_back({bytes_of(as_bytes(key)), bytes_of(as_bytes(value))});
+    return save;
 }
 
 }  // namespace whitewater::raft::guest

@@ -14,6 +14,8 @@ bool goes_back(HardState before, HardState after) {
 
 }  // namespace
 
+// Rebuilds `contents` from the files that survived a crash, by replaying the checkpoint and then
+// each later save. Returns the corruption if the files can't be trusted.
 std::optional<Corruption> DiskFiles::recover(const DiskImage& image, DiskContents& contents,
                                              Effects& effects) {
     const auto found = raft::recover(image);
@@ -51,6 +53,8 @@ void DiskFiles::encode_record(const ww_save& save, Bytes& out) const {
     write_save(save, out);
 }
 
+// Encodes a save for write(), which may follow later. A save with a snapshot becomes a checkpoint
+// of all `contents`, which replaces the earlier records. Any other becomes a record in `room`.
 DiskFiles::Write DiskFiles::prepare(const ww_save& save, const DiskContents& contents,
                                     Bytes& room) {
     has_gone_back_ = has_gone_back_ || goes_back(hard_state_, contents.hard_state());

@@ -65,7 +65,7 @@ void require_our_state_machine(const Context& context) {
           "with WW_OWN_STATE, call answer(), and report the applied index in the status");
 }
 
-// Is the function that the adapter calls. It tells the watcher, if there is one, and runs `Body`.
+// Tells the watcher, if there is one, of an adapter's call of `function`, and then runs `Body`.
 template <auto function, class Body, class Result, class... Arguments>
 Result watch_and_run(ww_harness* harness, Arguments... arguments) {
     if (CallWatcher* watcher = static_cast<Harness*>(harness)->watcher)
@@ -116,51 +116,58 @@ void Harness::perform(ww_harness* harness, const char* function, WorkSize demand
     }
 }
 
-Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
+// Sets the functions of whitewater.h. Each passes its action through perform(), which enforces the
+// limits, and keeps exceptions away from the adapter.
+Harness::Harness(Guest& owning_guest) : ww_harness{}, owner(owning_guest) {
     struct_size = sizeof(ww_harness);
-    receive<&ww_harness::save>([](ww_harness* h, const ww_save* given) {
+    receive<&ww_harness::save>([](ww_harness* harness, const ww_save* given) {
         const ww_save whole = complete(*given);
-        perform(h, "save", demand_of(whole), [&](Guest& g) { g.store_->save(whole); });
+        perform(harness, "save", demand_of(whole),
+                [&](Guest& guest) { guest.store_->save(whole); });
     });
-    receive<&ww_harness::send>([](ww_harness* h, const ww_message* given) {
+    receive<&ww_harness::send>([](ww_harness* harness, const ww_message* given) {
         ww_message whole = complete(*given);
         if (whole.kind == WW_FETCH) whole.accepted = WW_ACCEPTED;
         WorkSize demand;
         demand.add(0, whole.data.size);
         if (whole.text != nullptr) demand.add(0, std::strlen(whole.text));
-        perform(h, "send", demand, [&](Guest& g) { g.recorder_->send(whole); });
+        perform(harness, "send", demand, [&](Guest& guest) { guest.recorder_->send(whole); });
     });
-    receive<&ww_harness::apply>([](ww_harness* h, std::uint64_t index, ww_bytes command) {
-        perform(h, "apply", {.bytes = command.size}, [&](Guest& g) {
-            require_our_state_machine(*g.context_);
-            g.applier_->apply(index, view_of(command));
+    receive<&ww_harness::apply>([](ww_harness* harness, std::uint64_t index, ww_bytes command) {
+        perform(harness, "apply", {.bytes = command.size}, [&](Guest& guest) {
+            require_our_state_machine(*guest.context_);
+            guest.applier_->apply(index, view_of(command));
         });
     });
-    receive<&ww_harness::refuse>([](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
-        perform(h, "refuse", {}, [&](Guest& g) { g.recorder_->refuse(id, {leader}); });
+    receive<&ww_harness::refuse>([](ww_harness* harness, std::uint64_t id, std::uint32_t leader) {
+        perform(harness, "refuse", {},
+                [&](Guest& guest) { guest.recorder_->refuse(id, {leader}); });
     });
-    receive<&ww_harness::serve_read>([](ww_harness* h, std::uint64_t id, std::uint64_t index) {
-        perform(h, "serve_read", {}, [&](Guest& g) {
-            require_our_state_machine(*g.context_);
-            g.recorder_->serve_read(id, {index});
+    receive<&ww_harness::serve_read>(
+        [](ww_harness* harness, std::uint64_t id, std::uint64_t index) {
+            perform(harness, "serve_read", {}, [&](Guest& guest) {
+                require_our_state_machine(*guest.context_);
+                guest.recorder_->serve_read(id, {index});
+            });
         });
-    });
-    receive<&ww_harness::fail>([](ww_harness* h, const char* reason) {
+    receive<&ww_harness::fail>([](ww_harness* harness, const char* reason) {
         const char* why = reason == nullptr ? "it gave no reason" : reason;
-        perform(h, "fail", {}, [&](Guest& g) { g.context_->fail({0, "", why, nullptr, 0}); });
-    });
-    receive<&ww_harness::take_snapshot>([](ww_harness* h, std::uint64_t index) {
-        perform(h, "take_snapshot", {}, [&](Guest& g) {
-            if (!g.context_->adapter.supports(WW_SUPPORTS_SNAPSHOTS))
-                g.context_->fail("adapter", "no_snapshots",
-                                 "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
-            g.applier_->take_snapshot({index});
+        perform(harness, "fail", {}, [&](Guest& guest) {
+            guest.context_->fail({0, "", why, nullptr, 0});
         });
     });
-    receive<&ww_harness::restore>([](ww_harness* h, std::uint64_t index, ww_bytes given) {
-        perform(h, "restore", {.bytes = given.size}, [&](Guest& g) {
-            require_our_state_machine(*g.context_);
-            g.applier_->restore({index}, view_of(given));
+    receive<&ww_harness::take_snapshot>([](ww_harness* harness, std::uint64_t index) {
+        perform(harness, "take_snapshot", {}, [&](Guest& guest) {
+            if (!guest.context_->adapter.supports(WW_SUPPORTS_SNAPSHOTS))
+                guest.context_->fail("adapter", "no_snapshots",
+                                     "take_snapshot() needs WW_SUPPORTS_SNAPSHOTS");
+            guest.applier_->take_snapshot({index});
+        });
+    });
+    receive<&ww_harness::restore>([](ww_harness* harness, std::uint64_t index, ww_bytes given) {
+        perform(harness, "restore", {.bytes = given.size}, [&](Guest& guest) {
+            require_our_state_machine(*guest.context_);
+            guest.applier_->restore({index}, view_of(given));
         });
     });
     add_later_functions();
@@ -172,105 +179,114 @@ Harness::Harness(Guest& guest) : ww_harness{}, owner(guest) {
 // Sets the callbacks that were added after version 1 of whitewater.h.
 void Harness::add_later_functions() {
     using When = ActionRecorder::When;
-    receive<&ww_harness::report>([](ww_harness* h) {
-        perform(h, "report", {}, [](Guest& g) {
-            if (g.context_->server != nullptr) g.recorder_->report(When::within_call);
+    receive<&ww_harness::report>([](ww_harness* harness) {
+        perform(harness, "report", {}, [](Guest& guest) {
+            if (guest.context_->server != nullptr) guest.recorder_->report(When::within_call);
         });
     });
-    receive<&ww_harness::report_status>([](ww_harness* h, const ww_status* given) {
-        perform(h, "report_status", {},
-                [&](Guest& g) { g.recorder_->report_status(complete(*given), When::within_call); });
+    receive<&ww_harness::report_status>([](ww_harness* harness, const ww_status* given) {
+        perform(harness, "report_status", {}, [&](Guest& guest) {
+            guest.recorder_->report_status(complete(*given), When::within_call);
+        });
     });
-    receive<&ww_harness::state>([](ww_harness* h, std::uint64_t index) {
+    receive<&ww_harness::state>([](ww_harness* harness, std::uint64_t index) {
         ByteView found;
-        perform(h, "state", {}, [&](Guest& g) {
-            require_our_state_machine(*g.context_);
-            found = g.applier_->state_at({index});
+        perform(harness, "state", {}, [&](Guest& guest) {
+            require_our_state_machine(*guest.context_);
+            found = guest.applier_->state_at({index});
         });
-        if (CallWatcher* listening = static_cast<Harness*>(h)->watcher)
+        if (CallWatcher* listening = static_cast<Harness*>(harness)->watcher)
             listening->latest_state = bytes_of(found);
         return bytes_of(found);
     });
-    receive<&ww_harness::log>([](ww_harness* h, const char* line) {
-        const auto& ours = *static_cast<Harness*>(h);
+    receive<&ww_harness::log>([](ww_harness* harness, const char* line) {
+        const auto& ours = *static_cast<Harness*>(harness);
         Context& context = *ours.owner.context_;
         if (line != nullptr && ours.is_in_call && admit({.bytes = std::strlen(line)}, context))
             context.note(line);
     });
-    receive<&ww_harness::leave>([](ww_harness* h) {
-        perform(h, "leave", {}, [](Guest& g) {
-            g.context_->note(g.context_->stays_member ? "it has shut down"
-                                                      : "it leaves the cluster");
-            g.context_->call.leaves = true;
+    receive<&ww_harness::leave>([](ww_harness* harness) {
+        perform(harness, "leave", {}, [](Guest& guest) {
+            guest.context_->note(guest.context_->stays_member ? "it has shut down"
+                                                              : "it leaves the cluster");
+            guest.context_->call.leaves = true;
         });
     });
-    receive<&ww_harness::crashed>([](ww_harness* h, const ww_crash* given) {
-        perform(h, "crashed", {}, [&](Guest& g) { g.context_->fail(complete(*given)); });
+    receive<&ww_harness::crashed>([](ww_harness* harness, const ww_crash* given) {
+        perform(harness, "crashed", {},
+                [&](Guest& guest) { guest.context_->fail(complete(*given)); });
     });
-    receive<&ww_harness::formed>([](ww_harness* h) {
-        perform(h, "formed", {}, [](Guest& g) {
-            CHECK(g.context_->adapter.supports(WW_FORMS_CLUSTER), "declare WW_FORMS_CLUSTER");
-            if (!std::exchange(g.context_->has_formed, true))
-                g.context_->note("it has seen the cluster form");
+    receive<&ww_harness::formed>([](ww_harness* harness) {
+        perform(harness, "formed", {}, [](Guest& guest) {
+            CHECK(guest.context_->adapter.supports(WW_FORMS_CLUSTER), "declare WW_FORMS_CLUSTER");
+            if (!std::exchange(guest.context_->has_formed, true))
+                guest.context_->note("it has seen the cluster form");
         });
     });
-    receive<&ww_harness::stall>([](ww_harness* h, std::uint64_t duration_us, const char* given) {
-        const std::string_view place = given == nullptr ? "" : given;
-        perform(h, "stall", {.bytes = place.size()},
-                [&](Guest& g) { g.recorder_->stall(duration_us, place); });
-    });
+    receive<&ww_harness::stall>(
+        [](ww_harness* harness, std::uint64_t duration_us, const char* given) {
+            const std::string_view place = given == nullptr ? "" : given;
+            perform(harness, "stall", {.bytes = place.size()},
+                    [&](Guest& guest) { guest.recorder_->stall(duration_us, place); });
+        });
 }
 
+// Sets the callbacks through which a library with its own storage code reports its file calls and
+// saves, and those for warnings and for calls that can't be simulated.
 void Harness::add_functions_for_files() {
-    receive<&ww_harness::change_file>([](ww_harness* h, const ww_file_change* given) {
+    receive<&ww_harness::change_file>([](ww_harness* harness, const ww_file_change* given) {
         const ww_file_change whole = complete(*given);
-        perform(h, "change_file", {.bytes = whole.data.size},
-                [&](Guest& g) { own_store(*g.store_).change_file(whole); });
+        perform(harness, "change_file", {.bytes = whole.data.size},
+                [&](Guest& guest) { own_store(*guest.store_).change_file(whole); });
     });
-    receive<&ww_harness::recovered>([](ww_harness* h, const ww_save* given) {
+    receive<&ww_harness::recovered>([](ww_harness* harness, const ww_save* given) {
         const ww_save whole = complete(*given);
-        perform(h, "recovered", demand_of(whole),
-                [&](Guest& g) { own_store(*g.store_).recovered(g.store_->checked(whole)); });
+        perform(harness, "recovered", demand_of(whole), [&](Guest& guest) {
+            own_store(*guest.store_).recovered(guest.store_->checked(whole));
+        });
     });
-    receive<&ww_harness::intend>([](ww_harness* h, const ww_save* given) {
+    receive<&ww_harness::intend>([](ww_harness* harness, const ww_save* given) {
         const ww_save whole = complete(*given);
-        perform(h, "intend", demand_of(whole),
-                [&](Guest& g) { own_store(*g.store_).intend(g.store_->checked(whole)); });
+        perform(harness, "intend", demand_of(whole), [&](Guest& guest) {
+            own_store(*guest.store_).intend(guest.store_->checked(whole));
+        });
     });
-    receive<&ww_harness::settle>([](ww_harness* h, std::uint64_t id, const char* error) {
-        perform(h, "settle", {}, [&](Guest& g) { own_store(*g.store_).settle(id, error); });
+    receive<&ww_harness::settle>([](ww_harness* harness, std::uint64_t id, const char* error) {
+        perform(harness, "settle", {},
+                [&](Guest& guest) { own_store(*guest.store_).settle(id, error); });
     });
     receive<&ww_harness::loaded>(
-        [](ww_harness* h, std::uint64_t index, const ww_entry* entry, const char* error) {
-            perform(h, "loaded", {},
-                    [&](Guest& g) { own_store(*g.store_).loaded(index, entry, error); });
+        [](ww_harness* harness, std::uint64_t index, const ww_entry* entry, const char* error) {
+            perform(harness, "loaded", {},
+                    [&](Guest& guest) { own_store(*guest.store_).loaded(index, entry, error); });
         });
-    receive<&ww_harness::halt>([](ww_harness* h, const char* reason) {
-        perform(h, "halt", {}, [&](Guest& g) { own_store(*g.store_).halt(text_or_empty(reason)); });
+    receive<&ww_harness::halt>([](ww_harness* harness, const char* reason) {
+        perform(harness, "halt", {},
+                [&](Guest& guest) { own_store(*guest.store_).halt(text_or_empty(reason)); });
     });
-    receive<&ww_harness::unobservable>([](ww_harness* h, const char* sentence) {
-        perform(h, "unobservable", {}, [&](Guest& g) {
-            g.context_->fail("adapter", "unobservable_call", text_or_empty(sentence));
+    receive<&ww_harness::unobservable>([](ww_harness* harness, const char* sentence) {
+        perform(harness, "unobservable", {}, [&](Guest& guest) {
+            guest.context_->fail("adapter", "unobservable_call", text_or_empty(sentence));
         });
     });
-    receive<&ww_harness::warn>([](ww_harness* h, const char* sentence) {
-        perform(h, "warn", {}, [&](Guest& g) {
-            g.context_->effects->notices.push_back(
+    receive<&ww_harness::warn>([](ww_harness* harness, const char* sentence) {
+        perform(harness, "warn", {}, [&](Guest& guest) {
+            guest.context_->effects->notices.push_back(
                 {Notice::Kind::warning, text_or_empty(sentence)});
         });
     });
 }
 
 void Harness::add_functions_for_own_state() {
-    receive<&ww_harness::answer>([](ww_harness* h, const ww_answer* given) {
+    receive<&ww_harness::answer>([](ww_harness* harness, const ww_answer* given) {
         const ww_answer whole = complete(*given);
-        perform(h, "answer", {.bytes = whole.value.size},
-                [&](Guest& g) { record_answer(*g.context_, whole); });
+        perform(harness, "answer", {.bytes = whole.value.size},
+                [&](Guest& guest) { record_answer(*guest.context_, whole); });
     });
-    receive<&ww_harness::observe>([](ww_harness* h, const ww_observation* given) {
+    receive<&ww_harness::observe>([](ww_harness* harness, const ww_observation* given) {
         const ww_observation whole = complete(*given);
-        perform(h, "observe", {.bytes = whole.data.size},
-                [&](Guest& g) { record_observation(*g.context_, whole); });
+        perform(harness, "observe", {.bytes = whole.data.size},
+                [&](Guest& guest) { record_observation(*guest.context_, whole); });
     });
 }
 

@@ -10,7 +10,7 @@ class Guest;
 struct WorkSize;
 
 struct Harness : ww_harness {
-    explicit Harness(Guest& guest);
+    explicit Harness(Guest& owning_guest);
 
     Guest& owner;
     bool is_in_call = false;         // true while the adapter may call these functions

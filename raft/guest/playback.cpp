@@ -26,28 +26,29 @@ void Playback::end_call() {
     play();
 }
 
-// Lets the recorded actions take effect. The simulator runs a batch (an Effects) in a fixed order:
-// writes, messages, applied entries. If a call sends and then saves, the save must therefore wait
-// for the next Effects.
+// Adds recorded actions to the current batch (an Effects), until the server must wait or the next
+// action needs a new batch. The simulator runs a batch in a fixed order of phases: writes,
+// messages, applied entries. If a call sends and then saves, the save must therefore wait for the
+// next batch.
 void Playback::play() {
-    std::size_t place = 0;
+    std::size_t phase = 0;
     for (; has_actions_left() && !is_blocked(); ++played_) {
         const RecordedCall::Action& action = context_.call.actions[played_];
-        // An Action lists its alternatives in the order in which the simulator runs them. A
-        // status may come at any point.
-        const std::size_t needed =
-            std::holds_alternative<RecordedCall::Reporting>(action) ? place : action.index();
+        // An Action lists its alternatives in the order of the phases. A status fits into any.
+        const std::size_t needed_phase =
+            std::holds_alternative<RecordedCall::Reporting>(action) ? phase : action.index();
         const bool is_second_restore =
             context_.effects->restore && std::holds_alternative<RecordedCall::Restoring>(action);
-        if (needed < place || is_second_restore || begins_to_wait(action)) return;
+        if (needed_phase < phase || is_second_restore || begins_to_wait(action)) return;
         if (!store_.may_play(action)) return;
-        place = needed;
-        std::visit([this](const auto& each) { play(each); }, action);
+        phase = needed_phase;
+        std::visit([this](const auto& alternative) { play(alternative); }, action);
     }
     if (is_busy()) return;
     context_.disk.compact(applier_.applied());
-    (context_.stays_member ? context_.effects->exits : context_.effects->has_left) =
-        context_.call.leaves && !context_.failure;
+    // The server's process ends only after all other actions of the call.
+    bool& ends = context_.stays_member ? context_.effects->exits : context_.effects->has_left;
+    ends = context_.call.leaves && !context_.failure;
 }
 
 // Blocks the server and returns true if this is the first command of a call, and must wait for a
@@ -114,7 +115,8 @@ void Playback::play(const RecordedCall::Applying& applying) {
     }
 }
 
-// An adapter may answer before it saves, so the term of the entry is known only now.
+// Passes on an answer or an observation of the guest's own state machine, and adds the ID of its
+// entry to an answer. An adapter may answer before it saves, so that term is known only now.
 void Playback::play_state_machine_output(std::size_t position) {
     auto* answer = std::get_if<OwnAnswer>(
         &context_.effects->said.emplace_back(std::move(context_.call.said[position])));

@@ -1,15 +1,51 @@
 // Lets the saves, messages, and other actions that an adapter made in one call take effect, in
 // order.
+//
+// The problem: a library expects save() to block until the disk is done, and then goes on with the
+// same call. But the simulator has one thread, and its clock stands still during a call. And a
+// crash must be able to fall between any two actions of the call. So the call first runs to its
+// end, while its actions are only *recorded*, and a blocking save returns at once. Afterwards, the
+// Playback *plays* the actions in simulated time. The library's memory is then ahead of the world.
+// That is safe, because the library gets no further event until all actions are played, and a crash
+// destroys its memory together with the unplayed actions.
+//
+// The rules:
+//
+// 1. Actions take effect in the order in which the adapter made them. The Playback never repairs
+//    that order: a message that was sent before a save leaves before the save begins. Only
+//    WW_NEEDS_SAVES_FIRST moves the saves of a call before its other actions.
+// 2. A blocking save pauses the playback until it is durable. A background save (one with an ID)
+//    doesn't. A message that names such a save in `after_save` is held back until the save is
+//    durable, but the actions after that message go on.
+// 3. A slow state machine pauses the playback once for each call, before the first command, unless
+//    the adapter applies late by itself.
+// 4. The simulator takes actions in batches (Effects), and runs each batch in a fixed order: saves,
+//    messages, a restored snapshot, applied entries, refusals, and answers to reads. An action that
+//    would come too early in that order begins a new batch, at the same instant.
+// 5. Until the last action is played, arriving events queue up in the Guest, and timers don't fire.
+//    Each queued event then gets a call and a playback of its own.
+// 6. Log lines, warnings, and stalls aren't recorded. They take effect during the call, so the
+//    trace has a log line even if a crash prevents the action before it.
+//
+// For example, the leader n1 gets a command at 100 ms, and its disk needs 2 ms. In one call, it
+// sends entry 7 to n2, saves entry 7 and blocks, sends entry 7 to n3, and applies entry 6.
+//
+//     100 ms  The first batch has only the message to n2, which the save must not overtake.
+//     100 ms  The second batch has the save. The playback pauses.
+//     101 ms  The reply of n2 arrives, and is queued.
+//     102 ms  The save is durable. The third batch sends the message to n3, and applies entry 6.
+//     102 ms  The adapter is called with the reply of n2.
+//
+// If n1 crashes at 101 ms, n2 has entry 7, n3 never gets that message, and n1 hasn't applied entry
+// 6, although its library had done all of that. The disk decides whether the unsynced entry 7
+// survives. So the run is the same as if a real save() had been interrupted.
 #pragma once
 
 #include "raft/guest/store.hpp"
 
 namespace whitewater::raft::guest {
 
-// Carries out an adapter's recorded actions in simulated time. A blocking save takes no time for
-// the adapter, but the disk needs some. Until it is durable, the later actions wait, so a crash in
-// the meantime prevents them. They wait for a slow state machine in the same way, unless the
-// adapter applies late by itself.
+// Carries out the recorded actions of one server's latest call, in simulated time.
 class Playback {
   public:
     Playback(Context& context, Applier& applier, SaveStore& store)

@@ -33,8 +33,8 @@ bool truncates(const RecordedCall& call, RecordedCall::Part changes, Index index
 // Returns true if the message may carry a commit index that the adapter didn't report. Such a
 // message lacks the optional fields, and has entries or is of an unknown kind. A heartbeat may lack
 // these fields only because they are 0, as that of dragonboat to a new member.
-bool may_hide_commit(const RecordedCall& call, std::size_t at) {
-    const Outgoing& message = std::get<RecordedCall::Sending>(call.actions[at]).message;
+bool may_hide_commit(const RecordedCall& call, std::size_t position) {
+    const Outgoing& message = std::get<RecordedCall::Sending>(call.actions[position]).message;
     if (message.content) return false;
     if (message.kind == MessageKind::append_entries) return message.index != Index{};
     const auto envelope = Envelope::read(ByteView(call.bytes).subspan(message.bytes.begin));
@@ -47,8 +47,10 @@ bool leads_in(const ww_status& status, Term term) {
 
 }  // namespace
 
-void Reporter::saves(std::size_t at, const RecordedCall::Saving& saving) {
-    const ww_status& status = call_.status_from(at);
+// Tells the checkers what a save changes as it takes effect, and which members the server uses from
+// then on.
+void Reporter::saves(std::size_t position, const RecordedCall::Saving& saving) {
+    const ww_status& status = call_.status_from(position);
     if (shown_ <= saving.changes.end) show_changes(status, saving.changes);
     for (std::size_t i = saving.changes.begin; i < saving.changes.end; ++i) {
         const Observation& change = call_.changes[i];
@@ -70,8 +72,8 @@ void Reporter::saves(std::size_t at, const RecordedCall::Saving& saving) {
 
 // Reports what the message reveals: that the server leads, and its commit index. If the adapter
 // doesn't tell that index, the one of the last status counts.
-void Reporter::sends(std::size_t at, const Outgoing& message) {
-    const ww_status& status = call_.status_from(at);
+void Reporter::sends(std::size_t position, const Outgoing& message) {
+    const ww_status& status = call_.status_from(position);
     if (is_from_a_leader(message.kind) && message.after <= durable_ &&
         observer_.role() != Role::leader && leads_in(status, message.term))
         show_leader(status);
@@ -84,33 +86,37 @@ void Reporter::sends(std::size_t at, const Outgoing& message) {
     const bool leads = observer_.role() == Role::leader;
     if (leads && message.term == observer_.term() && shown.value > status.commit_index &&
         status.commit_index > 0) {
-        ww_status told = status;  // report the commit index that the message tells the followers
-        told.commit_index = shown.value;
-        return show_commit(told, shown);
+        // Report the commit index that the message tells the followers.
+        ww_status announced = status;
+        announced.commit_index = shown.value;
+        return show_commit(announced, shown);
     }
-    if (leads && may_hide_commit(call_, at))
+    if (leads && may_hide_commit(call_, position))
         show_commit(status, std::min(claimed_, disk_.log().last().index));
     else if (leads || shown > observer_.commit())
         show_commit(status, shown);
 }
 
+// Tells the checkers that `index` is committed, because the action at `position` relies on that.
 // If n1 applies entries 5, 6, and 7 with no save between them, the checkers hear of one commit up
 // to 7. Three commits would look as if n1 had decided on 5 alone, which may be of an older term.
-void Reporter::relies_on(std::size_t at, Index index) {
+void Reporter::relies_on(std::size_t position, Index index) {
     if (index <= observer_.commit()) return;
-    const ww_status& status = call_.status_from(at);
+    const ww_status& status = call_.status_from(position);
     show_log_up_to(status, index);
     if (leads_in(status, observer_.term())) show_leader(status);
     if (status.commit_index == 0 && index > bootstrapped_) observer_.missing(Evidence::commits);
-    for (; at < call_.actions.size() && index.value < status.commit_index; ++at) {
-        if (std::holds_alternative<RecordedCall::Saving>(call_.actions[at])) break;
-        const auto* applying = std::get_if<RecordedCall::Applying>(&call_.actions[at]);
+    for (; position < call_.actions.size() && index.value < status.commit_index; ++position) {
+        if (std::holds_alternative<RecordedCall::Saving>(call_.actions[position])) break;
+        const auto* applying = std::get_if<RecordedCall::Applying>(&call_.actions[position]);
         if (applying != nullptr && applying->entries.end > 0)
             index = std::max(index, call_.applied[applying->entries.end - 1].entry.index);
     }
     show_commit(status, index);
 }
 
+// Tells the checkers what a status shows: a new leader first, then the commit index, the role, and
+// the members. A new leader whose own vote isn't durable yet is reported only once it is.
 void Reporter::reports(const ww_status& status) {
     claimed_ = {status.commit_index};
     const bool is_elected = status.role == WW_LEADER && observer_.role() != Role::leader;
@@ -146,7 +152,8 @@ void Reporter::persisted(Token token, Index last) {
         show_leader(status);
 }
 
-// Reports what one save changed in the server's memory.
+// Reports what one save changed in the server's memory. A change of the term or the role comes
+// first, so that the checkers don't think that a deposed leader has truncated its log.
 void Reporter::show_changes(const ww_status& status, RecordedCall::Part changes) {
     const auto first = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.begin);
     const auto last = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.end);
@@ -234,6 +241,8 @@ void Reporter::show_commit(const ww_status& status, Index relied_on) {
     observer_.commit_part(commit, {status.commit_index}, disk_.log(), bootstrapped_);
 }
 
+// Tells the checkers which members the status has, and from which entry they come. Where that can't
+// be known, it reports the evidence as missing, so that the checks that need it are skipped.
 void Reporter::show_members(const ww_status& status) {
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP)) return;
     // A status without members means the initial ones, unless the server has committed others. Only
@@ -312,9 +321,11 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     // If this call saved no configuration, the server has switched because a write has ended.
     const EntryId latest = disk_.configured_at(log.last().index);
     const EntryId durable = disk_.configured_at(durable_last_);
-    const bool is_new = std::any_of(call_.changes.begin(), call_.changes.end(), [&](const auto& o) {
-        return removes_entries(o) || (o.kind == ObservationKind::appended && o.entry == latest);
-    });
+    const bool is_new =
+        std::any_of(call_.changes.begin(), call_.changes.end(), [&](const auto& change) {
+            return removes_entries(change) ||
+                   (change.kind == ObservationKind::appended && change.entry == latest);
+        });
     return !is_new && durable.index > known.index && durable_ != Token{} ? durable : latest;
 }
 

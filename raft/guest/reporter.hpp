@@ -23,7 +23,7 @@ namespace whitewater::raft::guest {
 // when the save has ended. But if n1 applies entry 7 before that, or tells a learner of the commit,
 // they hear of it at that action, and object.
 //
-// `at` is the position of the action that is about to take effect.
+// A `position` counts in the call's actions, and names the one that is about to take effect.
 class Reporter {
   public:
     // All arguments must outlive the reporter.
@@ -40,10 +40,10 @@ class Reporter {
 
     void asked_to_change_members() { was_asked_ = true; }
     void begin_call() { shown_ = 0; }
-    void saves(std::size_t at, const RecordedCall::Saving& saving);
-    void sends(std::size_t at, const Outgoing& message);
-    // Notes that the call's action number `at` applies an entry or a snapshot up to `index`.
-    void relies_on(std::size_t at, Index index);
+    void saves(std::size_t position, const RecordedCall::Saving& saving);
+    void sends(std::size_t position, const Outgoing& message);
+    // Notes that the action at `position` applies an entry or a snapshot up to `index`.
+    void relies_on(std::size_t position, Index index);
     void reports(const ww_status& status);
     // The writes up to `token` are durable, and so is the log up to `last`.
     void persisted(Token token, Index last);

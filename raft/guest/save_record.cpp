@@ -10,14 +10,16 @@ namespace whitewater::raft::guest {
 
 namespace {
 
+// Returns the number of bytes that write_save() appends. Numbers have 8 or 4 bytes, and the length
+// before each blob has 4.
 std::size_t size_of(const ww_save& save) {
     std::size_t size = 4 * 8 + 4 * 4;
     if (save.snapshot.index != 0)
         size += 8 + 2 * 4 + save.snapshot.state.size + save.snapshot.metadata.size;
     for (const ww_entry& entry : std::span(save.entries, save.entry_count))
         size += 8 + 3 * 4 + entry.data.size;
-    for (const ww_key& each : std::span(save.keys, save.key_count))
-        size += 2 * std::size_t{4} + each.key.size + each.value.size;
+    for (const ww_key& pair : std::span(save.keys, save.key_count))
+        size += 2 * std::size_t{4} + pair.key.size + pair.value.size;
     return size;
 }
 
@@ -32,6 +34,8 @@ ww_save ListedSave::view() const {
     return save;
 }
 
+// Appends the save to `out`: the numbers first, then the snapshot, the entries, and the keys.
+// read_save() and size_of() must follow the same layout.
 void write_save(const ww_save& save, Bytes& out) {
     FixedWriter to = appending(size_of(save), out);
     to.u64(save.term);
@@ -53,12 +57,14 @@ void write_save(const ww_save& save, Bytes& out) {
         to.u32(entry.tag);
         to.blob(view_of(entry.data));
     }
-    for (const ww_key& each : std::span(save.keys, save.key_count)) {
-        to.blob(view_of(each.key));
-        to.blob(view_of(each.value));
+    for (const ww_key& pair : std::span(save.keys, save.key_count)) {
+        to.blob(view_of(pair.key));
+        to.blob(view_of(pair.value));
     }
 }
 
+// Reads the layout of write_save(). The result points into `record`. A damaged record may claim any
+// counts, so the loops end at the first failed read.
 std::optional<ListedSave> read_save(ByteView record) {
     Reader from(record);
     ListedSave listed;

@@ -24,35 +24,35 @@ std::uint32_t in_milliseconds(Duration duration) {
 // Returns the argument of start(), as far as it follows from the settings.
 ww_start start_from_settings(const Context& context) {
     const Settings& settings = context.settings;
-    ww_start from{};
-    from.struct_size = sizeof from;
-    from.id = settings.self.value;
-    from.incarnation = settings.incarnation;
-    from.seed = Key(settings.seed)
-                    .with("guest")
-                    .with(settings.self.value)
-                    .with(settings.incarnation)
-                    .bits();
-    from.now_us = static_cast<std::uint64_t>(context.clock.now_us);
-    from.members = context.first_members.data();
-    from.member_count = static_cast<std::uint32_t>(context.first_members.size());
-    from.pre_vote = settings.pre_vote == Switch::on ? 1 : 0;
-    from.check_quorum = settings.check_quorum == Switch::on ? 1 : 0;
-    from.election_timeout_min_ms = in_milliseconds(settings.election_min);
-    from.election_timeout_max_ms = in_milliseconds(settings.election_max);
-    from.heartbeat_interval_ms = in_milliseconds(settings.heartbeat);
-    from.keep = settings.keep;
-    from.lease_reads = settings.reads == ReadMode::lease ? 1 : 0;
-    from.drift_bound_ppm = static_cast<std::uint32_t>(settings.drift_bound.ppm);
-    from.batch = settings.batch;
-    from.inflight = settings.inflight;
-    from.chunk = settings.chunk;
-    from.is_recorded = settings.is_recorded ? 1 : 0;
-    from.yield_ppm = static_cast<std::uint32_t>(settings.yields.ppm);
-    from.stall_ppm = static_cast<std::uint32_t>(settings.stalls.ppm);
-    from.longest_stall_us = static_cast<std::uint64_t>(settings.longest_stall.us);
-    from.snapshot_every = settings.snapshot_every;
-    return from;
+    ww_start start{};
+    start.struct_size = sizeof start;
+    start.id = settings.self.value;
+    start.incarnation = settings.incarnation;
+    start.seed = Key(settings.seed)
+                     .with("guest")
+                     .with(settings.self.value)
+                     .with(settings.incarnation)
+                     .bits();
+    start.now_us = static_cast<std::uint64_t>(context.clock.now_us);
+    start.members = context.first_members.data();
+    start.member_count = static_cast<std::uint32_t>(context.first_members.size());
+    start.pre_vote = settings.pre_vote == Switch::on ? 1 : 0;
+    start.check_quorum = settings.check_quorum == Switch::on ? 1 : 0;
+    start.election_timeout_min_ms = in_milliseconds(settings.election_min);
+    start.election_timeout_max_ms = in_milliseconds(settings.election_max);
+    start.heartbeat_interval_ms = in_milliseconds(settings.heartbeat);
+    start.keep = settings.keep;
+    start.lease_reads = settings.reads == ReadMode::lease ? 1 : 0;
+    start.drift_bound_ppm = static_cast<std::uint32_t>(settings.drift_bound.ppm);
+    start.batch = settings.batch;
+    start.inflight = settings.inflight;
+    start.chunk = settings.chunk;
+    start.is_recorded = settings.is_recorded ? 1 : 0;
+    start.yield_ppm = static_cast<std::uint32_t>(settings.yields.ppm);
+    start.stall_ppm = static_cast<std::uint32_t>(settings.stalls.ppm);
+    start.longest_stall_us = static_cast<std::uint64_t>(settings.longest_stall.us);
+    start.snapshot_every = settings.snapshot_every;
+    return start;
 }
 
 // An adapter that passes all of ww_start.members to the library's bootstrap makes voters of the
@@ -67,6 +67,8 @@ void warn_of_promoted_learners(const Context& context) {
 
 }  // namespace
 
+// Builds the parts of the guest that fit its adapter, recovers the disk, and boots the server. A
+// server whose simulated files are corrupt refuses to start instead.
 void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     Context& context = *context_;
     context.clock.offset_us = std::max<std::int64_t>(0, 1 - now.us);
@@ -96,10 +98,12 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     conclude();
 }
 
+// Calls the adapter's start() with the settings and with all that the disk holds. Our state machine
+// gets the saved snapshot first, because the server continues from there.
 void Guest::boot() {
     Context& context = *context_;
-    const DiskContents found =
-        context.disk.contents();  // a copy, because the guest may save while it starts
+    // This is a copy, because the guest may save while it starts.
+    const DiskContents found = context.disk.contents();
     const ListedSave saved = found.as_one_save();
     std::vector<std::string> values = context.settings.options;
     if (values.empty())

@@ -22,6 +22,9 @@ void StatusFilter::sends(const Outgoing& message) {
         last_leader_term_ = std::max(last_leader_term_, message.term);
 }
 
+// Removes from a status what may be only half updated, so that it causes no false alarm. An old
+// role in a new term, or a term behind the saved one, becomes a follower. Votes and match indexes
+// are cleared while the server is busy, until its actions show that they belong to this term.
 void StatusFilter::filter(RecordedCall::Status& status, const ServerFacts& moment) {
     const Term term{status.fields.term};
     const bool leads = status.fields.role == WW_LEADER;

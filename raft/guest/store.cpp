@@ -24,6 +24,8 @@ void mark_sent_before_save(RecordedCall& call) {
 
 }  // namespace
 
+// Rejects a save that no Raft could mean, with a message for the adapter's author. Otherwise,
+// returns the save with its snapshot in the form that our disk holds.
 ww_save SaveStore::checked(ww_save change) {
     CHECK(!context_.hides_log(), "a server with WW_HIDDEN_LOG only writes files");
     CHECK(is_possible({{change.term}, {change.voted_for}}),
@@ -54,6 +56,8 @@ std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
     return std::nullopt;
 }
 
+// Records a save as an action of the current call. Context::disk changes at once, because later
+// actions of the call may rely on it. The write begins only when the action is played.
 void SimulatedStore::save(const ww_save& change) {
     if (change.id != 0 && change.id <= last_save_id_)
         return context().fail(
@@ -79,6 +83,8 @@ void SimulatedStore::play(std::size_t position, const RecordedCall::Saving& savi
     if (saving.blocks) blocked_until_ = saving.write.token;
 }
 
+// Notes which saves a finished sync has made durable, and tells the checkers. After a failed sync,
+// the server halts, because its disk lacks what it has in memory.
 SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
     if (sync.outcome == SyncOutcome::failed) {
         context().effects->halted = true;
@@ -100,14 +106,14 @@ SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
 // Returns true while a non-blocking save isn't durable. A blocking one doesn't count, because it
 // ends before the server does anything else.
 bool SimulatedStore::is_writing() const {
-    return std::any_of(saves_.begin(), saves_.end(), [](Save each) { return each.id != 0; });
+    return std::any_of(saves_.begin(), saves_.end(), [](Save pending) { return pending.id != 0; });
 }
 
 Token SimulatedStore::write_token_of(std::uint64_t save_id) const {
     Token token;
-    for (const Save& each : saves_) {
-        if (save_id == 0 || each.id > save_id) break;
-        if (each.id != 0) token = each.token;
+    for (const Save& pending : saves_) {
+        if (save_id == 0 || pending.id > save_id) break;
+        if (pending.id != 0) token = pending.token;
     }
     return token;
 }

@@ -35,6 +35,8 @@ StreamLabel Streams::label_of(std::uint64_t stream, const End& end, Duration tim
             timeout};
 }
 
+// Checks an adapter's action on a stream, such as a dial, a write, or a close. Numbers it, so that
+// the receiver notices a gap, and chooses the timeout after which Linux would give up.
 std::optional<StreamLabel> Streams::write(const ww_message& message, Envelope& envelope) {
     const std::uint32_t action = message.stream_action;
     CHECK(context_.adapter.supports(WW_SUPPORTS_STREAMS), "a stream needs WW_SUPPORTS_STREAMS");
@@ -64,6 +66,8 @@ std::optional<StreamLabel> Streams::write(const ww_message& message, Envelope& e
     return label;
 }
 
+// Updates our end of a stream for an arriving packet, and returns the event for the adapter, if
+// any. A packet that skips a number resets the stream, because TCP never delivers after a gap.
 std::optional<Streams::News> Streams::receive(NodeId from, const Envelope& envelope) {
     const std::uint32_t action = envelope.stream.action;
     const std::uint64_t stream = stream_of(from, envelope);
@@ -98,10 +102,10 @@ std::optional<Streams::News> Streams::fail(const FailedStream& failed) {
 
 std::vector<std::uint64_t> Streams::end_all_to(NodeId peer, std::uint64_t incarnation) {
     std::vector<std::uint64_t> in_use;
-    std::erase_if(ends_, [&](const auto& each) {
-        const End& end = each.second;
+    std::erase_if(ends_, [&](const auto& stream_and_end) {
+        const auto& [stream, end] = stream_and_end;
         if (end.peer != peer || end.incarnation != incarnation) return false;
-        if (!end.has_closed || !end.has_peer_closed) in_use.push_back(each.first);
+        if (!end.has_closed || !end.has_peer_closed) in_use.push_back(stream);
         return true;
     });
     return in_use;

@@ -22,13 +22,13 @@ class Facts {
     constexpr Facts(FindingFact fact) : bits_(std::uint64_t{1} << static_cast<unsigned>(fact)) {}
     // Makes the set of the facts that are true, as in
     // {{FindingFact::term_is_over, s.led_in != s.term}, ...}.
-    constexpr Facts(std::initializer_list<Seen> all) {
-        for (const Seen each : all)
-            if (each.holds) add(each.fact);
+    constexpr Facts(std::initializer_list<Seen> candidates) {
+        for (const Seen candidate : candidates)
+            if (candidate.holds) add(candidate.fact);
     }
 
     constexpr void add(Facts more) { bits_ |= more.bits_; }
-    constexpr bool has(Facts all) const { return (bits_ & all.bits_) == all.bits_; }
+    constexpr bool has(Facts wanted) const { return (bits_ & wanted.bits_) == wanted.bits_; }
 
   private:
     std::uint64_t bits_ = 0;

@@ -15,16 +15,22 @@ namespace whitewater::raft {
 std::string in_terms_of(const Traits& traits, std::string text) {
     if (!traits.has_paired_terms) return text;
     constexpr std::string_view word = "term ";
-    for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at)) {
-        at += word.size();
-        const char* const digits = text.c_str() + at;
+    constexpr std::uint64_t terms_per_round = 64;  // as in WW_TERM() of whitewater.h
+    for (std::size_t position = text.find(word); position != std::string::npos;
+         position = text.find(word, position)) {
+        position += word.size();
+        const char* const digits = text.c_str() + position;
         std::uint64_t term = 0;
         const char* const end = std::from_chars(digits, text.c_str() + text.size(), term).ptr;
-        if (term < 64 || std::count(text.c_str(), digits, '"') % 2 == 1) continue;
+        if (term < terms_per_round) continue;
+        const bool is_quoted = std::count(text.c_str(), digits, '"') % 2 == 1;
+        if (is_quoted) continue;
+        const std::uint64_t round = term / terms_per_round;
+        const std::uint64_t candidate = term % terms_per_round;
         // openraft can also be built with plain terms. Its adapter then sends the candidate 0.
-        text.replace(at, static_cast<std::size_t>(end - digits),
-                     term % 64 == 0 ? fmt::to_string(term / 64)
-                                    : fmt::format("({}, n{})", term / 64, term % 64));
+        text.replace(
+            position, static_cast<std::size_t>(end - digits),
+            candidate == 0 ? fmt::to_string(round) : fmt::format("({}, n{})", round, candidate));
     }
     return text;
 }

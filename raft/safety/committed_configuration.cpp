@@ -32,6 +32,9 @@ const ConfigurationEntry* Checkers::unapplied_change(const ObservedServer& s) co
     return is_behind ? &committed : nullptr;
 }
 
+// Reports a server that begins an election although it knows that it has no vote, or although it
+// hasn't applied a committed change of members.
+//
 // §4.2.2: a removed server must stand until its removal is committed, because it may have the only
 // log that can win. After that, it has no reason to, and a learner never had one (§4.2.1). A leader
 // that loses its vote may go on, because it begins no election. So may a candidate: n2 enters term

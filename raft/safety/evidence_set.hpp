@@ -13,7 +13,7 @@ class EvidenceSet {
   public:
     constexpr EvidenceSet() = default;
     constexpr EvidenceSet(std::initializer_list<Evidence> members) {
-        for (const Evidence each : members) insert(each);
+        for (const Evidence evidence : members) insert(evidence);
     }
     constexpr void insert(Evidence evidence) {
         bits_ |= std::uint32_t{1} << static_cast<std::uint32_t>(evidence);

@@ -30,6 +30,8 @@ void Checkers::agreed_observations(const SequenceItem& item) {
     });
 }
 
+// Checks that a subscriber, such as a watch of etcd, gets each position once and in order. A report
+// of progress must not claim a position that the subscriber hasn't got yet.
 void Checkers::agreed_observations_of_subscriber(const SequenceItem& item) {
     Sequences::Subscriber& subscriber =
         sequences_.subscribers[item.node]

@@ -27,25 +27,30 @@ std::string paths_of(const FileChange& change, const FileTree& files) {
 
 }  // namespace
 
+// Returns the machine's files, which the first call creates, and its active disk faults as bits.
+// The library makes real file calls, so its adapter must know beforehand which of them to fail.
 OwnDisk SimulatedMachine::own_disk() {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
+    World::State& state = *world_.state_;
+    Host& host = state.host(id_);
     if (!host.files) {
         using enum FileSystemRecord::Model;
         host.files = std::make_shared<OwnFiles>(
-            OwnFiles{FileSystemRecord(s.settings.disk.is_posix ? posix : journal)});
+            OwnFiles{FileSystemRecord(state.settings.disk.is_posix ? posix : journal)});
     }
     OwnDisk disk{&host.files->record.files(), 0, &host.files->memo};
-    for (const DiskFault& each : host.disk_faults) {
-        const auto error = static_cast<std::uint32_t>(file_error_of(each.fault));
-        const auto* fails = std::get_if<DiskFails>(&each.fault);
+    for (const DiskFault& active : host.disk_faults) {
+        const auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
+        const auto* fails = std::get_if<DiskFails>(&active.fault);
+        constexpr unsigned shift_of_read_count = 16;  // see OwnDisk::errors
         if (fails != nullptr && fails->nth > 1 && (disk.errors & error) == 0)
-            disk.errors |= static_cast<std::uint32_t>(fails->nth - 1) << 16U;
+            disk.errors |= static_cast<std::uint32_t>(fails->nth - 1) << shift_of_read_count;
         disk.errors |= error;
     }
     return disk;
 }
 
+// Records a file call of a server in the trace, and applies it to the model of its files. A sync
+// only begins here, and a failed call changes nothing.
 void World::State::change_file(Host& host, const FileChange& change) {
     FileSystemRecord& files = host.files->record;
     const NodeId id = host.machine.id();
@@ -66,13 +71,15 @@ void World::State::change_file(Host& host, const FileChange& change) {
 // Notes that a fault has made a file call fail. A server's code runs ahead of its blocking syncs in
 // simulated time, so the fault may have ended before we learn of the call.
 void World::State::use_fault(Host& host, FileError error) {
-    const auto fault =
-        std::find_if(host.disk_faults.begin(), host.disk_faults.end(),
-                     [error](const DiskFault& each) { return file_error_of(each.fault) == error; });
+    const auto fault = std::find_if(
+        host.disk_faults.begin(), host.disk_faults.end(),
+        [error](const DiskFault& active) { return file_error_of(active.fault) == error; });
     if (fault != host.disk_faults.end()) return use_fault(host, fault);
     if (host.disk_error == 0) host.disk_error = recorder.last();
 }
 
+// Draws how long a sync takes, and queues the event that ends it. Until then, a power loss can
+// still lose the changes before the event `begun`.
 void World::State::begin_file_sync(Host& host, const FileChange& change, Seq begun) {
     const NodeId id = host.machine.id();
     const Key key = Key(settings.seed).with("file sync").with(id.value).with(++host.file_syncs);
@@ -91,6 +98,8 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
     done.node = address_of(id);
 }
 
+// Makes the changes that the sync covers durable, unless a fault lets it fail, and tells the
+// server.
 void World::State::end_file_sync(Host& host, const RunningSync& sync) {
     const bool has_failed = sync.own.error != FileError::none ||
                             (sync.ticket != 0 && fail(host, DiskFails::Operation::sync));

@@ -30,6 +30,9 @@ RecordedCall::Part OwnStore::show(ww_save change) {
     return {first, seen.size() - 1};
 }
 
+// Notes that the library begins a save in its own store. The checkers see its entries at once,
+// because a leader may send them while it writes. The replaced entries are kept, so that settle()
+// can put them back if the save fails.
 void OwnStore::intend(const ww_save& change) {
     CHECK(has_recovered_, "call recovered() first");
     CHECK(change.id > last_intent_, "it got the ID {} after {}", change.id, last_intent_);
@@ -73,8 +76,8 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
         std::max(context().disk.log().last().index.value, change.snapshot.index);
     for (std::uint64_t& first = whole.fields.first_index;
          change.entry_count > 0 && first > last + 1; --first) {
-        const auto failed = std::find_if(failed_.begin(), failed_.end(), [first](const auto& each) {
-            return entry_in(each->change.save, first - 1) != nullptr;
+        const auto failed = std::find_if(failed_.begin(), failed_.end(), [first](const auto& save) {
+            return entry_in(save->change.save, first - 1) != nullptr;
         });
         if (failed == failed_.end()) break;
         whole.entries.insert(whole.entries.begin(), *entry_in((*failed)->change.save, first - 1));
@@ -82,6 +85,9 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
     return whole;
 }
 
+// Ends the save that intend() began with this ID. If `error` is null, the save is durable, and the
+// store must keep it from now on. Otherwise, the checkers get the old entries back, unless a later
+// save has changed the log.
 void OwnStore::settle(std::uint64_t id, const char* error) {
     CHECK(open_.contains(id), "there is no open intent {}", id);
     const std::shared_ptr<PendingSave> intent = open_.extract(id).mapped();
@@ -138,6 +144,8 @@ void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
           });
 }
 
+// Checks an entry that the library has read from its own store against what that store promised to
+// keep. Fails the run if it differs, or if a working disk can't deliver it.
 void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* error) {
     // After an error of the disk, and during a shutdown, a store may refuse to read.
     if (!has_recovered_ || (error != nullptr && (had_disk_error_ || context().stays_member)))
@@ -145,8 +153,8 @@ void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* er
     const std::string reason = error == nullptr ? "" : error;
     const Promises::Value found = Promises::value_of(entry);
     // If several appends have failed, the store shows the one that took effect.
-    std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& each) {
-        return found.exists() && Promises::value_of(entry_in(each->change.save, index)) == found;
+    std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& failed) {
+        return found.exists() && Promises::value_of(entry_in(failed->change.save, index)) == found;
     });
     defer(SavingStage::other, {}, [this, index, found, reason] {
         const auto broken = memory_.promises.check_read(index, found);

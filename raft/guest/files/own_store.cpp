@@ -17,6 +17,8 @@ OwnStore::Memory& OwnStore::memory_in(const OwnDisk& disk) {
     return *std::any_cast<Memory>(disk.memo);
 }
 
+// Builds a real folder with the simulated disk's files. It first compares the folder of the last
+// start with the reported changes, because a change that we missed would make the model wrong.
 OwnStore::OwnStore(Context& context, Applier& applier,
                    std::shared_ptr<Folder> (*make_folder)(const sim::FileTree&))
     : SaveStore(context, applier),
@@ -78,6 +80,8 @@ void OwnStore::play(std::size_t position, const RecordedCall::Saving& saving) {
 
 // -- Files ----------------------------------------------------------------------------------------
 
+// Checks a file call that the adapter reports, and records it as an action. The real call has
+// already happened, but the simulated disk sees it only when the action is played.
 void OwnStore::change_file(const ww_file_change& given) {
     CHECK(given.kind >= WW_CREATE_FILE && given.kind <= WW_READ_FILE, "there is no kind {}",
           given.kind);
@@ -97,9 +101,9 @@ void OwnStore::change_file(const ww_file_change& given) {
     if (given.error != 0) note_disk_error();
     if (context().call.leaves) return;
     if (change.is_sync() && change.ticket != 0) ++open_syncs_;
-    defer(SavingStage::file, {}, [this, made = std::move(change)]() mutable {
-        awaits_sync_ = made.is_sync() && made.ticket == 0;
-        context().effects->file_changes.push_back(std::move(made));
+    defer(SavingStage::file, {}, [this, played = std::move(change)]() mutable {
+        awaits_sync_ = played.is_sync() && played.ticket == 0;
+        context().effects->file_changes.push_back(std::move(played));
     });
 }
 
@@ -151,6 +155,8 @@ void OwnStore::fail_with(const char* kind, const std::string& error, const std::
     context().failure->relation = error;
 }
 
+// Handles a server that stops on purpose. After an error of its disk, that is correct, so only its
+// process ends, and it stays a member. With a disk that works, the run fails.
 void OwnStore::halt(const std::string& reason) {
     // A guest whose log we can't see is a complete server program. It may halt for any reason, so
     // we don't blame its store.

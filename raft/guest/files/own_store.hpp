@@ -63,7 +63,7 @@ class OwnStore final : public SaveStore {
     };
     // A save in progress: the library hasn't got its result from the store yet.
     struct PendingSave {
-        explicit PendingSave(const ww_save& of) : change(of) {}
+        explicit PendingSave(const ww_save& original) : change(original) {}
         Copy change;
         std::optional<Copy> undo;  // puts the old entries back
         std::optional<Index> first_changed;
@@ -91,8 +91,8 @@ class OwnStore final : public SaveStore {
     // The functions that defer() has queued in this call.
     std::vector<std::function<void()>> deferred_;
     std::map<std::uint64_t, std::shared_ptr<PendingSave>> open_;
-    std::deque<std::shared_ptr<PendingSave>>
-        failed_;  // the latest failed appends, the newest first
+    // The latest failed appends, the newest first.
+    std::deque<std::shared_ptr<PendingSave>> failed_;
     std::uint64_t last_intent_ = 0;
     std::uint64_t last_log_save_id_ = 0;  // the ID of the last save begun that changes entries
     std::uint64_t open_syncs_ = 0;  // the count of unfinished syncs that don't block the server

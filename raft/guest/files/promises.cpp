@@ -16,7 +16,7 @@ namespace whitewater::raft::guest {
 bool Promises::StoredItem::allows(Value found) const {
     return found == value ||
            std::any_of(possible_values.begin(), possible_values.end(),
-                       [found](const PossibleValue& each) { return each.value == found; });
+                       [found](const PossibleValue& possible) { return possible.value == found; });
 }
 
 Promises::Value Promises::value_of(const ww_entry* entry) {
@@ -41,8 +41,8 @@ void Promises::visit_items(const ww_save& change, Visit visit) {
         }
     };
     if (change.term != 0) visit(vote_, Value{change.term, change.voted_for});
-    for (const ww_key& each : std::span(change.keys, change.key_count))
-        visit(keys_[std::string(as_text(view_of(each.key)))], value_of(each.value));
+    for (const ww_key& pair : std::span(change.keys, change.key_count))
+        visit(keys_[std::string(as_text(view_of(pair.key)))], value_of(pair.value));
     if (const std::uint64_t index = change.snapshot.index; index != 0) {
         const auto last = entries_.find(index);
         const bool conflicts =
@@ -68,8 +68,8 @@ void Promises::keep(std::uint64_t intent, const ww_save& change) {
     std::erase(open_, intent);
     visit_items(change, [this](StoredItem& place, Value value) {
         place.value = value;
-        std::erase_if(place.possible_values, [this](const PossibleValue& each) {
-            return std::find(open_.begin(), open_.end(), each.intent) == open_.end();
+        std::erase_if(place.possible_values, [this](const PossibleValue& possible) {
+            return std::find(open_.begin(), open_.end(), possible.intent) == open_.end();
         });
     });
     const std::uint64_t freed =
@@ -89,6 +89,8 @@ void Promises::recovered(const ww_save& found) {
             place.possible_values.push_back({0, std::exchange(place.value, value)});
 }
 
+// Compares what a store has recovered with its promises: the vote, the snapshot, the entries, and
+// the keys. Returns the first loss. A save that was in progress may have happened or not.
 std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
     if (is_new_) return std::nullopt;
     if (auto broken = check_vote(found)) return broken;
@@ -103,13 +105,13 @@ std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
     for (std::size_t i = 0; i < found.entry_count; ++i)
         if (auto broken = check_entry(found.first_index + i, value_of(&found.entries[i])))
             return broken;
-    for (auto each = entries_.upper_bound(covered); each != entries_.end(); ++each)
-        if (entry_in(found, each->first) == nullptr)
-            if (auto broken = check_entry(each->first, {})) return broken;
+    for (auto promised = entries_.upper_bound(covered); promised != entries_.end(); ++promised)
+        if (entry_in(found, promised->first) == nullptr)
+            if (auto broken = check_entry(promised->first, {})) return broken;
 
     std::map<std::string_view, Value> keys;
-    for (const ww_key& each : std::span(found.keys, found.key_count))
-        keys[as_text(view_of(each.key))] = value_of(each.value);
+    for (const ww_key& pair : std::span(found.keys, found.key_count))
+        keys[as_text(view_of(pair.key))] = value_of(pair.value);
     for (const auto& [key, place] : keys_)
         if (!place.allows(keys[key]))
             return DataLoss{
@@ -118,8 +120,9 @@ std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
     return std::nullopt;
 }
 
-// A store may write the term and the vote separately. So only a vote that it has reported as saved
-// must be exact.
+// Returns the loss if the recovered term or vote isn't one that the store may have. A store may
+// write the term and the vote separately. So only a vote that it has reported as saved must be
+// exact.
 std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) const {
     if (vote_.allows({found.term, found.voted_for})) return std::nullopt;
     const Value promised = vote_.value;
@@ -132,8 +135,8 @@ std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) con
                 found.voted_for == 0 ? "no vote" : fmt::format("a vote for n{}", found.voted_for),
                 found.term, promised.detail)};
     }
-    for (const PossibleValue& each : vote_.possible_values)
-        if (each.value.number == found.term) return std::nullopt;
+    for (const PossibleValue& possible : vote_.possible_values)
+        if (possible.value.number == found.term) return std::nullopt;
     return DataLoss{"lost_term", fmt::format("has term {}, but had promised term {}", found.term,
                                              promised.number)};
 }
@@ -141,16 +144,18 @@ std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) con
 std::optional<Promises::DataLoss> Promises::check_read(std::uint64_t index, Value found) const {
     if (found.exists()) return check_entry(index, found);
     std::uint64_t covered = snapshot_.value.number;
-    for (const PossibleValue& each : snapshot_.possible_values)
-        covered = std::max(covered, each.value.number);
+    for (const PossibleValue& possible : snapshot_.possible_values)
+        covered = std::max(covered, possible.value.number);
     return index <= covered ? std::nullopt : check_entry(index, {});
 }
 
+// Returns the loss if the store may not hold `found` at this index, with a sentence that says how
+// it differs from the promise. `found` may be the absence of an entry.
 std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Value found) const {
     const auto known = entries_.find(index);
-    if (known == entries_.end() ? !found.exists() || index <= compacted_
-                                : known->second.allows(found))
-        return std::nullopt;
+    const bool is_allowed = known == entries_.end() ? !found.exists() || index <= compacted_
+                                                    : known->second.allows(found);
+    if (is_allowed) return std::nullopt;
     const auto name = [index](Value entry) {
         return fmt::format("entry {} of term {}", index, entry.number);
     };

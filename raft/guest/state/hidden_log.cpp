@@ -10,11 +10,13 @@ void start_with_hidden_log(Context& context) {
     context.observer.missing(Evidence::votes);
     if (context.settings.incarnation > 1) return;  // the first start reported what else is missing
     for (std::size_t i = 0; i < evidence_count; ++i)
-        if (const auto each = static_cast<Evidence>(i);
-            each != Evidence::roles && each != Evidence::members)
-            context.observer.missing(each);
+        if (const auto evidence = static_cast<Evidence>(i);
+            evidence != Evidence::roles && evidence != Evidence::members)
+            context.observer.missing(evidence);
 }
 
+// Tells the checkers the role, the commit index, and the members from a status, which is all that
+// they learn about such a server. It reports members only when a leader has applied all commits.
 void report_hidden_log_status(const ww_status& status, Context& context, Applier& applier) {
     Observer& observer = context.observer;
     const bool leads = status.role == WW_LEADER;

@@ -20,6 +20,9 @@ void OwnSnapshots::note_applied(Index index) {
                                               disk_.configured_at(index)};
 }
 
+// Turns a guest's own snapshot into one that the checkers can read: an empty state of our own state
+// machine, sealed with the hash of the log up to its last entry. The guest's bytes travel in the
+// metadata. Throws if no server has applied that entry, because then no such state can exist.
 ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
     const EntryId last{{own.term}, {own.index}};
     const auto found = prefixes_->find(last);

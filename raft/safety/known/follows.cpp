@@ -59,6 +59,9 @@ Check check_of(const Violation& violation) {
     return *check_named(violation.property);
 }
 
+// Returns what a broken rule puts at risk, which limits the later violations that it can explain. A
+// rule about configurations or about who may lead risks everything. For most others, it matters
+// whether the violation names an entry, or is only about a term or a vote.
 AtRisk stake_of(const Violation& hazard) {
     const Check check = check_of(hazard);
     if (check == overlapping_quorums || check == one_change_at_a_time ||
@@ -82,10 +85,10 @@ bool can_lead_to(Check cause, Check effect) {
 }
 
 const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {
-    for (const ExcusedViolation& each : excused)
-        if (each.violation.gravity == Gravity::harm &&
-            can_lead_to(check_of(each.violation), state_machine_safety))
-            return &each;
+    for (const ExcusedViolation& known : excused)
+        if (known.violation.gravity == Gravity::harm &&
+            can_lead_to(check_of(known.violation), state_machine_safety))
+            return &known;
     return nullptr;
 }
 
@@ -105,21 +108,23 @@ std::string harm_behind(const Violation& violation, const std::vector<ExcusedVio
     return is_cause || is_local_rule(violation) ? "" : harm->word;
 }
 
+// Looks for an earlier known violation that can break linearizability. A broken property or a wrong
+// configuration explains any wrong answer, but a bad lease only those of the servers involved.
 std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,
                                   const std::vector<ExcusedViolation>& excused) {
-    for (const ExcusedViolation& each : excused) {
-        const Violation& cause = each.violation;
+    for (const ExcusedViolation& known : excused) {
+        const Violation& cause = known.violation;
         if (cause.event > event || cause.gravity == Gravity::advice ||
             !can_lead_to(check_of(cause), linearizability))
             continue;
         // `--known unobserved_violation` covers a stale read index that no client noticed. It
         // doesn't cover a wrong answer that a client got.
-        if (is_early_warning(cause.property) && check_in(each.word) != cause.property) continue;
-        const bool has_answered = std::any_of(servers.begin(), servers.end(),
-                                              [&](NodeId id) { return each.servers.contains(id); });
+        if (is_early_warning(cause.property) && check_in(known.word) != cause.property) continue;
+        const bool has_answered = std::any_of(
+            servers.begin(), servers.end(), [&](NodeId id) { return known.servers.contains(id); });
         if (cause.gravity == Gravity::harm || stake_of(cause) == AtRisk::everything ||
             (stake_of(cause) == AtRisk::lease && has_answered))
-            return each.word;
+            return known.word;
     }
     return {};
 }

@@ -37,16 +37,20 @@ bool is_in_term_or_earlier(Term term, const Violation& violation, const Observed
 
 }  // namespace
 
+// Remembers a broken rule that `--known` covers, and up to which index it puts entries at risk. A
+// server may break the same rule at each write, so all its cases in one term share one Hazard.
 void KnownHazards::note(const Violation& violation, const std::string& word,
                         const ObservedCluster& cluster) {
     if (violation.gravity != Gravity::hazard || violation.involved.empty()) return;
     const ObservedServer& server = cluster.servers[violation.involved.front().value];
     const Hazard fresh{word, check_of(violation), stake_of(violation), server.self, server.term};
-    const auto found = std::find_if(hazards_.rbegin(), hazards_.rend(), [&](const Hazard& each) {
-        return each.term == fresh.term && each.server == fresh.server &&
-               each.stake == fresh.stake && each.check == fresh.check && each.word == word;
-    });
-    Hazard& hazard = found == hazards_.rend() ? hazards_.emplace_back(fresh) : *found;
+    const auto existing =
+        std::find_if(hazards_.rbegin(), hazards_.rend(), [&](const Hazard& earlier) {
+            return earlier.term == fresh.term && earlier.server == fresh.server &&
+                   earlier.stake == fresh.stake && earlier.check == fresh.check &&
+                   earlier.word == word;
+        });
+    Hazard& hazard = existing == hazards_.rend() ? hazards_.emplace_back(fresh) : *existing;
     if (violation.entries.empty()) return;
     hazard.entry = violation.entries.front();
     hazard.reach = std::max(hazard.reach, hazard.entry.index);
@@ -72,9 +76,10 @@ std::string KnownHazards::cause_of(const Violation& violation,
     return {};
 }
 
-// n1 leads five voters, and commits entry 7 while only its own disk has it. An early acknowledgment
-// of n2, listed with `--known`, doesn't explain that, because two copies are still no majority.
-// Early acknowledgments of both n2 and n3 do.
+// Returns true if the known `hazard` explains why another rule was broken, because both concern the
+// same term or entry. n1 leads five voters, and commits entry 7 while only its own disk has it. An
+// early acknowledgment of n2, listed with `--known`, doesn't explain that, because two copies are
+// still no majority. Early acknowledgments of both n2 and n3 do.
 bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
                                const ObservedCluster& cluster) const {
     if (hazard.stake == AtRisk::everything) return true;
@@ -93,12 +98,15 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
     NodeSet counted;
     for (const ObservedServer& server : cluster.servers.subspan(1))
         if (server.disk.holds(entry)) counted.insert(server.self);
-    for (const Hazard& each : hazards_)
-        if (each.stake == AtRisk::promised_entries && each.covers(entry))
-            counted.insert(each.server);
+    for (const Hazard& other : hazards_)
+        if (other.stake == AtRisk::promised_entries && other.covers(entry))
+            counted.insert(other.server);
     return cluster.can_commit(counted, entry.index);
 }
 
+// Returns true if the known `hazard` explains the broken safety property `harm`. The harm must hit
+// what the hazard put at risk, and the risk must have come true: the server has really forgotten
+// its vote, or still lacks the entry.
 bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
                              const ObservedCluster& cluster) {
     const auto is_about = [&](auto is_at_risk) {
@@ -133,6 +141,7 @@ std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& clust
     return {};
 }
 
+// Returns true if the known `hazard` explains a symptom, such as a stall or a server that stops.
 // n2 acknowledges entry 7 too early, and loses it in a crash. Its leader believes that n2 has the
 // entry, so it may never send it again, or fail an assertion. Broken rules that lose no entries
 // never explain a server that stops.

@@ -23,11 +23,12 @@ std::string known_early_vote_request(const Violation& violation, const Findings&
 // order, so it says nothing about causes.
 std::uint64_t start_of_call(const Violation& hazard, const std::vector<Violation>& earlier) {
     std::uint64_t start = hazard.event;
-    for (auto each = earlier.rbegin(); each != earlier.rend() && each->at == hazard.at; ++each) {
-        if (each->involved.empty() || hazard.involved.empty() ||
-            each->involved.front() != hazard.involved.front())
+    for (auto other = earlier.rbegin(); other != earlier.rend() && other->at == hazard.at;
+         ++other) {
+        if (other->involved.empty() || hazard.involved.empty() ||
+            other->involved.front() != hazard.involved.front())
             break;
-        start = each->event;
+        start = other->event;
     }
     return start;
 }
@@ -69,9 +70,10 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     const Violation* harm = findings.first_property();
     const bool is_after_harm = harm != nullptr && harm->event < start;
     if (is_after_harm && word.empty()) return;
-    findings.excuse_consequences(start, [&](const Violation& each) {
-        const std::string request = known_early_vote_request(each, findings, cluster);
-        return is_after_harm || !request.empty() ? request : known_hazards_.cause_of(each, cluster);
+    findings.excuse_consequences(start, [&](const Violation& recorded) {
+        const std::string request = known_early_vote_request(recorded, findings, cluster);
+        return is_after_harm || !request.empty() ? request
+                                                 : known_hazards_.cause_of(recorded, cluster);
     });
 }
 

@@ -4,6 +4,8 @@
 
 namespace whitewater::raft {
 
+// Reports a server that sends entries or a heartbeat in a term that it hasn't won.
+//
 // §3.5: a follower lets any append of its term replace its entries, because "a leader creates at
 // most one entry with a given log index in a given term". So nobody else may use that term for one.
 //

@@ -40,8 +40,9 @@ bool Checkers::has_confirmed(const ObservedServer& leader, NodeSet senders,
     return false;
 }
 
-// §6.4: the leader "issues a new round of heartbeats and waits for their acknowledgments from a
-// majority of the cluster". Cost: one pass over the servers for each read.
+// Reports a read that was served although no possible leader had heard from a quorum since it
+// arrived. §6.4: the leader "issues a new round of heartbeats and waits for their acknowledgments
+// from a majority of the cluster". Cost: one pass over the servers for each read.
 void Checkers::read_is_confirmed(const ServedRead& read) {
     // A Raft that reports leases may rely on them, and exclusive_lease checks those.
     if (read.arrived == 0 || !lease_holders_.is_empty()) return;

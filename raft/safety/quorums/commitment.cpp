@@ -10,13 +10,16 @@ namespace {
 
 NodeSet voters_in_any(const std::vector<ConfigurationEntry>& configurations) {
     NodeSet voters;
-    for (const ConfigurationEntry& each : configurations)
-        voters = voters | each.configuration.voters();
+    for (const ConfigurationEntry& entry : configurations)
+        voters = voters | entry.configuration.voters();
     return voters;
 }
 
 }  // namespace
 
+// Returns the term in which the entry became committed, or nullopt if it isn't committed. Also
+// returns nullopt unless the entry continues the known committed log.
+//
 // An entry is committed once no server that lacks it can become leader. That is so (§3.6.3) if
 //   - a quorum had it on disk in its own term, or
 //   - a quorum had an entry of a later leader on disk in that leader's term, and the leader had
@@ -50,8 +53,8 @@ bool Checkers::had_quorum_in_its_term(EntryId entry) const {
     NodeSet holders;
     for (const NodeId id : voters_in_any(in_use))
         if (servers_[id.value].disk.had_in_its_term(entry)) holders.insert(id);
-    for (const ConfigurationEntry& each : in_use)
-        if (!quorums_.meets_every_election(holders, each.configuration)) return false;
+    for (const ConfigurationEntry& members : in_use)
+        if (!quorums_.meets_every_election(holders, members.configuration)) return false;
     return true;
 }
 
@@ -65,8 +68,8 @@ bool Checkers::is_with_all_voters(const ObservedServer& s, EntryId entry) const 
     const NodeSet holders = durable_holders(entry, voters);
     for (const NodeId id : voters - holders)
         if (own.contains(id) || servers_[id.value].disk.log().last() > entry) return false;
-    return std::all_of(in_use.begin(), in_use.end(), [&](const ConfigurationEntry& each) {
-        return quorums_.meets_every_election(holders, each.configuration);
+    return std::all_of(in_use.begin(), in_use.end(), [&](const ConfigurationEntry& members) {
+        return quorums_.meets_every_election(holders, members.configuration);
     });
 }
 
@@ -117,8 +120,8 @@ void Checkers::discover_commit(const ObservedServer& s, EntryId entry) {
 // removal of n4, and then commit a later entry with two of the three voters that are left. That is
 // a majority only if we know of the first commit.
 void Checkers::discover_committed_changes(const ObservedServer& s, EntryId before) {
-    for (const ConfigurationEntry& each : configurations_without(before))
-        discover_commit(s, each.id);
+    for (const ConfigurationEntry& change : configurations_without(before))
+        discover_commit(s, change.id);
 }
 
 }  // namespace whitewater::raft

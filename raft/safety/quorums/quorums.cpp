@@ -7,8 +7,8 @@
 namespace whitewater::raft {
 
 QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes) {
-    for (const QuorumSize& each : sizes)
-        if (each.voters == voters.size()) return each;
+    for (const QuorumSize& declared : sizes)
+        if (declared.voters == voters.size()) return declared;
     return {voters.size(), voters.size() / 2 + 1, voters.size() / 2 + 1};
 }
 

@@ -24,20 +24,21 @@ bool Checkers::has_own_vote(const ObservedServer& s, Term term) const {
 // one exception: n1 wins term 3, crashes, restarts, and leads term 3 again. Its old vote is still
 // on its disk, but can't count for this second election.
 void Checkers::prove_election(ObservedServer& s) {
-    std::erase_if(unproven_, [&](const UnprovenLeader& each) {
-        if (each.leader != s.self) return false;
-        if (s.disk.term() > each.term) return true;
-        if (each.is_repeated || !has_own_vote(s, each.term)) return false;
-        s.vote_sent = {each.term, s.self};
+    std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
+        if (unproven.leader != s.self) return false;
+        if (s.disk.term() > unproven.term) return true;
+        if (unproven.is_repeated || !has_own_vote(s, unproven.term)) return false;
+        s.vote_sent = {unproven.term, s.self};
         return true;
     });
 }
 
 void Checkers::heard_from_leader(Term term, NodeId listener) {
-    std::erase_if(unproven_, [&](const UnprovenLeader& each) {
-        if (each.term != term || each.leader == listener) return false;
-        quorum_recount_of_own_vote(each, listener);
-        if (each.is_repeated) election_safety_of_restart(server(each.leader), term, each.facts);
+    std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
+        if (unproven.term != term || unproven.leader == listener) return false;
+        quorum_recount_of_own_vote(unproven, listener);
+        if (unproven.is_repeated)
+            election_safety_of_restart(server(unproven.leader), term, unproven.facts);
         return true;
     });
 }
@@ -45,10 +46,12 @@ void Checkers::heard_from_leader(Term term, NodeId listener) {
 // Forgets the tracked elections of a server that restarts. No other server has heard of them, so a
 // later election in the same term is no violation.
 void Checkers::forget_unproven_elections(const ObservedServer& s) {
-    std::erase_if(unproven_, [&](const UnprovenLeader& each) {
-        if (each.leader != s.self) return false;
-        if (!each.is_repeated)
-            std::erase_if(elections_, [&each](const Election& e) { return e.term == each.term; });
+    std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
+        if (unproven.leader != s.self) return false;
+        if (!unproven.is_repeated)
+            std::erase_if(elections_, [&unproven](const Election& election) {
+                return election.term == unproven.term;
+            });
         return true;
     });
 }

@@ -31,6 +31,8 @@ void FileSystemRecord::limit_pending(Seq now) {
     for (auto& [number, inode] : inodes_) save_data(inode, now);
 }
 
+// Applies a change of a name to the page cache, and appends it to the journal. It notes which files
+// the change concerns, because their names may mean other files by the time that it is saved.
 void FileSystemRecord::add_name(Pending added) {
     using enum FileChange::Kind;
     FileChange& change = added.change;
@@ -62,6 +64,8 @@ void FileSystemRecord::add_resize(Pending added) {
     ++changes_since_count_;
 }
 
+// Applies a write to the page cache, and keeps one pending change for each block that it touches,
+// because blocks reach the disk independently.
 void FileSystemRecord::add_write(const FileChange& write, Seq event, Time now,
                                  const std::string& words) {
     cached_.apply(write);
@@ -72,16 +76,16 @@ void FileSystemRecord::add_write(const FileChange& write, Seq event, Time now,
     if (std::exchange(inode.timestamp, timestamp) != timestamp) inode.timestamp_event = event;
 
     const std::uint64_t end = write.offset + write.data.size();
-    for (std::uint64_t at = write.offset; at < end; ++changes_since_count_) {
-        const std::uint64_t position = at / FileTree::block_size;
+    for (std::uint64_t offset = write.offset; offset < end; ++changes_since_count_) {
+        const std::uint64_t position = offset / FileTree::block_size;
         Page& page = inode.pages[position];
         page.has_failed = false;
         page.writes.push_back({event,
-                               {.kind = write.kind, .file = write.file, .offset = at},
+                               {.kind = write.kind, .file = write.file, .offset = offset},
                                words,
                                std::min(end, (position + 1) * FileTree::block_size),
                                cached_.find(write.file)->blocks.at(position)});
-        at = page.writes.back().end;
+        offset = page.writes.back().end;
     }
 }
 
@@ -91,28 +95,31 @@ bool FileSystemRecord::is_overwrite(const Pending& write) const {
 }
 
 // Returns the event up to which the sync must save the file system's journal; 0 if it needs none of
-// it.
+// it. That is the last change of the synced file that needs the journal: its creation, a new size,
+// or a new block. For fsync, but not for fdatasync, its names and its timestamp count, too.
 Seq FileSystemRecord::journal_forced_by(const Sync& sync) const {
     const FileTree::File* file = durable_.find(sync.file);
     if (file == nullptr) return 0;
     const bool is_full = sync.kind == FileChange::Kind::sync || file->is_folder;
     Seq last = 0;
     std::uint64_t shortest = std::numeric_limits<std::uint64_t>::max();
-    for (const Pending& each : journal_) {
-        if (each.event > sync.begun) break;
-        if (each.change.file != sync.file && each.replaced != sync.file && !each.is_in(sync.file))
+    for (const Pending& pending : journal_) {
+        if (pending.event > sync.begun) break;
+        if (pending.change.file != sync.file && pending.replaced != sync.file &&
+            !pending.is_in(sync.file))
             continue;
-        if (each.shrinks) shortest = std::min(shortest, each.change.offset);
-        if (is_full || each.change.kind == FileChange::Kind::create || each.grows || each.shrinks)
-            last = each.event;
+        if (pending.shrinks) shortest = std::min(shortest, pending.change.offset);
+        if (is_full || pending.change.kind == FileChange::Kind::create || pending.grows ||
+            pending.shrinks)
+            last = pending.event;
     }
     const auto inode = inodes_.find(sync.file);
     if (inode == inodes_.end()) return last;
     if (is_full) last = std::max(last, std::min(inode->second.timestamp_event, sync.begun));
     for (const auto& [position, page] : inode->second.pages)
-        for (const Pending& each : page.writes)
-            if (each.event < sync.begun && (each.end > shortest || !is_overwrite(each)))
-                last = std::max(last, each.event);
+        for (const Pending& write : page.writes)
+            if (write.event < sync.begun && (write.end > shortest || !is_overwrite(write)))
+                last = std::max(last, write.event);
     return last;
 }
 
@@ -121,14 +128,14 @@ Seq FileSystemRecord::journal_forced_by(const Sync& sync) const {
 std::set<Seq> FileSystemRecord::names_left_by_posix(FileNumber synced, Seq forced) const {
     std::set<Seq> left;
     RelatedNames saved;
-    for (auto each = journal_.rbegin(); each != journal_.rend(); ++each) {
-        if (each->event > forced || !each->change.is_of_name()) continue;
-        if (!each->is_in(synced) && !saved.includes(*each))
-            left.insert(left.begin(), each->event);
-        else if (each->depends_on_earlier_names)
+    for (auto pending = journal_.rbegin(); pending != journal_.rend(); ++pending) {
+        if (pending->event > forced || !pending->change.is_of_name()) continue;
+        if (!pending->is_in(synced) && !saved.includes(*pending))
+            left.insert(left.begin(), pending->event);
+        else if (pending->depends_on_earlier_names)
             break;
         else
-            saved.add(*each);
+            saved.add(*pending);
     }
     return left;
 }
@@ -149,26 +156,26 @@ void FileSystemRecord::fail_sync(const Sync& sync) {
 // Makes the changes of names and sizes up to the event `last` durable. It saves no appended block,
 // because such a block enters the journal only when its data is written back.
 void FileSystemRecord::save_journal(Seq last, const std::set<Seq>& except) {
-    for (Pending& each : journal_) {
-        if (each.event > last) break;
-        each.is_in_journal = true;
-        if (except.contains(each.event)) continue;
-        save(each);
-        if (each.shrinks) truncate_writes(each);
-        for (const FileNumber number : {each.change.file, each.replaced})
+    for (Pending& pending : journal_) {
+        if (pending.event > last) break;
+        pending.is_in_journal = true;
+        if (except.contains(pending.event)) continue;
+        save(pending);
+        if (pending.shrinks) truncate_writes(pending);
+        for (const FileNumber number : {pending.change.file, pending.replaced})
             if (durable_.find(number) == nullptr) inodes_.erase(number);
     }
-    std::erase_if(journal_, [&](const Pending& each) {
-        return each.event <= last && !except.contains(each.event);
+    std::erase_if(journal_, [&](const Pending& pending) {
+        return pending.event <= last && !except.contains(pending.event);
     });
 }
 
 void FileSystemRecord::save_data(Inode& inode, Seq before) {
     for (auto& [position, page] : inode.pages) {
         if (page.has_failed) continue;
-        auto each = page.writes.begin();
-        for (; each != page.writes.end() && each->event < before; ++each) save(*each);
-        page.writes.erase(page.writes.begin(), each);
+        auto write = page.writes.begin();
+        for (; write != page.writes.end() && write->event < before; ++write) save(*write);
+        page.writes.erase(page.writes.begin(), write);
     }
     std::erase_if(inode.pages, [](const auto& page) { return page.second.writes.empty(); });
 }
@@ -187,13 +194,13 @@ void FileSystemRecord::truncate_writes(const Pending& resize) {
     const std::uint64_t size = resize.change.offset;
     auto& pages = inodes_[resize.change.file].pages;
     for (auto page = pages.lower_bound(resize.position()); page != pages.end(); ++page) {
-        std::erase_if(page->second.writes, [&](const Pending& each) {
-            return each.event < resize.event && each.change.offset >= size;
+        std::erase_if(page->second.writes, [&](const Pending& write) {
+            return write.event < resize.event && write.change.offset >= size;
         });
-        for (Pending& each : page->second.writes) {
-            if (each.event > resize.event) break;
-            each.end = std::min(each.end, size);
-            each.block = FileTree::cut(each.block, size % FileTree::block_size);
+        for (Pending& write : page->second.writes) {
+            if (write.event > resize.event) break;
+            write.end = std::min(write.end, size);
+            write.block = FileTree::cut(write.block, size % FileTree::block_size);
         }
     }
 }

@@ -30,14 +30,15 @@ std::string FileTree::path_of(const FileName& name) const {
 }
 
 std::vector<FileTree::PathEntry> FileTree::list() const {
-    std::vector<PathEntry> all;
-    for (const auto& [name, number] : files_.at(root_folder).names) all.push_back({number, name});
-    for (std::size_t i = 0; i < all.size(); ++i)
-        for (const auto& [name, number] : files_.at(all[i].number).names)
-            all.push_back({number, all[i].path + "/" + name});
-    std::sort(all.begin(), all.end(),
+    std::vector<PathEntry> entries;
+    for (const auto& [name, number] : files_.at(root_folder).names)
+        entries.push_back({number, name});
+    for (std::size_t i = 0; i < entries.size(); ++i)
+        for (const auto& [name, number] : files_.at(entries[i].number).names)
+            entries.push_back({number, entries[i].path + "/" + name});
+    std::sort(entries.begin(), entries.end(),
               [](const PathEntry& a, const PathEntry& b) { return a.path < b.path; });
-    return all;
+    return entries;
 }
 
 std::uint64_t FileTree::stored_bytes() const {
@@ -56,6 +57,7 @@ const char* FileTree::problem_with(const FileChange& change) const {
     return is_folder && !change.is_sync() ? "a folder has no data" : nullptr;
 }
 
+// Returns why no file system could create, link, remove, or rename this name; null if one could.
 const char* FileTree::problem_with_name(const FileChange& change) const {
     using enum FileChange::Kind;
     const FileName& name = change.kind == rename ? change.new_name : change.name;
@@ -82,8 +84,9 @@ const char* FileTree::problem_with_name(const FileChange& change) const {
 const char* FileTree::problem_with_rename(const FileChange& change) const {
     const File* moved = find(find(change.name));
     const File* replaced = find(find(change.new_name));
-    for (FileNumber at = change.new_name.folder; at != root_folder; at = find(at)->links[0].folder)
-        if (find(at) == moved) return "a folder can't move into itself";
+    for (FileNumber ancestor = change.new_name.folder; ancestor != root_folder;
+         ancestor = find(ancestor)->links[0].folder)
+        if (find(ancestor) == moved) return "a folder can't move into itself";
     if (replaced == nullptr || replaced == moved) return nullptr;
     if (replaced->is_folder != moved->is_folder)
         return "a file and a folder can't replace each other";
@@ -124,8 +127,8 @@ void FileTree::remove_name(const FileName& name) {
     const FileNumber number = find(name);
     files_.at(name.folder).names.erase(name.text);
     auto& links = files_.at(number).links;
-    std::erase_if(links, [&name](const FileName& each) {
-        return each.folder == name.folder && each.text == name.text;
+    std::erase_if(links, [&name](const FileName& link) {
+        return link.folder == name.folder && link.text == name.text;
     });
     if (links.empty()) files_.erase(number);
 }
@@ -172,11 +175,11 @@ FileTree::Block FileTree::cut(const Block& block, std::uint64_t size) {
 
 void FileTree::remove_unreachable() {
     std::set<FileNumber> named{root_folder};
-    for (const PathEntry& each : list()) named.insert(each.number);
+    for (const PathEntry& entry : list()) named.insert(entry.number);
     std::erase_if(files_, [&named](const auto& file) { return !named.contains(file.first); });
     for (auto& [number, file] : files_)
         std::erase_if(file.links,
-                      [&named](const FileName& each) { return !named.contains(each.folder); });
+                      [&named](const FileName& link) { return !named.contains(link.folder); });
 }
 
 }  // namespace whitewater::sim

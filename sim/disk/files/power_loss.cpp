@@ -1,4 +1,48 @@
 // Decides which changes of files survive a power loss.
+//
+// The problem: a store is correct only if it recovers from every state that a real file system can
+// leave. But a state that none can leave would be a false alarm. Synced changes are durable, so
+// this file decides only about the *pending* ones. It numbers them from 1 in the order in which the
+// program made them. A write counts once for each block of 4,096 bytes that it touches.
+//
+// One power loss first draws two things: how many pending changes the file system's journal has
+// reached, and the chance that a piece of data was written back.
+//
+//     style               the journal has          the chance for data
+//     losing              nothing                  0%
+//     keeping             all                      100%
+//     prefix              the first k              100% for the first k, and 0% after them
+//     tearing, garbling   all                      0% or 50%
+//     any                 nothing, k, or all       0%, 50%, 90%, or 100%
+//
+// Then it decides about each change, oldest first:
+//
+// 1. A change of a name or a size survives exactly if the journal has it. So if one survives, all
+//    earlier ones do, in whichever file. It saves no data. Only Model::posix may lose a name that
+//    the journal has, and then also the later changes of the same name or file.
+// 2. An overwrite of bytes that the durable file has doesn't need the journal. Each of its sectors
+//    is written back by chance. A sector that misses one write also misses all later ones.
+// 3. An append, or a write into a hole, needs the journal. If the journal lacks it, the file
+//    doesn't grow. If the journal has it, its block is written back whole by chance. If that fails,
+//    a coin decides whether the file grows anyway, which leaves zeros. So does a later block that
+//    survives. Rule 2 still applies to a block that the durable file already has.
+// 4. A write whose sync has failed is lost, even in the style `keeping`, and even if a later sync
+//    has succeeded. Only another write to its block gives it a new chance.
+// 5. At the end, each file without a path is gone, with all its data.
+//
+// For example, n1 has synced the files `meta` (1,024 bytes), `log` (4,096 bytes), and `old`. It
+// makes six more changes without a sync. The power fails, the journal has the first five changes,
+// and the chance for data is 50%. This is one possible result:
+//
+//     1  overwrite all of `meta`        torn: its first sector is new, and its second one is old
+//     2  append 4,096 bytes to `log`    zeroed: `log` has 8,192 bytes, but the new ones are zeros
+//     3  create `snap.tmp`              kept
+//     4  write 100 bytes to `snap.tmp`  lost: neither the data nor the size was saved
+//     5  rename `snap.tmp` to `snap`    kept, so `snap` exists, but is empty
+//     6  remove `old`                   lost, so `old` is back
+//
+// A sync of `snap.tmp` before the rename would have made 3 and 4 durable, but neither 1 nor 2. With
+// these draws, no result has `snap.tmp`, or lacks `old`.
 #include <algorithm>
 #include <array>
 #include <set>
@@ -12,25 +56,24 @@ namespace whitewater::sim {
 // Decides about the pending changes, oldest first, and saves what survives.
 class FileSystemRecord::PowerLoss {
   public:
-    // Draws how much of the journal and of the data survives, for `all` pending changes. Most bugs
-    // need an extreme, such as the whole journal without any data. Independent draws for each
-    // change would rarely give one.
-    PowerLoss(FileSystemRecord& record, const CrashDraw& draw, std::uint64_t all)
+    // Draws how much of the journal and of the data survives. Most bugs need an extreme, such as
+    // the whole journal without any data. Independent draws for each change would rarely give one.
+    PowerLoss(FileSystemRecord& record, const CrashDraw& draw, std::uint64_t pending_count)
         : record_(record), draw_(draw) {
-        const std::uint64_t some = uniform(draw.key.with("journal"), 0, all);
+        const std::uint64_t prefix = uniform(draw.key.with("journal"), 0, pending_count);
         if (draw.style == CrashStyle::losing) return;
         if (draw.style == CrashStyle::keeping || draw.style == CrashStyle::prefix) {
-            journal_end_ = data_end_ = draw.style == CrashStyle::keeping ? all : some;
+            journal_end_ = data_end_ = draw.style == CrashStyle::keeping ? pending_count : prefix;
             written_back_share_ = Ratio::percent(100);
             return;
         }
-        data_end_ = all;
+        data_end_ = pending_count;
         if (draw.style != CrashStyle::any) {
-            journal_end_ = all;
+            journal_end_ = pending_count;
             written_back_share_ = Ratio::percent(std::array{0, 50}[pick(2)]);
             return;
         }
-        journal_end_ = std::array<std::uint64_t, 4>{0, some, some, all}[pick(4)];
+        journal_end_ = std::array<std::uint64_t, 4>{0, prefix, prefix, pending_count}[pick(4)];
         written_back_share_ = Ratio::percent(std::array{0, 50, 50, 90, 100}[pick(5)]);
     }
 
@@ -49,6 +92,8 @@ class FileSystemRecord::PowerLoss {
     }
     bool is_written_back() { return chance(draw_.key.with(++draws_), written_back_share_); }
 
+    // Decides about a change of a name or a size that the journal lacks. It is lost, but the zeros
+    // that a truncation wrote into the rest of its last block may have reached the disk.
     PowerLossEffect lose(const Pending& pending) {
         if (!pending.shrinks) return PowerLossEffect::lost;
         const std::uint64_t size = pending.change.offset;
@@ -59,6 +104,7 @@ class FileSystemRecord::PowerLoss {
                                                                             : PowerLossEffect::lost;
     }
 
+    // Decides about a change of a name or a size that the journal has. Only POSIX may lose it.
     PowerLossEffect from_journal(const Pending& pending) {
         const bool needs_lost_name = pending.depends_on_earlier_names
                                          ? !lost_names_.is_empty()
@@ -90,8 +136,9 @@ class FileSystemRecord::PowerLoss {
         if (grows) record_.durable_.resize(number, write.end);
         const PowerLossEffect in_place = overwrite(write);
         if (!record_.is_overwrite(write))
-            for (std::uint64_t at = begin; at < end; at += draw_.sector_size)
-                stale_sectors_.emplace(number, at);
+            for (std::uint64_t sector_begin = begin; sector_begin < end;
+                 sector_begin += draw_.sector_size)
+                stale_sectors_.emplace(number, sector_begin);
         return grows && in_place == PowerLossEffect::lost ? PowerLossEffect::zeroed : in_place;
     }
 
@@ -104,7 +151,7 @@ class FileSystemRecord::PowerLoss {
     }
 
     // Decides about a write to bytes that the durable file already has. They change in place,
-    // sector by sector, without the journal.
+    // sector by sector, without the journal. Saves the mix of old and new sectors that results.
     PowerLossEffect overwrite(const Pending& write) {
         const FileNumber number = write.change.file;
         const FileTree::File& file = *record_.durable_.find(number);
@@ -113,18 +160,19 @@ class FileSystemRecord::PowerLoss {
         if (decided_ > data_end_ || write.change.offset >= end || old == file.blocks.end() ||
             has_moved(write))
             return PowerLossEffect::lost;
-        const std::uint64_t sector = draw_.sector_size;
+        const std::uint64_t sector_size = draw_.sector_size;
         auto mixed = std::make_shared<FileTree::BlockBytes>(*old->second);
         bool has_new = false;
         bool has_old = end < write.end;
-        for (std::uint64_t at = write.change.offset / sector * sector; at < end; at += sector) {
-            if (stale_sectors_.contains({number, at}) || !is_written_back()) {
-                stale_sectors_.emplace(number, at);
+        const std::uint64_t first_sector = write.change.offset / sector_size * sector_size;
+        for (std::uint64_t offset = first_sector; offset < end; offset += sector_size) {
+            if (stale_sectors_.contains({number, offset}) || !is_written_back()) {
+                stale_sectors_.emplace(number, offset);
                 has_old = true;
                 continue;
             }
-            const std::uint64_t begin = at % FileTree::block_size;
-            std::copy_n(write.block->data() + begin, sector, mixed->data() + begin);
+            const std::uint64_t in_block = offset % FileTree::block_size;
+            std::copy_n(write.block->data() + in_block, sector_size, mixed->data() + in_block);
             has_new = true;
         }
         if (!has_new) return PowerLossEffect::lost;
@@ -146,30 +194,34 @@ class FileSystemRecord::PowerLoss {
     RelatedNames lost_names_;
 };
 
+// Merges the journal and the written blocks into the order in which the program made them, and lets
+// PowerLoss decide about each. The durable files then become what the next start reads.
 std::vector<FileSystemRecord::Loss> FileSystemRecord::lose_power(const CrashDraw& draw) {
     CHECK(draw.sector_size > 0 && FileTree::block_size % draw.sector_size == 0,
           "a block must consist of whole sectors");
-    std::vector<Pending> all = std::exchange(journal_, {});
+    std::vector<Pending> pending_changes = std::exchange(journal_, {});
     for (const auto& [number, inode] : inodes_)
         for (const auto& [position, page] : inode.pages)
-            all.insert(all.end(), page.writes.begin(), page.writes.end());
-    std::sort(all.begin(), all.end(), [](const Pending& a, const Pending& b) {
-        return std::pair(a.event, a.change.offset) < std::pair(b.event, b.change.offset);
-    });
-    PowerLoss power_loss(*this, draw, all.size());
+            pending_changes.insert(pending_changes.end(), page.writes.begin(), page.writes.end());
+    std::sort(pending_changes.begin(), pending_changes.end(),
+              [](const Pending& a, const Pending& b) {
+                  return std::pair(a.event, a.change.offset) < std::pair(b.event, b.change.offset);
+              });
+    PowerLoss power_loss(*this, draw, pending_changes.size());
     std::vector<Loss> losses;
-    for (const Pending& each : all) {
-        const PowerLossEffect fate = power_loss.decide(each);
-        if (losses.empty() || losses.back().event != each.event)
-            losses.push_back({each.event, each.change.kind, fate, each.words});
+    for (const Pending& pending : pending_changes) {
+        const PowerLossEffect fate = power_loss.decide(pending);
+        if (losses.empty() || losses.back().event != pending.event)
+            losses.push_back({pending.event, pending.change.kind, fate, pending.words});
         // The combined outcome for all blocks of one write.
-        PowerLossEffect& of_all = losses.back().fate;
-        if (fate == of_all) continue;
+        PowerLossEffect& combined = losses.back().fate;
+        if (fate == combined) continue;
         const bool has_part = fate == PowerLossEffect::kept || fate == PowerLossEffect::torn ||
-                              of_all == PowerLossEffect::kept || of_all == PowerLossEffect::torn;
-        of_all = has_part ? PowerLossEffect::torn : std::max(fate, of_all);
+                              combined == PowerLossEffect::kept ||
+                              combined == PowerLossEffect::torn;
+        combined = has_part ? PowerLossEffect::torn : std::max(fate, combined);
     }
-    std::erase_if(losses, [](const Loss& each) { return each.fate == PowerLossEffect::kept; });
+    std::erase_if(losses, [](const Loss& loss) { return loss.fate == PowerLossEffect::kept; });
     inodes_.clear();
     durable_.remove_unreachable();
     cached_ = durable_;

@@ -83,7 +83,11 @@ class FaultTextParser {
     bool add_value(std::string_view word) {
         using enum DetailKey;
         const DetailKey ratio = form_ == "clock drift" ? rate_ppm : share_ppm;
-        const DetailKey amount = word.starts_with('#') ? nth : word.ends_with('%') ? ratio : by_us;
+        DetailKey amount = by_us;
+        if (word.starts_with('#'))
+            amount = nth;
+        else if (word.ends_with('%'))
+            amount = ratio;
         if (set(amount, amount_in(word))) return true;
         if (form_ == "crash at") return set(moment_, position_in(actions, word));
         if (form_ != "crash") return word == "any" || set(messages, message_kind(word, schema_));
@@ -119,11 +123,14 @@ std::vector<std::string_view> split_at_spaces(std::string_view text) {
     return words;
 }
 
+// Reads "#2" as 2, "1.5ms" as 1,500 microseconds, and "20%" as 200,000 ppm. It moves the decimal
+// point in the text, which avoids floating point. A negative amount wraps around.
 std::optional<std::uint64_t> amount_in(std::string_view word) {
     if (word.starts_with('#')) return decimal_in(word.substr(1));
     const bool is_negative = word.starts_with('-');
     if (is_negative || word.starts_with('+')) word.remove_prefix(1);
     const std::size_t unit_at = std::min(word.find_first_not_of("0123456789."), word.size());
+    // The position of a unit is the power of ten that turns it into microseconds or into ppm.
     const auto units = std::to_array<std::string_view>({"us", "", "", "ms", "%", "", "s"});
     const std::optional<std::uint64_t> zeros = position_in(units, word.substr(unit_at));
     if (unit_at == 0 || unit_at == word.size() || !zeros) return std::nullopt;

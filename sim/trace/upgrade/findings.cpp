@@ -139,34 +139,36 @@ void find_wrong_answer(const Trace& trace, TraceFinding& finding) {
 std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
     if (finding.name == "recovery" || finding.name == "limit") return 0;
     std::uint64_t line = 0;
-    for (const Trace::TextOf& each : trace.texts) {
-        const Record& event = trace.records[each.seq - 1];
+    for (const Trace::TextOf& event_text : trace.texts) {
+        const Record& event = trace.records[event_text.seq - 1];
         if (event.kind == step_event &&
-            finding.sentence.find("'" + std::string(each.text) + "'") != std::string::npos)
+            finding.sentence.find("'" + std::string(event_text.text) + "'") != std::string::npos)
             line = event.a;
     }
     return line;
 }
 
-// Rebuilds a finding from an old verdict's text, such as "expectation: expect: the sentence".
+// Rebuilds a finding from an old verdict's text, such as "expectation: expect: the sentence", and
+// puts it first, because it decided the run. If a violation has already given it, it only moves.
 void read_verdict(Trace& trace) {
     std::string_view text = trace.verdict;
     std::string verdict = take_part(text);
     if (text.find(": ") == std::string_view::npos) return;
     TraceFinding finding = finding_in(std::move(verdict), text);
-    std::vector<TraceFinding>& all = trace.findings;
-    const auto same = std::find_if(all.begin(), all.end(), [&finding](const TraceFinding& each) {
-        return each.name == finding.name && each.sentence == finding.sentence;
-    });
-    if (same != all.end()) {
-        std::rotate(all.begin(), same, same + 1);
+    std::vector<TraceFinding>& findings = trace.findings;
+    const auto same =
+        std::find_if(findings.begin(), findings.end(), [&finding](const TraceFinding& known) {
+            return known.name == finding.name && known.sentence == finding.sentence;
+        });
+    if (same != findings.end()) {
+        std::rotate(findings.begin(), same, same + 1);
         return;
     }
     if (finding.verdict == "not linearizable") find_wrong_answer(trace, finding);
     if (finding.event == 0 && finding.verdict != "vacuous" && !trace.records.empty())
         locate_finding_at(trace.records.back(), finding);
     finding.line = line_of(trace, finding);
-    all.insert(all.begin(), std::move(finding));
+    findings.insert(findings.begin(), std::move(finding));
 }
 
 }  // namespace

@@ -63,6 +63,8 @@ NodeSet clients_of_load(const WordViews& words) {
 
 }  // namespace
 
+// Derives the label and the details of a step or a request, such as its servers and its duration,
+// from its text. Newer traces store those, but old ones have only the text.
 void upgrade_step_or_request(Record& event, std::string_view text, DetailList& details) {
     if (event.kind != step_event && event.kind != requested_event) return;
     const WordViews words = split_at_spaces(text);
@@ -78,7 +80,10 @@ void upgrade_step_or_request(Record& event, std::string_view text, DetailList& d
     if (kind == "load") details.add(DetailKey::nodes, clients_of_load(words));
     if (text.starts_with("await load done ")) details.add(for_load_key, true);
     if (kind == "operation" || kind == "expect") return;  // they may end with any key and value
-    add_duration(words, kind == "wait" ? "wait" : kind == "await" ? "within" : "for", details);
+    std::string_view word_before_duration = "for";
+    if (kind == "wait") word_before_duration = "wait";
+    if (kind == "await") word_before_duration = "within";
+    add_duration(words, word_before_duration, details);
 }
 
 void upgrade_script_schema(Schema& schema) {

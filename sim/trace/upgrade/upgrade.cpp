@@ -29,12 +29,15 @@ void read_configuration(std::string_view text, DetailList& details) {
 }  // namespace
 
 NodeSet addresses_in(std::string_view text) {
-    NodeSet found;
+    NodeSet addresses;
     for (const std::string_view word : split_at_spaces(text))
-        if (const NodeId id = address_named(word).value_or(nobody); id != nobody) found.insert(id);
-    return found;
+        if (const NodeId id = address_named(word).value_or(nobody); id != nobody)
+            addresses.insert(id);
+    return addresses;
 }
 
+// Adds the newer schema to an old trace, and derives each event's label and details from its text,
+// so that no other reader needs to parse sentences.
 void upgrade(Trace& trace) {
     std::vector<Schema::DetailRow>& rows = trace.schema.details;
     rows = simulator_schema().details;
@@ -43,13 +46,13 @@ void upgrade(Trace& trace) {
     rows.push_back({learners_key, "learners", DetailType::nodes});
     upgrade_script_schema(trace.schema);
     DetailList details;
-    for (const Trace::TextOf& each : trace.texts) {
-        Record& event = trace.records[each.seq - 1];
+    for (const Trace::TextOf& event_text : trace.texts) {
+        Record& event = trace.records[event_text.seq - 1];
         details.clear();
         if (event.kind == configured_kind || event.kind == members_kind)
-            read_configuration(each.text, details);
-        upgrade_fault(event, each.text, trace.schema, details);
-        upgrade_step_or_request(event, each.text, details);
+            read_configuration(event_text.text, details);
+        upgrade_fault(event, event_text.text, trace.schema, details);
+        upgrade_step_or_request(event, event_text.text, details);
         trace.add_details(event.seq, details.view());
     }
     upgrade_findings(trace);

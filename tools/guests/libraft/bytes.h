@@ -7,16 +7,16 @@
 #include <stdint.h>
 
 typedef struct {
-    char *data; /* NULL: only count the bytes */
+    char* data; /* NULL: only count the bytes */
     size_t size;
     bool reading;
 } message_bytes;
 
-static inline uint64_t read_or_write(message_bytes *bytes, uint64_t number) {
+static inline uint64_t read_or_write(message_bytes* bytes, uint64_t number) {
     bytes->size += sizeof number;
     if (bytes->data == NULL) return number;
-    uint64_t *at = (uint64_t *)(bytes->data + bytes->size) - 1;
-    return bytes->reading ? *at : (*at = number);
+    uint64_t* slot = (uint64_t*)(bytes->data + bytes->size) - 1;
+    return bytes->reading ? *slot : (*slot = number);
 }
 
 /* Reads or writes a number of any type. */

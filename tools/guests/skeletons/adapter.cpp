@@ -16,31 +16,31 @@ struct Rpc : ww::Message {
     std::vector<ww::Entry> entries{};
 };
 
-std::string encode(const Rpc& m) {
+std::string encode(const Rpc& rpc) {
     std::ostringstream text;
-    text << static_cast<int>(m.kind) << ' ' << static_cast<int>(m.answer) << ' ' << m.term << ' '
-         << m.index << ' ' << m.last_term << ' ' << m.prev_index << ' ' << m.prev_term << ' '
-         << m.commit_index;
-    for (const ww::Entry& each : m.entries)
-        text << ' ' << each.term << ' ' << each.data.size() << ':' << each.data;
+    text << static_cast<int>(rpc.kind) << ' ' << static_cast<int>(rpc.answer) << ' ' << rpc.term
+         << ' ' << rpc.index << ' ' << rpc.last_term << ' ' << rpc.prev_index << ' '
+         << rpc.prev_term << ' ' << rpc.commit_index;
+    for (const ww::Entry& entry : rpc.entries)
+        text << ' ' << entry.term << ' ' << entry.data.size() << ':' << entry.data;
     return text.str();
 }
 
 Rpc decode(const std::string& data) {
     std::istringstream text(data);
-    Rpc m;
+    Rpc rpc;
     int kind = 0, answer = 0;
-    text >> kind >> answer >> m.term >> m.index >> m.last_term >> m.prev_index >> m.prev_term >>
-        m.commit_index;
-    m.kind = static_cast<Kind>(kind);
-    m.answer = static_cast<ww::Answer>(answer);
+    text >> kind >> answer >> rpc.term >> rpc.index >> rpc.last_term >> rpc.prev_index >>
+        rpc.prev_term >> rpc.commit_index;
+    rpc.kind = static_cast<Kind>(kind);
+    rpc.answer = static_cast<ww::Answer>(answer);
     std::streamsize size = 0;
-    for (ww::Entry each; (text >> each.term >> size).ignore(); m.entries.push_back(each)) {
-        each.data.resize(static_cast<std::size_t>(size));
-        text.read(each.data.data(), size);
-        each.kind = size == 0 ? ww::EntryKind::noop : ww::EntryKind::command;
+    for (ww::Entry entry; (text >> entry.term >> size).ignore(); rpc.entries.push_back(entry)) {
+        entry.data.resize(static_cast<std::size_t>(size));
+        text.read(entry.data.data(), size);
+        entry.kind = size == 0 ? ww::EntryKind::noop : ww::EntryKind::command;
     }
-    return m;
+    return rpc;
 }
 
 class Adapter : public ww::Server {
@@ -48,8 +48,8 @@ class Adapter : public ww::Server {
     // Starts from what survived on the disk. Take the time and all random numbers from Whitewater.
     Adapter(ww::Host& host, const ww::Start& start)
         : host_(host), start_(start), random_(start.seed), log_(start.disk.entries) {
-        for (const ww::Member& each : start.members)
-            if (each.id != start.id) peers_[each.id] = {};
+        for (const ww::Member& member : start.members)
+            if (member.id != start.id) peers_[member.id] = {};
         state_.term = start.disk.term;
         vote_ = start.disk.voted_for;
         delay_election();
@@ -63,8 +63,9 @@ class Adapter : public ww::Server {
         vote_ = start_.id;
         host_.save({state_.term, vote_});
         delay_election();
-        for (const auto& each : peers_)
-            send({{each.first, Kind::request_vote, {}, 0, {}, log_.size(), term_at(log_.size())}});
+        const ww::Index last = log_.size();
+        for (const auto& [peer, progress] : peers_)
+            send({{peer, Kind::request_vote, {}, 0, {}, last, term_at(last)}});
         votes_.clear();
         count_vote(start_.id);
     }
@@ -75,17 +76,17 @@ class Adapter : public ww::Server {
     }
 
     void on_message(ww::ServerId from, const std::string& data) override {
-        const Rpc m = decode(data);
-        if (m.term > state_.term) {
+        const Rpc rpc = decode(data);
+        if (rpc.term > state_.term) {
             if (state_.role == ww::Role::leader) delay_election();
-            state_ = {ww::Role::follower, m.term, state_.commit_index, 0, state_.next_tick};
+            state_ = {ww::Role::follower, rpc.term, state_.commit_index, 0, state_.next_tick};
             host_.save({state_.term, vote_ = 0});
         }
-        if (m.kind == Kind::request_vote) return on_request_vote(from, m);
-        if (m.kind == Kind::append_entries) return on_append(from, m);
-        if (m.term < state_.term) return;
-        if (m.kind == Kind::append_entries_reply) return on_append_reply(from, m);
-        if (m.answer == ww::Answer::accepted) count_vote(from);
+        if (rpc.kind == Kind::request_vote) return on_request_vote(from, rpc);
+        if (rpc.kind == Kind::append_entries) return on_append(from, rpc);
+        if (rpc.term < state_.term) return;
+        if (rpc.kind == Kind::append_entries_reply) return on_append_reply(from, rpc);
+        if (rpc.answer == ww::Answer::accepted) count_vote(from);
     }
 
   private:
@@ -93,9 +94,9 @@ class Adapter : public ww::Server {
         ww::Index next = 0, match = 0;
     };
 
-    void on_request_vote(ww::ServerId from, const Rpc& m) {
-        const bool grants = m.term == state_.term && (vote_ == 0 || vote_ == from) &&
-                            std::pair(m.last_term, m.index) >=
+    void on_request_vote(ww::ServerId from, const Rpc& rpc) {
+        const bool grants = rpc.term == state_.term && (vote_ == 0 || vote_ == from) &&
+                            std::pair(rpc.last_term, rpc.index) >=
                                 std::pair(term_at(log_.size()), ww::Index{log_.size()});
         if (grants) {
             host_.save({state_.term, vote_ = from});  // it is on disk when save() returns
@@ -109,7 +110,7 @@ class Adapter : public ww::Server {
         votes_.insert(voter);
         if (state_.role != ww::Role::candidate || !is_majority(votes_.size())) return;
         state_ = {ww::Role::leader, state_.term, state_.commit_index, start_.id};
-        for (auto& each : peers_) each.second = {log_.size() + 1, 0};
+        for (auto& [peer, progress] : peers_) progress = {log_.size() + 1, 0};
         append({state_.term, "", ww::EntryKind::noop});
     }
 
@@ -124,44 +125,46 @@ class Adapter : public ww::Server {
         constexpr std::size_t largest_batch = 64;
         state_.next_tick = host_.now() + start_.heartbeat_interval;
         for (const auto& [peer, progress] : peers_) {
-            Rpc m{{peer, Kind::append_entries}};
-            m.prev_index = m.index = progress.next - 1;
-            while (m.index < log_.size() && m.entries.size() < largest_batch)
-                m.entries.push_back(log_[m.index++]);
-            m.prev_term = term_at(m.prev_index);
-            m.last_term = term_at(m.index);
-            m.commit_index = state_.commit_index;
-            send(m);
+            Rpc rpc{{peer, Kind::append_entries}};
+            rpc.prev_index = rpc.index = progress.next - 1;
+            while (rpc.index < log_.size() && rpc.entries.size() < largest_batch)
+                rpc.entries.push_back(log_[rpc.index++]);
+            rpc.prev_term = term_at(rpc.prev_index);
+            rpc.last_term = term_at(rpc.index);
+            rpc.commit_index = state_.commit_index;
+            send(rpc);
         }
     }
 
-    void on_append(ww::ServerId from, const Rpc& m) {
+    // Handles AppendEntries: checks that the logs match, saves the new entries, and then replies.
+    void on_append(ww::ServerId from, const Rpc& rpc) {
         // A refusal tells the leader to go back to our commit index, which surely matches.
         Rpc reply{{from, Kind::append_entries_reply, {}, 0, ww::Answer::rejected}};
         reply.prev_index = state_.commit_index;
-        if (m.term < state_.term) return send(reply);
+        if (rpc.term < state_.term) return send(reply);
         state_ = {ww::Role::follower, state_.term, state_.commit_index, from};
         delay_election();
-        if (m.prev_index > log_.size() || term_at(m.prev_index) != m.prev_term) return send(reply);
-        ww::Index match = m.prev_index;
-        auto first_new = m.entries.begin();
-        for (; match < std::min<ww::Index>(m.index, log_.size()); ++match, ++first_new)
+        if (rpc.prev_index > log_.size() || term_at(rpc.prev_index) != rpc.prev_term)
+            return send(reply);
+        ww::Index match = rpc.prev_index;
+        auto first_new = rpc.entries.begin();
+        for (; match < std::min<ww::Index>(rpc.index, log_.size()); ++match, ++first_new)
             if (term_at(match + 1) != first_new->term) break;
-        if (match < m.index) {
+        if (match < rpc.index) {
             log_.resize(match);
-            log_.insert(log_.end(), first_new, m.entries.end());
-            host_.save({state_.term, vote_, match + 1, {first_new, m.entries.end()}});
+            log_.insert(log_.end(), first_new, rpc.entries.end());
+            host_.save({state_.term, vote_, match + 1, {first_new, rpc.entries.end()}});
         }
-        commit(std::min(m.commit_index, m.index));
-        send({{from, Kind::append_entries_reply, {}, 0, ww::Answer::accepted, m.index}});
+        commit(std::min(rpc.commit_index, rpc.index));
+        send({{from, Kind::append_entries_reply, {}, 0, ww::Answer::accepted, rpc.index}});
     }
 
-    void on_append_reply(ww::ServerId from, const Rpc& m) {
+    void on_append_reply(ww::ServerId from, const Rpc& rpc) {
         if (state_.role != ww::Role::leader) return;
-        const ww::Index match = std::max(peers_[from].match, m.index);
-        peers_[from] = {std::max(match, m.prev_index) + 1, match};
+        const ww::Index match = std::max(peers_[from].match, rpc.index);
+        peers_[from] = {std::max(match, rpc.prev_index) + 1, match};
         std::size_t copies = 1;
-        for (const auto& each : peers_) copies += each.second.match >= match ? 1 : 0;
+        for (const auto& [peer, progress] : peers_) copies += progress.match >= match ? 1 : 0;
         if (is_majority(copies) && term_at(match) == state_.term) commit(match);
     }
 
@@ -171,10 +174,10 @@ class Adapter : public ww::Server {
                 host_.apply(state_.commit_index, entry.data);
     }
 
-    void send(Rpc m) {
-        m.term = state_.term;
-        m.data = encode(m);
-        host_.send(m);
+    void send(Rpc rpc) {
+        rpc.term = state_.term;
+        rpc.data = encode(rpc);
+        host_.send(rpc);
     }
 
     void delay_election() {

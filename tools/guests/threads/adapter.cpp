@@ -14,35 +14,35 @@ std::optional<ww::Message> decode(const ww::Connection& connection, std::string_
                               Kind::append_entries_reply};
     const std::optional<example::Frame> frame = example::first_frame(bytes);
     if (!frame) return std::nullopt;
-    const example::Message& m = frame->message;
-    ww::Message sent{connection.peer, kinds[m.kind], std::string(bytes.substr(0, frame->size)),
-                     m.term};
+    const example::Message& message = frame->message;
+    ww::Message sent{connection.peer, kinds[message.kind],
+                     std::string(bytes.substr(0, frame->size)), message.term};
     if (sent.kind == Kind::request_vote_reply || sent.kind == Kind::append_entries_reply) {
-        sent.answer = m.is_accepted ? ww::Answer::accepted : ww::Answer::rejected;
-        sent.index = m.is_accepted ? m.index : 0;
+        sent.answer = message.is_accepted ? ww::Answer::accepted : ww::Answer::rejected;
+        sent.index = message.is_accepted ? message.index : 0;
     } else {
-        sent.index = m.index + m.entries.size();
-        sent.last_term = m.entries.empty() ? m.index_term : m.entries.back().term;
+        sent.index = message.index + message.entries.size();
+        sent.last_term = message.entries.empty() ? message.index_term : message.entries.back().term;
     }
     if (sent.kind == Kind::append_entries) {
-        sent.prev_index = m.index;
-        sent.prev_term = m.index_term;
-        sent.commit_index = m.commit_index;
+        sent.prev_index = message.index;
+        sent.prev_term = message.index_term;
+        sent.commit_index = message.commit_index;
     }
     return sent;
 }
 
 example::Settings settings_of(const ww::Start& start) {
     example::Settings settings{start.id, {}, start.election_timeout_min, start.heartbeat_interval};
-    for (const ww::Member& each : start.members)
-        if (each.id != start.id) settings.peers.push_back(each.id);
+    for (const ww::Member& member : start.members)
+        if (member.id != start.id) settings.peers.push_back(member.id);
     return settings;
 }
 
 std::vector<example::Entry> log_of(const ww::Save& disk) {
     std::vector<example::Entry> log;
     log.reserve(disk.entries.size());
-    for (const ww::Entry& each : disk.entries) log.push_back({each.term, each.data});
+    for (const ww::Entry& entry : disk.entries) log.push_back({entry.term, entry.data});
     return log;
 }
 
@@ -71,14 +71,14 @@ class Adapter : public ww::Server, example::Environment {
     void save(Number term, Number vote, Number first_index,
               const std::vector<example::Entry>& entries) override {
         ww::Save save{term, static_cast<ww::ServerId>(vote), first_index};
-        for (const example::Entry& each : entries)
+        for (const example::Entry& entry : entries)
             save.entries.push_back(
-                {each.term, each.command,
-                 each.command.empty() ? ww::EntryKind::noop : ww::EntryKind::command});
+                {entry.term, entry.command,
+                 entry.command.empty() ? ww::EntryKind::noop : ww::EntryKind::command});
         host_.save(save);
     }
 
-    void send(Number to, const example::Message& m) override { transport_.send(to, m); }
+    void send(Number to, const example::Message& message) override { transport_.send(to, message); }
     void apply(Number index, const std::string& command) override { host_.apply(index, command); }
 
     ww::Host& host_;

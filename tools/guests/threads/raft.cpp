@@ -154,6 +154,7 @@ void Raft::replicate_to(Number peer) {
     environment_.send(peer, request);
 }
 
+// Handles AppendEntries: checks that the logs match, saves the new entries, and then replies.
 void Raft::on_append(Number from, const Message& request, Lock& lock) {
     // A refusal tells the leader to go back to the commit index, which surely matches.
     Message reply{Message::append_reply, state_.term, state_.commit_index};
@@ -184,8 +185,8 @@ void Raft::on_append_reply(Number from, const Message& reply) {
     Progress& progress = progress_[from];
     if (reply.is_accepted) progress.match = std::max(progress.match, reply.index);
     progress.next = std::max(progress.match, reply.index) + 1;
-    const auto copies = std::count_if(progress_.begin(), progress_.end(), [&](const auto& each) {
-        return each.second.match >= progress.match;
+    const auto copies = std::count_if(progress_.begin(), progress_.end(), [&](const auto& peer) {
+        return peer.second.match >= progress.match;
     });
     if (is_majority(1 + static_cast<std::size_t>(copies)) && term_at(progress.match) == state_.term)
         commit(progress.match);

@@ -16,12 +16,12 @@ using asio::ip::tcp;
 constexpr unsigned short port = 7000;
 
 // A frame is the size of its text, a newline, and the text.
-std::string encode(Number from, const Message& m) {
+std::string encode(Number from, const Message& message) {
     std::ostringstream text;
-    text << from << ' ' << m.kind << ' ' << m.term << ' ' << m.index << ' ' << m.index_term << ' '
-         << m.commit_index << ' ' << m.is_accepted;
-    for (const Entry& each : m.entries)
-        text << ' ' << each.term << ' ' << each.command.size() << ':' << each.command;
+    text << from << ' ' << message.kind << ' ' << message.term << ' ' << message.index << ' '
+         << message.index_term << ' ' << message.commit_index << ' ' << message.is_accepted;
+    for (const Entry& entry : message.entries)
+        text << ' ' << entry.term << ' ' << entry.command.size() << ':' << entry.command;
     return std::to_string(text.str().size()) + '\n' + text.str();
 }
 
@@ -34,15 +34,15 @@ std::optional<Frame> first_frame(std::string_view bytes) {
     frame.size = end_of_size + 1 + std::stoul(std::string(bytes.substr(0, end_of_size)));
     if (bytes.size() < frame.size) return std::nullopt;
     std::istringstream text(std::string(bytes.substr(0, frame.size).substr(end_of_size)));
-    Message& m = frame.message;
+    Message& message = frame.message;
     Number kind = 0;
-    text >> frame.from >> kind >> m.term >> m.index >> m.index_term >> m.commit_index >>
-        m.is_accepted;
-    m.kind = static_cast<Message::Kind>(kind);
+    text >> frame.from >> kind >> message.term >> message.index >> message.index_term >>
+        message.commit_index >> message.is_accepted;
+    message.kind = static_cast<Message::Kind>(kind);
     std::streamsize size = 0;
-    for (Entry each; (text >> each.term >> size).ignore(); m.entries.push_back(each)) {
-        each.command.resize(static_cast<std::size_t>(size));
-        text.read(each.command.data(), size);
+    for (Entry entry; (text >> entry.term >> size).ignore(); message.entries.push_back(entry)) {
+        entry.command.resize(static_cast<std::size_t>(size));
+        text.read(entry.command.data(), size);
     }
     return frame;
 }
@@ -102,6 +102,8 @@ class Transport::Sockets {
         });
     }
 
+    // Reads from a connection until it fails. Each complete frame goes to a thread of the pool, so
+    // a handler that blocks doesn't stop the reading.
     void read(const std::shared_ptr<Connection>& link) {
         constexpr std::size_t room = 16'384;
         const std::size_t kept = link->bytes.size();

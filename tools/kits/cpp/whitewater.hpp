@@ -1,15 +1,34 @@
 // Connects a Raft in C++17 or later to Whitewater. tools/docs/cpp.md is the guide.
 //
+// Derive a class from ww::Server, and return ww::describe() of it from whitewater_raft().
+// Whitewater makes one object for each start of each server, and calls its handlers. The object
+// acts only through its ww::Host. A crash discards the object, so only what the Host has saved
+// reaches the next one, as Start::disk. An exception that leaves your code is a finding.
+//
+// The same class serves a Raft that works step by step, and one with threads:
+//
+// - Without threads, no call may block. Take the time from Host::now(), and random numbers from
+//   Start::seed, or runs won't repeat. Set Status::next_tick to get on_tick().
+// - With THREADS in whitewater_add_adapter(), the constructor and each handler have a thread, and
+//   may block. Handlers may overlap, so they need locks. The usual clocks are simulated.
+//
+// This server never leads. Yours calls your library in each function:
+//
 //     class Mine : public ww::Server {
 //       public:
-//         Mine(ww::Host& host, const ww::Start& start);
-//         ...
+//         Mine(ww::Host& host, const ww::Start& start) : host_(host), term_(start.disk.term) {}
+//
+//         void on_propose(ww::RequestId request, const std::string& /*command*/) override {
+//             host_.refuse(request);
+//         }
+//         ww::Status status() override { return {ww::Role::follower, term_}; }
+//
+//       private:
+//         ww::Host& host_;
+//         ww::Term term_;
 //     };
 //
 //     const ww_raft* whitewater_raft() { return ww::describe<Mine>({"mine", "1.0"}); }
-//
-// The same class serves a Raft that works step by step, and one with threads. In the first, no call
-// may block. In the second, the constructor and each handler have a thread, and may block.
 #pragma once
 
 #include <cstring>
@@ -55,8 +74,10 @@ class Server {
 
 namespace internal {
 
-inline const Raft* description = nullptr;  // the core reads it
+// The argument of describe(), for threads/main.cpp.
+inline const Raft* description = nullptr;
 
+// Copies the start of whitewater.h into a Start, which owns its bytes and may outlive the call.
 inline Start start_of(const ww_start& from, const std::vector<ww_option>& options) {
     using std::chrono::milliseconds;
     Start start{from.id,
@@ -71,19 +92,21 @@ inline Start start_of(const ww_start& from, const std::vector<ww_option>& option
     for (std::size_t i = 0; i < options.size(); ++i)
         start.options[options[i].name] = from.options[i];
     start.disk = {from.term, from.voted_for, from.first_index};
-    for (const ww_entry* each = from.entries; each != from.entries + from.entry_count; ++each)
+    for (std::size_t i = 0; i < from.entry_count; ++i) {
+        const ww_entry& entry = from.entries[i];
         start.disk.entries.push_back(
-            {each->term, text_of(each->data), static_cast<EntryKind>(each->kind), each->tag});
+            {entry.term, text_of(entry.data), static_cast<EntryKind>(entry.kind), entry.tag});
+    }
     start.disk.snapshot = {from.snapshot.index, from.snapshot.term, text_of(from.snapshot.state),
                            text_of(from.snapshot.metadata)};
-    for (const ww_key* each = from.keys; each != from.keys + from.key_count; ++each)
-        start.disk.keys[text_of(each->key)] = text_of(each->value);
+    for (std::size_t i = 0; i < from.key_count; ++i)
+        start.disk.keys[text_of(from.keys[i].key)] = text_of(from.keys[i].value);
     start.keep = from.keep;
     start.batch = from.batch;
     return start;
 }
 
-// A server as whitewater.h sees it.
+// Adapts your Server to the functions of whitewater.h: start, step, status, and crash.
 template <class Mine>
 class Instance {
   public:
@@ -109,6 +132,8 @@ class Instance {
         if (server_) guarded([&] { deliver(event, *server_); });
     }
 
+    // Asks the server for its status, and fills in `out`. The lists in `out` point into `status_`,
+    // so they stay valid until the next report.
     void report(ww_status& out) {
         if (server_) guarded([&] { status_ = static_cast<Server&>(*server_).status(); });
         // Whitewater reads one number for each member, so a list of another length is dropped.
@@ -129,6 +154,7 @@ class Instance {
     }
 
   private:
+    // Calls the server's handler for an event. Ignores the kinds for which Server has none.
     static void deliver(const ww_event& event, Server& server) {
         switch (event.kind) {
             case WW_TICK:
@@ -155,7 +181,7 @@ class Instance {
         }
     }
 
-    // Turns an exception into a finding.
+    // Makes a call of the server's code, and turns an exception into a finding with a stack.
     template <class Call>
     void guarded(const Call& call) {
 #ifdef WHITEWATER_THREADS
@@ -179,7 +205,9 @@ class Instance {
 
 }  // namespace internal
 
-// Returns what whitewater_raft() must return for your class, which derives from Server.
+// Returns what whitewater_raft() must return for your class, which derives from Server: the table
+// of C functions through which Whitewater starts and drives it. The table and a copy of the
+// description are static, because Whitewater keeps pointers to them.
 template <class Mine>
 const ww_raft* describe(const Raft& description) {
     using Instance = internal::Instance<Mine>;

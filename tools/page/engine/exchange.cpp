@@ -30,6 +30,8 @@ sim::Trace trace_in(std::string_view file) {
     return std::move(trace.value());
 }
 
+// Runs `work`, and returns the table through which JavaScript finds its parts in our memory. No
+// exception may reach JavaScript, so the first part holds the error, or is empty.
 PartTable answer_of(const std::function<Parts()>& work) {
     static Parts parts;
     static std::vector<std::uintptr_t> table;

@@ -104,23 +104,24 @@ extern "C" PartTable whitewater_part(std::size_t number) {
         }
         const sim::Trace& trace = current->parts->so_far().trace;
         add_columns<double, U8, U8, U8, U8, U32, U32, double, double, double, std::int32_t>(
-            parts, trace.records, [](const sim::Record& e) {
-                return std::tuple{e.time.us,
-                                  e.kind,
-                                  e.label,
-                                  e.node.value,
-                                  e.peer.value,
-                                  e.cause,
-                                  e.msg,
-                                  coded(e.term),
-                                  coded(e.a),
-                                  coded(e.b),
-                                  e.op.value == 0 ? 0 : wide_code(e.op.value)};
+            parts, trace.records, [](const sim::Record& event) {
+                return std::tuple{event.time.us,
+                                  event.kind,
+                                  event.label,
+                                  event.node.value,
+                                  event.peer.value,
+                                  event.cause,
+                                  event.msg,
+                                  coded(event.term),
+                                  coded(event.a),
+                                  coded(event.b),
+                                  event.op.value == 0 ? 0 : wide_code(event.op.value)};
             });
-        add_columns<U32, std::uint16_t, double, double>(parts, trace.facts, [](const sim::Fact& f) {
-            return std::tuple{f.seq, 256 * f.entity.value + f.field, coded(f.before),
-                              coded(f.after)};
-        });
+        add_columns<U32, std::uint16_t, double, double>(
+            parts, trace.facts, [](const sim::Fact& fact) {
+                return std::tuple{fact.seq, 256 * fact.entity.value + fact.field,
+                                  coded(fact.before), coded(fact.after)};
+            });
         return parts;
     });
 }
@@ -134,9 +135,10 @@ extern "C" PartTable whitewater_rest() {
         add_columns<U32, U8, double>(parts, trace.details, [](const sim::Detail& detail) {
             return std::tuple{detail.seq, detail.key, coded(detail.value)};
         });
-        add_columns<U32, U32, U32>(parts, trace.texts, [](const sim::Trace::TextOf& of) {
-            return std::tuple{of.seq, reinterpret_cast<std::uintptr_t>(of.text.data()),
-                              of.text.size()};
+        add_columns<U32, U32, U32>(parts, trace.texts, [](const sim::Trace::TextOf& event_text) {
+            return std::tuple{event_text.seq,
+                              reinterpret_cast<std::uintptr_t>(event_text.text.data()),
+                              event_text.text.size()};
         });
         add_columns<std::uint64_t>(parts, current->wide,
                                    [](auto wide) { return std::tuple{wide}; });
@@ -195,12 +197,12 @@ extern "C" PartTable whitewater_export() {
         const sim::Trace trace = trace_in(current->file);
         Parts pieces;
         const auto out = [&](std::string_view piece) { pieces.emplace_back(piece); };
-        tools::EventFilter all;
-        all.detail = tools::EventFilter::Detail::everything;
+        tools::EventFilter all_events;
+        all_events.detail = tools::EventFilter::Detail::everything;
         if (request() == "perfetto")
-            tools::write_perfetto(trace, all, out);
+            tools::write_perfetto(trace, all_events, out);
         else if (request() == "shiviz")
-            tools::write_shiviz(trace, all, out);
+            tools::write_shiviz(trace, all_events, out);
         else if (const auto error = tools::write_history(trace, "trace", out))
             throw std::runtime_error(error->message);
         return pieces;

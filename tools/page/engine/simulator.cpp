@@ -32,6 +32,8 @@ std::string problems_json(const std::vector<Diagnostic>& errors) {
     return list.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
+// Runs the scenario with a trace. Returns the parts that the page expects: an empty list of
+// mistakes, the report as JSON, the fingerprint, and the binary trace.
 Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions options,
                tools::ExplainMode mode) {
     sim::Trace trace;

@@ -27,8 +27,8 @@ namespace {
 constexpr std::uint64_t slot_size = 64;
 
 const Start* find(std::span<const Start> starts, const Start& known) {
-    const auto found = std::find_if(starts.begin(), starts.end(), [&known](const Start& each) {
-        return each.token == known.token;
+    const auto found = std::find_if(starts.begin(), starts.end(), [&known](const Start& start) {
+        return start.token == known.token;
     });
     return found == starts.end() ? nullptr : &*found;
 }
@@ -67,6 +67,8 @@ std::vector<Start> decode_starts(ByteView bytes) {
     return starts;
 }
 
+// Reads this server's own starts, and the latest known start of each peer. The server's own slot in
+// `peers` is set only after a peer has found the folder outdated, so it means a refusal.
 Starts::Starts(DataDirectory& directory)
     : directory_(directory), peers_(directory.path() / "peers", O_RDWR | O_CREAT) {
     if (std::filesystem::exists(directory.path() / "starts")) {
@@ -128,6 +130,7 @@ void Starts::remember(NodeId server, const Start& start) {
     }
 }
 
+// Returns the message for a folder that is older than the start `known`, which a peer remembers.
 Refusal Starts::refusal(const Start& known) const {
     const std::string lacking =
         find(own_, known) == nullptr

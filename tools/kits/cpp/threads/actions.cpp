@@ -13,22 +13,25 @@ std::uint32_t initial_member_count = 0;
 void write_save(ww_harness* /*self*/, const ww_save* save) {
     FrameWriter frame('S');
     frame << save->voted_for << save->term << save->id << save->first_index << save->entry_count;
-    for (const ww_entry* each = save->entries; each != save->entries + save->entry_count; ++each)
-        frame << each->term << each->kind << each->tag << each->data;
+    for (std::size_t i = 0; i < save->entry_count; ++i) {
+        const ww_entry& entry = save->entries[i];
+        frame << entry.term << entry.kind << entry.tag << entry.data;
+    }
     const ww_snapshot& snapshot = save->snapshot;
     frame << snapshot.index << snapshot.term << snapshot.state << snapshot.metadata;
     frame << save->key_count;
-    for (const ww_key* each = save->keys; each != save->keys + save->key_count; ++each)
-        frame << each->key << each->value;
+    for (std::size_t i = 0; i < save->key_count; ++i)
+        frame << save->keys[i].key << save->keys[i].value;
     frame << save->keeps_log << save->compact_index;
 }
 
-void write_message(ww_harness* /*self*/, const ww_message* m) {
-    FrameWriter('M') << m->to << m->kind << m->accepted << m->data << m->term << m->index
-                     << m->after_save << (m->text == nullptr ? "" : m->text) << m->last_term
-                     << m->prev_index << m->prev_term << m->commit_index << m->chunk_offset
-                     << m->chunk_end << m->snapshot_size << m->is_retransmission << m->stream
-                     << m->stream_action;
+void write_message(ww_harness* /*self*/, const ww_message* message) {
+    FrameWriter('M') << message->to << message->kind << message->accepted << message->data
+                     << message->term << message->index << message->after_save
+                     << (message->text == nullptr ? "" : message->text) << message->last_term
+                     << message->prev_index << message->prev_term << message->commit_index
+                     << message->chunk_offset << message->chunk_end << message->snapshot_size
+                     << message->is_retransmission << message->stream << message->stream_action;
 }
 
 void write_crash(ww_harness* /*self*/, const ww_crash* crash) {
@@ -45,48 +48,59 @@ ww_bytes ask_for_state(ww_harness* /*self*/, std::uint64_t index) {
 
 }  // namespace
 
+// Returns a harness that passes the server's actions to Whitewater, which is another process. Each
+// function writes one frame to the pipe, whose letter names the action.
 ww_harness harness_for(const ww_start& start) {
     using Self = ww_harness*;
     using Number = std::uint64_t;
     is_recorded = start.is_recorded != 0;
     initial_member_count = start.member_count;
-    ww_harness h{};
-    h.struct_size = sizeof h;
-    h.save = write_save;
-    h.send = write_message;
-    h.crashed = write_crash;
-    h.state = ask_for_state;
-    h.apply = [](Self, Number index, ww_bytes command) { FrameWriter('A') << index << command; };
-    h.refuse = [](Self, Number id, std::uint32_t leader) { FrameWriter('X') << id << leader; };
-    h.serve_read = [](Self, Number id, Number index) { FrameWriter('R') << id << index; };
-    h.fail = [](Self, const char* reason) { FrameWriter('F') << reason; };
-    h.take_snapshot = [](Self, Number index) { FrameWriter('T') << index; };
-    h.restore = [](Self, Number index, ww_bytes state) { FrameWriter('L') << index << state; };
-    h.leave = [](Self) { const FrameWriter frame('G'); };
-    h.stall = [](Self, Number time, const char* place) { FrameWriter('Z') << time << place; };
-    h.report_status = [](Self, const ww_status* status) { write_status('P', *status); };
-    h.unobservable = [](Self, const char* sentence) { FrameWriter('E') << sentence; };
-    h.warn = [](Self, const char* sentence) { FrameWriter('C') << sentence; };
-    h.halt = [](Self, const char* reason) { FrameWriter('B') << reason; };
-    h.formed = [](Self) { const FrameWriter frame('I'); };
-    h.observe = [](Self, const ww_observation* o) {
-        FrameWriter('V') << o->sequence << o->position << o->data << o->subscriber << o->from
-                         << o->is_progress;
+    ww_harness harness{};
+    harness.struct_size = sizeof harness;
+    harness.save = write_save;
+    harness.send = write_message;
+    harness.crashed = write_crash;
+    harness.state = ask_for_state;
+    harness.apply = [](Self, Number index, ww_bytes command) {
+        FrameWriter('A') << index << command;
     };
-    h.log = [](Self, const char* line) {
+    harness.refuse = [](Self, Number id, std::uint32_t leader) {
+        FrameWriter('X') << id << leader;
+    };
+    harness.serve_read = [](Self, Number id, Number index) { FrameWriter('R') << id << index; };
+    harness.fail = [](Self, const char* reason) { FrameWriter('F') << reason; };
+    harness.take_snapshot = [](Self, Number index) { FrameWriter('T') << index; };
+    harness.restore = [](Self, Number index, ww_bytes state) {
+        FrameWriter('L') << index << state;
+    };
+    harness.leave = [](Self) { const FrameWriter frame('G'); };
+    harness.stall = [](Self, Number time, const char* place) { FrameWriter('Z') << time << place; };
+    harness.report_status = [](Self, const ww_status* status) { write_status('P', *status); };
+    harness.unobservable = [](Self, const char* sentence) { FrameWriter('E') << sentence; };
+    harness.warn = [](Self, const char* sentence) { FrameWriter('C') << sentence; };
+    harness.halt = [](Self, const char* reason) { FrameWriter('B') << reason; };
+    harness.formed = [](Self) { const FrameWriter frame('I'); };
+    harness.observe = [](Self, const ww_observation* observation) {
+        FrameWriter('V') << observation->sequence << observation->position << observation->data
+                         << observation->subscriber << observation->from
+                         << observation->is_progress;
+    };
+    harness.log = [](Self, const char* line) {
         if (is_recorded) FrameWriter('N') << line;
     };
-    return h;
+    return harness;
 }
 
 ww_harness harness_before_boot() {
-    ww_harness h{};
-    h.log = h.warn = [](ww_harness*, const char*) {};
-    h.unobservable = [](ww_harness*, const char* sentence) { exit_program(sentence); };
-    h.crashed = [](ww_harness*, const ww_crash* crash) { exit_program(crash->message); };
-    return h;
+    ww_harness harness{};
+    harness.log = harness.warn = [](ww_harness*, const char*) {};
+    harness.unobservable = [](ww_harness*, const char* sentence) { exit_program(sentence); };
+    harness.crashed = [](ww_harness*, const ww_crash* crash) { exit_program(crash->message); };
+    return harness;
 }
 
+// Writes a status to the pipe. Its lists of match indexes and of votes have one number for each
+// member. A list that the status lacks is written with the length 0.
 void write_status(char letter, const ww_status& status) {
     FrameWriter frame(letter);
     frame << status.role << status.leader << status.term << status.commit_index

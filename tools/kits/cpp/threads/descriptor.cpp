@@ -40,11 +40,11 @@ long duplicate_from(const Slot& slot, int lowest, int flags) {
 }  // namespace
 
 struct stat Descriptor::status() const {
-    struct stat told {};
-    told.st_mode = type | S_IRUSR | S_IWUSR;
-    told.st_nlink = 1;
-    told.st_blksize = 4096;
-    return told;
+    struct stat simulated {};
+    simulated.st_mode = type | S_IRUSR | S_IWUSR;
+    simulated.st_nlink = 1;
+    simulated.st_blksize = 4096;
+    return simulated;
 }
 
 bool Descriptor::await_input() const {
@@ -90,6 +90,8 @@ long duplicate_descriptor(const SystemCall& call) {
     return slot == nullptr ? -EBADF : install(slot->descriptor);
 }
 
+// Answers fcntl() for a simulated descriptor. Refuses a command that neither this function nor the
+// descriptor knows, because a guessed answer could hide a bug.
 long control_descriptor(const SystemCall& call) {
     Slot* const slot = slot_at(call.integer(0));
     if (slot == nullptr) return -EBADF;
@@ -121,6 +123,8 @@ long control_descriptor(const SystemCall& call) {
     }
 }
 
+// Answers ioctl(). The descriptor gets the first chance. The requests that all kinds share are
+// answered here, and any other is refused.
 long control_device(const SystemCall& call) {
     Slot* const slot = slot_at(call.integer(0));
     if (slot == nullptr) return -EBADF;

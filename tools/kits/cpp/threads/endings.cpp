@@ -25,8 +25,8 @@ thread_local const SystemCall* current_call = nullptr;
 }
 
 Thread* owner_of(const pthread_mutex_t* mutex) {
-    for (Thread& each : scheduler().threads())
-        if (mutex != nullptr && each.id == mutex->__data.__owner) return &each;
+    for (Thread& thread : scheduler().threads())
+        if (mutex != nullptr && thread.id == mutex->__data.__owner) return &thread;
     return nullptr;
 }
 
@@ -43,9 +43,10 @@ bool is_stack_overflow(const siginfo_t& fault, const ucontext_t& registers) {
     return std::abs(distance) < largest_frame;
 }
 
-// A write() from a bad address fails with EFAULT on Linux, but here it is the kit that touches the
-// address. It may also be the kit's own bug. Neither is a crash of the server. A recursion that
-// makes calls may overflow its stack within the kit, though, and that stays the server's crash.
+// Reports a fatal signal as a crash of the server, unless it hit the kit while that answered a
+// system call. A write() from a bad address fails with EFAULT on Linux, but here the kit touches
+// the address. It may also be the kit's own bug. But if a recursion of the server overflows its
+// stack within the kit, that stays the server's crash.
 void on_fatal_signal(int signal, siginfo_t* fault, void* context) {
     const bool is_in_kit = current_call != nullptr && !scheduler().has_ended();
     if (is_in_kit && !is_stack_overflow(*fault, *static_cast<ucontext_t*>(context))) {
@@ -98,17 +99,19 @@ CurrentCall::~CurrentCall() {
     current_call = outer_;
 }
 
+// Follows the chain from the mutex to its owner, to the mutex that this owner wants, and so on. If
+// the chain leads back to the running thread, none of them can ever go on.
 void check_for_deadlock(const pthread_mutex_t* mutex) {
     std::vector<Thread*> cycle;
     // An earlier check would have ended the run at any other cycle, so this walk ends.
-    for (Thread* each = owner_of(mutex); each != scheduler().running();
-         each = owner_of(each->wanted_mutex)) {
-        if (each == nullptr) return;
-        cycle.push_back(each);
+    for (Thread* owner = owner_of(mutex); owner != scheduler().running();
+         owner = owner_of(owner->wanted_mutex)) {
+        if (owner == nullptr) return;
+        cycle.push_back(owner);
     }
     scheduler().stop_interrupting();
-    for (Thread* each : cycle) {
-        const std::string line = "its owner waits in " + joined(scheduler().stack_of(*each));
+    for (Thread* owner : cycle) {
+        const std::string line = "its owner waits in " + joined(scheduler().stack_of(*owner));
         scheduler().harness()->log(scheduler().harness(), line.c_str());
     }
     crash("deadlock", cycle.empty() ? "a thread locks a mutex that it holds"
@@ -133,10 +136,11 @@ void note_progress() {
 
 std::string endless_waits() {
     std::string lines;
-    for (Thread& each : scheduler().threads()) {
-        if (each.runs_at != never || scheduler().has_ended()) continue;
-        if (const std::string stack = joined(scheduler().stack_of(each)); !stack.empty())
-            lines += "since " + std::to_string(each.blocked_at / 1'000) + " ms in " + stack + "\n";
+    for (Thread& thread : scheduler().threads()) {
+        if (thread.runs_at != never || scheduler().has_ended()) continue;
+        if (const std::string stack = joined(scheduler().stack_of(thread)); !stack.empty())
+            lines +=
+                "since " + std::to_string(thread.blocked_at / 1'000) + " ms in " + stack + "\n";
     }
     return lines;
 }

@@ -109,6 +109,9 @@ void stop_trapping() {
     call_kernel({SYS_prctl, {set_syscall_user_dispatch, 0}});
 }
 
+// Finds the function in the symbols of the vDSO, the code that the kernel maps into each process,
+// and overwrites it with a jump. Such a function reads the real clock without a system call, so no
+// trap would see it. Does nothing if the kernel forbids the change.
 void replace_fast_call(std::string_view name, FastCall replacement) {
     auto* const image = reinterpret_cast<char*>(getauxval(AT_SYSINFO_EHDR));
     if (image == nullptr) return;

@@ -47,26 +47,27 @@ FrameReader await_boot(const ww_raft& raft) {
 // The frame that boots a server, and the lists to which its ww_start points.
 class Boot {
   public:
+    // Reads the fields in the order in which Whitewater writes them to the pipe.
     explicit Boot(FrameReader frame) : frame_(std::move(frame)) {
         frame_.number();  // the handle; this process has only one server
         start_.struct_size = sizeof start_;
         frame_.read(start_.id, start_.incarnation, start_.seed, start_.now_us);
         members_.resize(frame_.number());
-        for (ww_member& each : members_) frame_.read(each.id, each.voter);
+        for (ww_member& member : members_) frame_.read(member.id, member.voter);
         frame_.read(start_.pre_vote, start_.check_quorum, start_.election_timeout_min_ms,
                     start_.election_timeout_max_ms, start_.heartbeat_interval_ms, start_.term,
                     start_.voted_for, start_.first_index);
         entries_.resize(frame_.number());
-        for (ww_entry& each : entries_) frame_.read(each.term, each.kind, each.tag, each.data);
+        for (ww_entry& entry : entries_) frame_.read(entry.term, entry.kind, entry.tag, entry.data);
         frame_.read(start_.snapshot.index, start_.snapshot.term, start_.snapshot.state,
                     start_.snapshot.metadata, start_.keep, start_.lease_reads,
                     start_.drift_bound_ppm, start_.batch, start_.inflight, start_.chunk);
         keys_.resize(frame_.number());
-        for (ww_key& each : keys_) frame_.read(each.key, each.value);
+        for (ww_key& key : keys_) frame_.read(key.key, key.value);
         values_.resize(frame_.number());
-        for (std::string& each : values_) {
-            each = internal::text_of(frame_.bytes());
-            options_.push_back(each.c_str());
+        for (std::string& option_value : values_) {
+            option_value = internal::text_of(frame_.bytes());
+            options_.push_back(option_value.c_str());
         }
         frame_.read(start_.is_recorded, start_.yield_ppm, start_.stall_ppm, start_.longest_stall_us,
                     start_.apply_delay_us);
@@ -92,6 +93,8 @@ class Boot {
     std::vector<const char*> options_;
 };
 
+// Decodes an event from Whitewater, lets the server's threads handle it, and answers with the
+// status, which tells Whitewater that the event is done.
 void handle_event(FrameReader& frame, ThreadedServer& server) {
     ww_event event{};
     event.struct_size = sizeof event;
@@ -119,15 +122,16 @@ void save_coverage(const std::string& folder) {
     const FrameWriter frame('V');
 }
 
-// Runs before all constructors, because those may open a socket, print, or seed a generator.
+// Opens the pipe, seeds the random numbers, and sets the trap for system calls. It runs before all
+// constructors, because those may open a socket, print, or seed a generator.
 void prepare(int /*count*/, char** /*arguments*/, char** environment) {
     open_pipe();
     static ww_harness before_boot = harness_before_boot();
     constexpr std::string_view variable = "WHITEWATER_START_SEED=";
     std::uint64_t seed = 0;
-    for (char** each = environment; *each != nullptr; ++each)  // getenv() doesn't work yet
-        if (std::string_view(*each).substr(0, variable.size()) == variable)
-            seed = std::strtoull(*each + variable.size(), nullptr, 10);
+    for (char** setting = environment; *setting != nullptr; ++setting)  // getenv() fails so early
+        if (std::string_view(*setting).substr(0, variable.size()) == variable)
+            seed = std::strtoull(*setting + variable.size(), nullptr, 10);
     scheduler().prepare(&before_boot, seed);
     if (!simulate_system_calls())
         exit_program(
@@ -141,6 +145,8 @@ Pace pace_for(const Raft& description, const ww_start& start) {
     return fixed == 0 ? Pace{} : Pace{fixed, std::uint64_t{start.election_timeout_min_ms} * 1'000};
 }
 
+// Introduces the adapter to Whitewater, boots one server, and answers frames until the pipe closes.
+// 'E' brings an event, 'V' asks to save the coverage, and 'W' asks where threads wait forever.
 [[noreturn]] void serve(const ww_raft& raft) {
     if (raft.quorum_count != 0 || (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
         exit_program("with threads, the kit has no files, own state, or quorums");

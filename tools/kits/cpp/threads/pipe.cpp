@@ -13,8 +13,8 @@ namespace ww::threads {
 
 namespace {
 
-constexpr std::size_t room_for_output = 1
-                                        << 28;  // the kernel provides only the pages that are used
+// This only reserves addresses. The kernel provides the pages that are used.
+constexpr std::size_t room_for_output = 1 << 28;
 
 long input = -1, output = -1;
 char* unsent = nullptr;
@@ -67,7 +67,8 @@ void open_pipe() {
     input = call_kernel({SYS_fcntl, {STDIN_FILENO, F_DUPFD, first_free}});
     output = call_kernel({SYS_fcntl, {STDOUT_FILENO, F_DUPFD, first_free}});
     const long nothing = call_kernel({SYS_open, {as_argument("/dev/null"), O_RDWR}});
-    for (const long each : {STDIN_FILENO, STDOUT_FILENO}) call_kernel({SYS_dup2, {nothing, each}});
+    for (const long standard_stream : {STDIN_FILENO, STDOUT_FILENO})
+        call_kernel({SYS_dup2, {nothing, standard_stream}});
     const long address = call_kernel({SYS_mmap,
                                       {0, room_for_output, PROT_READ | PROT_WRITE,
                                        MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0}});

@@ -83,6 +83,8 @@ WithoutLocks::~WithoutLocks() {
 #pragma GCC visibility push(default)
 extern "C" {
 
+// Lets another thread go first if the seed says so, and then locks. Before the caller waits, this
+// looks for a deadlock, and notes the mutex, so that other threads can do the same.
 [[gnu::weak]] int pthread_mutex_lock(pthread_mutex_t* mutex) noexcept {
     static int (*original)(pthread_mutex_t*);
     scheduler().interrupt(__builtin_return_address(0));
@@ -165,8 +167,9 @@ extern "C" {
     return after_attempt(result, __builtin_return_address(0));
 }
 
-// The kit answers a thread's calls on that thread's stack, and also names its functions there. A
-// stack of 16 KiB, which is enough on Linux, would overflow. So each gets more than it asks for.
+// Creates a thread with a larger stack than it asks for. The kit answers a thread's calls on that
+// thread's stack, and also names its functions there. A stack of 16 KiB, which is enough on Linux,
+// would overflow.
 [[gnu::weak]] int pthread_create(pthread_t* thread, const pthread_attr_t* wanted,
                                  void* (*run)(void*), void* argument) noexcept {
     static int (*original)(pthread_t*, const pthread_attr_t*, void* (*)(void*), void*);

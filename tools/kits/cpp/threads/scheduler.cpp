@@ -19,8 +19,8 @@ std::uint64_t draw(std::uint64_t& state) {
 }
 
 constexpr std::uint64_t places_per_event = 4'000;
-// A thread that replays a long log is busy for a few events, too, and one that takes a lock after a
-// loop has used up the event must sleep as well. So only this much without a wait is polling.
+// The weight of places after which a thread that never waits is reported as polling. It spans many
+// events, because a thread that replays a long log is busy for a few, too.
 constexpr std::uint64_t polling_places = 20 * places_per_event;
 
 }  // namespace
@@ -60,32 +60,35 @@ void Scheduler::advance_to(Instant now) {
     places_in_event_ = 0;
 }
 
+// Gives each fitting thread the same chance, in one pass without a list (reservoir sampling).
 template <class Fits>
 Thread* Scheduler::choose(const Fits& fits) {
     Thread* chosen = nullptr;
     std::uint64_t candidates = 0;
-    for (Thread& each : threads_)
-        if (fits(each) && draw(choices_) % ++candidates == 0) chosen = &each;
+    for (Thread& thread : threads_)
+        if (fits(thread) && draw(choices_) % ++candidates == 0) chosen = &thread;
     return chosen;
 }
 
 bool Scheduler::run_one() {
-    Thread* const chosen = choose([this](const Thread& each) { return each.runs_at <= now_; });
+    Thread* const chosen = choose([this](const Thread& thread) { return thread.runs_at <= now_; });
     if (chosen == nullptr || has_ended_) return false;
     running_ = chosen;
     switch_context(driver_, chosen->context);
     running_ = nullptr;
-    if (chosen->has_exited) threads_.remove_if([](const Thread& each) { return each.has_exited; });
+    if (chosen->has_exited)
+        threads_.remove_if([](const Thread& thread) { return thread.has_exited; });
     return true;
 }
 
 Instant Scheduler::next_wake_up() const {
     Instant next = never;
-    for (const Thread& each : threads_) next = std::min(next, each.runs_at);
+    for (const Thread& thread : threads_) next = std::min(next, thread.runs_at);
     return has_ended_ ? never : next;
 }
 
-// Only a thread can unwind its own stack. So it is resumed just for that, and goes back to waiting.
+// Gives up control until the driver picks the running thread again. Only a thread can unwind its
+// own stack. So stack_of() may resume it meanwhile just for that, and it then goes back to waiting.
 void Scheduler::switch_to_driver() {
     constexpr std::size_t most_frames = 8;
     Thread& caller = *running_;
@@ -99,12 +102,15 @@ void Scheduler::switch_to_driver() {
 std::vector<std::string> Scheduler::stack_of(Thread& thread) {
     StackRequest request{context_of_caller(), {}};
     stack_request_ = &request;
-    const Uninterrupted whole;  // by the unwinder's locks
+    const Uninterrupted whole;  // the unwinder takes locks, which must not switch threads
     switch_context(request.asker, thread.context);
     stack_request_ = nullptr;
     return request.stack;
 }
 
+// Lets the other threads run until wake() chooses the caller, or until the deadline. wake() clears
+// `waits_for`, which tells the two cases apart. The driver can't block, because only it runs
+// others.
 bool Scheduler::block(const void* object, Instant deadline) {
     if (running_ == nullptr) {
         const ww_crash crash{sizeof(ww_crash), "deadlock",
@@ -126,7 +132,8 @@ bool Scheduler::block(const void* object, Instant deadline) {
 long Scheduler::wake(const void* object, long most) {
     long woken = 0;
     for (; woken < most; ++woken) {
-        Thread* const chosen = choose([=](const Thread& each) { return each.waits_for == object; });
+        Thread* const chosen =
+            choose([=](const Thread& thread) { return thread.waits_for == object; });
         if (chosen == nullptr) break;
         chosen->waits_for = nullptr;
         chosen->runs_at = 0;
@@ -164,7 +171,8 @@ void Scheduler::force_sleep(Instant duration) {
     caller.busy_places = busy_places;
 }
 
-// Such a loop costs thousands of calls in each simulated millisecond.
+// Warns once for each thread that it polls, and names the function. Such a loop costs thousands of
+// calls in each simulated millisecond.
 void Scheduler::name_busy_thread() {
     if (std::exchange(running_->was_named_as_busy, true)) return;
     const Uninterrupted whole;
@@ -187,15 +195,19 @@ void Scheduler::interrupt(const void* place, unsigned weight) {
         switch_to_driver();
 }
 
+// Puts the running thread to sleep for a random time, and reports that to Whitewater. Does nothing
+// if a thread has stalled at this place too recently.
 void Scheduler::stall(const void* place) {
     // C++ takes far more locks than Go. If a hot one stalled each time that the seed says so, a
     // correct leader would look cut off. So a place rests for ten times as long as it has stalled.
     constexpr std::uint64_t rest = 10;
     Instant& allowed_at = next_stall_at_[place];
     if (now_ < allowed_at) return;
-    // Short stalls are the most frequent, but long ones let a message arrive in between.
+    // Halving the duration up to seven times makes short stalls the most frequent. But only long
+    // ones let a message arrive in between.
+    constexpr std::uint64_t choices_of_halvings = 8;
     const std::uint64_t longest = draw(choices_) % faults_.longest_stall;
-    const std::uint64_t duration = 1 + (longest >> (draw(choices_) % 8));
+    const std::uint64_t duration = 1 + (longest >> (draw(choices_) % choices_of_halvings));
     allowed_at = now_ + (1 + rest) * duration;
     // Name the place even if the run isn't recorded, or the heap would differ from that of a
     // replay.

@@ -1,8 +1,46 @@
 // Runs the threads of one server one at a time, in an order that the seed chooses.
 //
-// All threads share the process's only kernel thread. Its own stack is the *driver*, which talks to
-// Whitewater, and picks the next thread whenever one blocks or yields. So nothing here needs a
-// lock.
+// The problem: the kernel would switch a library's threads at moments that never repeat, and their
+// timers would wait in real time. So here each thread is a fiber: it has its own stack and
+// thread-local storage, but all share the process's only kernel thread. That thread's own stack is
+// the *driver*, which talks to Whitewater. Nothing in the kit needs a lock.
+//
+// The rules:
+//
+// 1. For each event, the driver sets the clock, and runs threads until none can run. It draws each
+//    at random from all that can, so the order in which they became ready means nothing. Then it
+//    asks Whitewater for a tick at the earliest time at which a blocked thread wakes.
+// 2. Computing takes no simulated time. The clock moves only between events.
+// 3. A thread loses control only if it blocks (for a mutex, a condition, a socket, a save, or a
+//    sleep), ends, or reaches a *place*. A place is a call of interrupt(): just before the thread
+//    takes a mutex or a read-write lock, or reads a clock, just after it wakes another, and after a
+//    failed attempt such as a try_lock(). Plain reads and writes, even of atomics, are no places.
+//    So a race between two of those stays hidden.
+// 4. At a place, the seed decides whether the thread goes on, yields, or stalls. A thread that
+//    *yields* can still run, so the driver may draw it again at once. A thread that *stalls* sleeps
+//    for a random time, and keeps all locks that it holds. A failed attempt always yields, unless
+//    the seed asks for a stall there.
+// 5. After a stall, its place rests for ten times the stall's duration. No thread stalls there
+//    meanwhile. Otherwise, a hot lock would stall so often that a correct leader looks cut off.
+// 6. By rule 2, a loop that polls would stop the clock forever. So all threads share a budget of
+//    4,000 places for each event, in which a failed attempt counts as 100. Once the budget is used
+//    up, each thread that reaches a place sleeps for 1 ms, even one that doesn't poll. A loop with
+//    no place at all never gives up control. After some seconds of real computing, endings.cpp
+//    reports it as an endless loop.
+//
+// An example shows why yields aren't enough. n1's handler for vote requests locks a mutex, sees
+// that the vote is free, and unlocks. Then it locks again, and votes.
+//
+//     100 ms  A request of n2 arrives. Thread A sees that the vote is free, and stalls for 3 ms
+//             before its second lock. No thread can run, so the driver asks for a tick at 103 ms.
+//     101 ms  A request of n3 arrives. Thread B sees that the vote is free. It can't stall at the
+//             second lock, which rests until 133 ms. It votes for n3.
+//     103 ms  The tick wakes A, which votes for n2. So n1 has voted twice in one term.
+//
+// If A had only yielded, it would have finished at 100 ms, before the second request arrived.
+//
+// Whenever a thread has lost control, the driver reads the server's status. No thread is running
+// then, so status() meets no places, and ends the run if it blocks.
 #pragma once
 
 #include <pthread.h>
@@ -24,7 +62,8 @@ inline constexpr Instant never = UINT64_MAX / 2;
 // Converts between Whitewater's time and the server's, whose clock may run faster or slower. Both
 // round up, so that a timer is due when its tick arrives.
 struct Pace {
-    std::uint64_t inside = 1, outside = 1;  // two equal durations
+    // One duration, as the server's clock measures it, and as Whitewater does.
+    std::uint64_t inside = 1, outside = 1;
 
     Instant to_inside(std::uint64_t time) const { return scaled(time, inside, outside); }
     std::uint64_t to_outside(Instant time) const { return scaled(time, outside, inside); }
@@ -38,15 +77,16 @@ struct Pace {
 struct Thread {
     int id = 0;
     Context context{};
-    int* cleared_at_exit = nullptr;  // pthread_join() waits for this
+    int* cleared_at_exit = nullptr;  // pthread_join() waits until this word is 0
 
-    Instant runs_at = 0;  // it is blocked until then, unless somebody wakes it
+    Instant runs_at = 0;  // the thread is blocked until then, unless somebody wakes it
     Instant blocked_at = 0;
     const void* waits_for = nullptr;
     const pthread_mutex_t* wanted_mutex = nullptr;
     bool has_exited = false;
 
-    std::uint64_t busy_places = 0;  // the weight of the places since it last chose to wait
+    // The weight of the places that the thread has passed since it last chose to wait.
+    std::uint64_t busy_places = 0;
     bool was_named_as_busy = false;
 };
 
@@ -55,8 +95,10 @@ class Scheduler {
     // The weight for interrupt() of a call that suggests that a thread waits in a loop.
     static constexpr unsigned weight_of_retry = 100;
 
-    // The first is called before main(), and the second when the server boots.
+    // Seeds the program's random numbers. Call it before main(), because constructors may draw.
     void prepare(ww_harness* harness, std::uint64_t seed);
+    // Takes the clock, the seed, and the rates of faults from the server's start. The caller
+    // becomes the driver.
     void begin(ww_harness* harness, const ww_start& start, Pace pace);
 
     // These are for the driver.
@@ -118,7 +160,8 @@ class Scheduler {
     Instant now_ = 0;
     Pace pace_;
     std::uint64_t clock_offset_ = 0;
-    std::uint64_t choices_ = 0, entropy_ = 0;  // the states of two generators
+    // The states of two generators: for the order of threads, and for the program's own draws.
+    std::uint64_t choices_ = 0, entropy_ = 0;
     struct {
         std::uint64_t yield_ppm, stall_ppm, longest_stall;
     } faults_{};
@@ -128,10 +171,11 @@ class Scheduler {
     Thread* running_ = nullptr;
     int last_id_ = 0;
     bool has_ended_ = false;
-    int uninterrupted_ = 0;  // counts those objects
+    int uninterrupted_ = 0;  // the number of Uninterrupted objects that exist
 
     std::uint64_t places_in_event_ = 0;
-    std::map<const void*, Instant> next_stall_at_;  // by place; only looked up, so in no order
+    // The end of each place's rest. Nothing iterates over this, so addresses can't change a run.
+    std::map<const void*, Instant> next_stall_at_;
     struct StackRequest {
         Context asker;
         std::vector<std::string> stack;

@@ -38,6 +38,8 @@ Network& network() {
     return *only;
 }
 
+// Sends an action such as WW_STREAM_WRITE to the other end of a stream. Within one server, that end
+// gets it at once. Otherwise, it travels through Whitewater's network.
 void act_on(const Connection& stream, std::uint32_t action, const Message& message = {}) {
     if (stream.peer == 0)
         return receive_from_stream({sizeof(ww_event), action, stream.peer, 0, stream.id ^ other_end,
@@ -164,6 +166,8 @@ class Socket final : public PortHolder {
     bool is_dial_unreported_ = false;  // connect() has returned EINPROGRESS
 };
 
+// Sends each complete message that the program has written, and keeps the rest. The adapter's
+// decode() finds where a message ends and what it says, so that faults and checks can see it.
 void Socket::send_whole_messages() {
     constexpr std::uint64_t longest_pause = 1'000'000;
     const auto decode = stream_.peer == 0 ? nullptr : network().description->decode;
@@ -219,7 +223,8 @@ long Socket::accept(const SystemCall& call) {
     return install(accepted, new_flags);
 }
 
-// A program that doesn't block may call connect() again to learn how its dial has ended.
+// Answers connect() with the results of Linux, by dialing the server that has this address. A
+// program that doesn't block may call it again to learn how its dial has ended.
 long Socket::connect(const SystemCall& call) {
     Address remote;
     if (const long error = read_address(call, remote)) return error;
@@ -231,7 +236,8 @@ long Socket::connect(const SystemCall& call) {
     if (remote.host == INADDR_ANY) remote.host = INADDR_LOOPBACK;
     const ServerId self = network().self;
     const ServerId peer = remote.is_loopback() ? self : remote.host - network_of_servers;
-    if (peer != self && (peer == 0 || peer > 254)) return -ENETUNREACH;
+    constexpr ServerId last_host = 254;  // of the servers' network
+    if (peer != self && (peer == 0 || peer > last_host)) return -ENETUNREACH;
     if (peer != self && (self == 0 || (network().description->supports & WW_SUPPORTS_STREAMS) == 0))
         refuse(
             "it dials another server; give ww::Raft a function `decode`, or WW_SUPPORTS_STREAMS");
@@ -242,6 +248,8 @@ long Socket::connect(const SystemCall& call) {
     return phase_ == Phase::open ? 0 : after_retry(-std::exchange(error_, 0));
 }
 
+// Opens a new stream to `peer`, which is 0 for this server itself. Its first data holds both
+// addresses, so that the other end can find the listener.
 void Socket::dial(Address remote, ServerId peer) {
     claim_port({});  // unless it has one
     if (local.host == INADDR_ANY)
@@ -265,6 +273,8 @@ void Socket::await_end_of_dial() {
     while (phase_ == Phase::dialing && scheduler().now() < deadline) await_change(deadline);
 }
 
+// Answers shutdown() as Linux does. A listener stops listening, and a dial is canceled. An open
+// stream sends the rest of its bytes, and then tells the peer that no more will follow.
 long Socket::shut_down(int how) {
     if (how != SHUT_RD && how != SHUT_WR && how != SHUT_RDWR) return -EINVAL;
     if (is_listening) {
@@ -288,7 +298,8 @@ long Socket::shut_down(int how) {
     return 0;
 }
 
-// With TCP, the first write to a closed peer still succeeds. One of a pair knows better at once.
+// Lets writes to the other socket of a pair fail from now on. With TCP, the first write to a closed
+// peer still succeeds, but with socketpair(), it fails at once.
 void Socket::hang_up_other_end() const {
     const auto found = network().streams.find(stream_.id ^ other_end);
     if (found == network().streams.end()) return;
@@ -301,6 +312,8 @@ long Socket::tell_address(Address address, const SystemCall& call) const {
     return give_address(address, call);
 }
 
+// Answers getsockopt(). The options that describe this socket's state are answered here, and those
+// that a program can set by `options`.
 long Socket::tell_option(const SystemCall& call) {
     if (call.integer(1) != SOL_SOCKET) return options.tell(call);
     const auto give = [&call](int value) { return give_option(bytes_in(value), call); };
@@ -320,6 +333,8 @@ long Socket::tell_option(const SystemCall& call) {
     }
 }
 
+// Answers the system calls that are special to sockets. Returns nullopt for any other, which then
+// gets the answer that all descriptors share.
 std::optional<long> Socket::answer(const SystemCall& call) {
     switch (call.number) {
         case SYS_bind:

@@ -45,6 +45,8 @@ void StartingStatus::sends(const ww_message& message) {
     if (is_from_leader) may_lead();
 }
 
+// Updates the inferred role of a server whose constructor hasn't returned, after it has done what a
+// leader may do. If no peer has spoken yet, it must lead. Otherwise, its role is unknown.
 void StartingStatus::may_lead() {
     if (status_.role != WW_FOLLOWER) return;
     status_.term = saved_term_;   // it acts in this term, and an older one would mean a follower

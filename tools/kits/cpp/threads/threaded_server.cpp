@@ -9,6 +9,8 @@
 
 namespace ww::threads {
 
+// Starts the server in a thread, and runs all threads until they block. The server gets the harness
+// `inner_`, which passes saves, messages, and commands through this class on their way to `outer_`.
 ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
                                const ww_start& start)
     : raft_(raft), outer_(harness), inner_{harness, this}, starting_(harness, start) {
@@ -31,6 +33,9 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
     run_threads();
 }
 
+// Hands the event to whatever waits for it: a thread that saves, a socket, or a new call of the
+// server's handler. A tick from Whitewater may only be meant to wake a thread, so the server's own
+// tick is delivered separately, whenever it is due.
 void ThreadedServer::step(const ww_event& event) {
     scheduler().advance_to(scheduler().pace().to_inside(event.now_us));
     if (event.kind == WW_STREAM_WRITE) starting_.hears_from_peer();
@@ -40,7 +45,7 @@ void ThreadedServer::step(const ww_event& event) {
         receive_from_stream(event);
     else if (event.kind != WW_TICK && event.kind != WW_PEER_ENDED)
         deliver(event);
-    // Threads cause ticks, too. And a server that is slow to handle its tick must not get it twice.
+    // A server that is slow to handle its tick must not get it twice.
     if (!is_handling_tick_ && status_.next_tick_us != 0 &&
         status_.next_tick_us <= scheduler().now()) {
         is_handling_tick_ = true;
@@ -50,22 +55,25 @@ void ThreadedServer::step(const ww_event& event) {
 }
 
 ww_status ThreadedServer::status() const {
-    ww_status told = server_ == nullptr ? starting_.status() : status_;
+    ww_status reported = server_ == nullptr ? starting_.status() : status_;
     const Instant own_tick =
         is_handling_tick_ || status_.next_tick_us == 0 ? never : status_.next_tick_us;
     const Instant next = std::min(own_tick, scheduler().next_wake_up());
     constexpr Instant distant = Instant{1} << 50;  // 35 years
-    told.next_tick_us =
+    reported.next_tick_us =
         next >= distant || scheduler().has_ended() ? 0 : scheduler().pace().to_outside(next);
-    return told;
+    return reported;
 }
 
-// Handlers may overtake each other, except where that would break a promise of order.
+// Returns the queue in which the event must wait for earlier ones, or null. Handlers may overtake
+// each other, except for the ends of saves, and for messages on ordered links.
 ThreadedServer::Line* ThreadedServer::line_for(const ww_event& event) {
     const bool is_ordered = event.kind == WW_MESSAGE && (raft_.needs & WW_NEEDS_ORDERED_LINKS) != 0;
     return is_ordered || event.kind == WW_SAVED ? &lines_[event.peer] : nullptr;
 }
 
+// Lets a thread call the server's handler with a copy of the event. That thread first waits until
+// the server has started, and until the earlier events of its line are handled.
 void ThreadedServer::deliver(const ww_event& event) {
     Line* const line = line_for(event);
     const std::uint64_t earlier = line == nullptr ? 0 : line->delivered++;
@@ -118,6 +126,8 @@ bool ThreadedServer::observe() {
            status_.members_index != before.members_index;
 }
 
+// Begins a save in the background. If the server asked for a blocking save, only the calling thread
+// waits for its end. Whitewater knows all saves by our own numbers, because blocking ones lack IDs.
 void ThreadedServer::save(ww_save save) {
     if (server_ == nullptr) starting_.saves(save);
     // A starting server has no status to report yet, so it can't wait in the background.
@@ -133,8 +143,9 @@ void ThreadedServer::save(ww_save save) {
 
 void ThreadedServer::send(ww_message message) {
     const std::uint64_t own_number = std::exchange(message.after_save, 0);
-    for (const PendingSave& each : pending_saves_)
-        if (own_number != 0 && each.own_number == own_number) message.after_save = each.number;
+    for (const PendingSave& pending : pending_saves_)
+        if (own_number != 0 && pending.own_number == own_number)
+            message.after_save = pending.number;
     if (server_ == nullptr) starting_.sends(message);
     outer_.send(&outer_, &message);
 }
@@ -144,6 +155,7 @@ void ThreadedServer::apply(std::uint64_t index, ww_bytes command) {
     outer_.apply(&outer_, index, command);
 }
 
+// Wakes the threads whose saves are durable, and tells the server of its last such background save.
 void ThreadedServer::on_saved(std::uint64_t number) {
     ww_event event{sizeof(ww_event), WW_SAVED};
     for (; !pending_saves_.empty() && pending_saves_.front().number <= number;

@@ -24,8 +24,9 @@ std::uint32_t events_of(const Descriptor& descriptor, std::uint32_t wanted) {
     return bits & (wanted | POLLERR | POLLHUP);
 }
 
-// Calls `look(wake_up)` until it finds something, or the time is over. It returns how many
-// descriptors are ready, and may move wake_up to an earlier time.
+// Blocks until some descriptors are ready, and returns their number, or 0 after the deadline.
+// `look(wake_up)` counts the ready ones. It may move `wake_up` to an earlier time, such as that at
+// which a timer expires.
 template <class Look>
 long wait_for_any(Instant deadline, const Look& look) {
     // A loop may also wait for a descriptor that is always ready, such as a writable socket.
@@ -62,6 +63,8 @@ class Epoll final : public Descriptor {
         bool is_armed = true;  // false after the event of EPOLLONESHOT
     };
 
+    // Answers epoll_ctl(): adds, changes, or removes the watch of a descriptor. Returns 0, or the
+    // error that Linux would return.
     long change_watch(const SystemCall& call) {
         const int operation = call.integer(1), number = call.integer(2);
         const auto* const wanted = call.pointer<const epoll_event>(3);
@@ -71,15 +74,16 @@ class Epoll final : public Descriptor {
         if (!watched->can_be_watched()) return -EPERM;
         if (watched.get() == this) return -EINVAL;
         if (operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
-        const auto found = std::find_if(watches_.begin(), watches_.end(), [&](const Watch& watch) {
-            return watch.number == number && watch.descriptor.lock() == watched;
-        });
-        const bool is_watched = found != watches_.end();
+        const auto existing =
+            std::find_if(watches_.begin(), watches_.end(), [&](const Watch& watch) {
+                return watch.number == number && watch.descriptor.lock() == watched;
+            });
+        const bool is_watched = existing != watches_.end();
         if (operation == EPOLL_CTL_ADD && is_watched) return -EEXIST;
         if (operation != EPOLL_CTL_ADD && !is_watched) return -ENOENT;
         if (operation == EPOLL_CTL_ADD) watches_.push_back({number, watched, *wanted});
-        if (operation == EPOLL_CTL_MOD) *found = {number, watched, *wanted};
-        if (operation == EPOLL_CTL_DEL) watches_.erase(found);
+        if (operation == EPOLL_CTL_MOD) *existing = {number, watched, *wanted};
+        if (operation == EPOLL_CTL_DEL) watches_.erase(existing);
         note_change();
         return 0;
     }
@@ -98,8 +102,9 @@ class Epoll final : public Descriptor {
         return events;
     }
 
-    // LogCabin asks for one event at a time. If one busy socket always came first, its timers would
-    // starve. So, as on Linux, a reported watch goes to the back of the line.
+    // Writes the due events into the array of epoll_wait(), and returns their number. As on Linux,
+    // a reported watch goes to the back of the line. LogCabin asks for one event at a time, so its
+    // timers would starve if one busy socket always came first.
     long collect(const SystemCall& call, Instant& wake_up) {
         watches_.remove_if([](const Watch& watch) { return watch.descriptor.expired(); });
         std::list<Watch> reported;
@@ -174,6 +179,8 @@ long poll_for_duration(const SystemCall& call) {
     return is_valid(duration) ? wait_in_poll(call, instant_after(duration)) : -EINVAL;
 }
 
+// Answers pselect() by polling each descriptor in its sets. As on Linux, it leaves only the ready
+// ones in the sets, and writes the remaining time back.
 long wait_in_select(const SystemCall& call) {
     auto* const duration = call.pointer<timespec>(4);
     if (call.integer(0) < 0 || !is_valid(duration)) return -EINVAL;

@@ -1,4 +1,4 @@
-// Reports an exception or another crash as a finding.
+// Reports an exception or another crash as a finding. Only the kit itself calls these functions.
 #pragma once
 
 #include <cxxabi.h>
@@ -20,7 +20,7 @@ using Stack = std::vector<std::string>;
 
 inline std::string joined(const Stack& stack) {
     std::string text;
-    for (const std::string& each : stack) text += (text.empty() ? "" : " < ") + each;
+    for (const std::string& function : stack) text += (text.empty() ? "" : " < ") + function;
     return text;
 }
 

@@ -34,7 +34,7 @@ namespace {
 // pass.
 thread_local volatile char is_trapping = 0;
 
-// Sets that switch during its lifetime.
+// Sets `is_trapping` during its lifetime.
 class Trapping {
   public:
     enum State : char { off, on };
@@ -130,8 +130,9 @@ long refuse(Act act, const char* function) {
     return -EACCES;
 }
 
-// The C library's clone() ends all stacks at its system call, because the child starts there. It
-// has pushed nothing, so the refusal takes the stack as if clone() had already returned.
+// Refuses a trapped clone(), and returns its error. The refusal names the caller's functions, but
+// the C library's clone() ends all stacks at its system call, because the child starts there. It
+// has pushed nothing, so this changes the registers for a moment as if clone() had returned.
 long refuse_clone(const TrappedCall& call) {
     constexpr std::uintptr_t size_of_clone = 64;
     greg_t& instruction = call.context.uc_mcontext.gregs[REG_RIP];
@@ -180,7 +181,8 @@ std::optional<long> error_for(const TrappedCall& call) {
     }
 }
 
-// Makes the call for the adapter, and returns its result as the kernel would.
+// Makes a trapped call for the adapter, and returns its result as the kernel would. It keeps the
+// adapter from handling or blocking SIGSYS, because the trap depends on that signal.
 long pass_on(const TrappedCall& call) {
     long second = call.argument(1);
     KernelSignalAction action{};
@@ -213,6 +215,9 @@ bool ends_or_sleeps(long number) {
     return number == SYS_tgkill || number == SYS_exit_group || number == SYS_clock_nanosleep;
 }
 
+// Handles SIGSYS, which the kernel raises instead of making a system call of the adapter. Refuses
+// the call or makes it, and puts the result into RAX, where the adapter expects it. For a call that
+// can't be made here, it steps back to the instruction, which then runs again without the trap.
 void on_trapped_call(int /*signal*/, siginfo_t* info, void* context) {
     is_trapping = Trapping::off;
     const TrappedCall call{info->si_syscall, *static_cast<ucontext_t*>(context)};
@@ -231,8 +236,9 @@ void on_trapped_call(int /*signal*/, siginfo_t* info, void* context) {
     is_trapping = Trapping::on;
 }
 
-// A debugger would stop at each trap. Valgrind makes calls of its own on the adapter's thread, and
-// a sanitizer starts a program to name the functions in its report.
+// Returns true under a debugger, Valgrind, or a sanitizer, where the guard must stay off. A
+// debugger would stop at each trap. Valgrind makes calls of its own on the adapter's thread, and a
+// sanitizer starts a program to name the functions in its report.
 bool is_under_tool() {
     if (function_of_sanitizer != nullptr) return true;
     const char* const preloaded = std::getenv("LD_PRELOAD");
@@ -252,8 +258,10 @@ void refuse_fork() {
 
 }  // namespace
 
-// Each start of a server does this again. A worker is a fork, which has lost the trap, and a change
-// and its base are two shared objects in one process, each with its own handler and switch.
+// Installs the handler of SIGSYS, and tells the kernel to trap this thread's system calls whenever
+// `is_trapping` is set. Each start of a server does this again, for two reasons. A worker is a
+// fork, which has lost the trap. And a change and its base are two shared objects in one process,
+// each with its own handler and its own `is_trapping`.
 void prepare_guard() {
     static const bool is_unwanted = is_under_tool();
     if (is_unwanted) return;

@@ -1,4 +1,18 @@
-// A server's disk, network, clock, and state machine.
+// A server's disk, network, clock, and state machine. whitewater.hpp includes this file.
+//
+// Your constructor gets a Host, which stays valid as long as your server. Its calls take effect in
+// their order, and a crash can fall between any two. After save(), a thread's next call takes
+// effect only once that save has reached the disk. A call that follows begin_save() doesn't wait
+// for the disk, unless it sends a message that names the save in `after_save`.
+//
+// A server grants its vote like this, so that the reply can't leave before the vote is durable:
+//
+//     void grant_vote(ww::Host& host, ww::Term term, ww::ServerId candidate, std::string bytes) {
+//         ww::Message reply{candidate, ww::MessageKind::request_vote_reply, bytes, term};
+//         reply.answer = ww::Answer::accepted;
+//         reply.after_save = host.begin_save({term, candidate});
+//         host.send(reply);
+//     }
 #pragma once
 
 #include <string>
@@ -105,6 +119,7 @@ class Host {
     template <class Server>
     friend class internal::Instance;
 
+    // Passes a save to Whitewater in the form of whitewater.h. The ID 0 makes the save block.
     void write(const Save& save, SaveId id) {
         using internal::bytes_of;
         std::vector<ww_entry> entries;

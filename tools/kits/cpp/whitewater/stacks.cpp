@@ -3,13 +3,15 @@
 #include <unwind.h>
 
 #include <map>
+#include <string_view>
 #include <whitewater/stacks.hpp>
 
 namespace ww::internal {
 
 namespace {
 
-// Returns the mangled name of the function at an address, or null.
+// Returns the mangled name of the function at an address, or null. It searches the ELF symbol table
+// of the adapter's file, because dladdr() knows only exported functions.
 const char* symbol_at(Elf64_Addr address) {
     static const OwnFile file = map_own_file();
     const char* const program = file.bytes;
@@ -19,9 +21,13 @@ const char* symbol_at(Elf64_Addr address) {
     for (const Elf64_Shdr* table = sections; table != sections + header.e_shnum; ++table) {
         if (table->sh_type != SHT_SYMTAB) continue;
         const auto* const first = reinterpret_cast<const Elf64_Sym*>(program + table->sh_offset);
-        for (const Elf64_Sym* each = first; each != first + table->sh_size / sizeof *each; ++each)
-            if (address - file.loaded_at - each->st_value < each->st_size)
-                return program + sections[table->sh_link].sh_offset + each->st_name;
+        const Elf64_Sym* const end = first + table->sh_size / sizeof(Elf64_Sym);
+        for (const Elf64_Sym* symbol = first; symbol != end; ++symbol) {
+            // For an address before the symbol, this wraps around to a huge number.
+            const Elf64_Addr offset_in_symbol = address - file.loaded_at - symbol->st_value;
+            if (offset_in_symbol < symbol->st_size)
+                return program + sections[table->sh_link].sh_offset + symbol->st_name;
+        }
     }
     return nullptr;
 }
@@ -37,12 +43,15 @@ std::string plain_name(const std::string& signature) {
         if (depth == 0) name += c;
         if (depth > 0 && (c == ')' || c == '>')) --depth;
     }
-    for (std::size_t at = 0; (at = name.find(" const")) != std::string::npos;) name.erase(at, 6);
+    constexpr std::string_view qualifier = " const";
+    for (std::size_t position = 0; (position = name.find(qualifier)) != std::string::npos;)
+        name.erase(position, qualifier.size());
     name.erase(0, name.rfind(' ') + 1);                         // the result of a template
     return name.substr(name.compare(0, 2, "::") == 0 ? 2 : 0);  // an anonymous namespace
 }
 
-// Each stall asks, and a large library has many symbols, so this remembers its answers.
+// Returns the plain name of the function at an address, or an empty string. Each stall asks, and a
+// large library has many symbols, so this remembers its answers.
 const std::string& name_at(Elf64_Addr address) {
     static auto* const names = new std::map<Elf64_Addr, std::string>;
     const auto [known, is_new] = names->try_emplace(address);
@@ -51,6 +60,7 @@ const std::string& name_at(Elf64_Addr address) {
     return known->second;
 }
 
+// Returns true if the function belongs to the library under test, so that it helps in a report.
 bool tells_place(const std::string& name) {
     for (const char* beginning :
          {"ww::", "std::", "asio::", "boost::", "_", "pthread_", "clock_gettime", "gettimeofday"})
@@ -60,24 +70,28 @@ bool tells_place(const std::string& name) {
 
 }  // namespace
 
+// Walks up the caller's stack with the unwinder, and keeps the names of the library's own
+// functions.
 Stack functions_on_stack(std::size_t most) {
     struct Walk {
         std::size_t most;
         Stack names;
     } walk{most, {}};
     const auto visit = [](_Unwind_Context* frame, void* argument) {
-        Walk& found = *static_cast<Walk*>(argument);
+        Walk& progress = *static_cast<Walk*>(argument);
         int is_exact = 0;  // otherwise, it is the address after a call
         const Elf64_Addr address = _Unwind_GetIPInfo(frame, &is_exact);
         const std::string& name = name_at(address - (is_exact != 0 ? 0 : 1));
-        if (tells_place(name)) found.names.push_back(name);
-        return found.names.size() < found.most ? _URC_NO_REASON : _URC_END_OF_STACK;
+        if (tells_place(name)) progress.names.push_back(name);
+        return progress.names.size() < progress.most ? _URC_NO_REASON : _URC_END_OF_STACK;
     };
     _Unwind_Backtrace(visit, &walk);
     return walk.names;
 }
 
-// Looks for a name that holds "std::thread::_Invoker<std::tuple<Raft::start()::{lambda()#1}".
+// Walks up the stack to the frame in which libstdc++ calls a thread's function, and takes the name
+// of the lambda from that frame's template arguments. Its symbol holds a text such as
+// "std::thread::_Invoker<std::tuple<Raft::start()::{lambda()#1}".
 std::string inlined_function_of_thread() {
     const auto visit = [](_Unwind_Context* frame, void* result) {
         const char* const symbol = symbol_at(_Unwind_GetIP(frame) - 1);

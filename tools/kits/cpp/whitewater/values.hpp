@@ -1,5 +1,18 @@
-// The values that a server and Whitewater exchange. Each owns its bytes. whitewater.h documents the
-// fields, which have the same names there.
+// The values that a server and Whitewater exchange. whitewater.hpp includes this file.
+//
+// Each value owns its bytes, so you may keep a copy after the call that gave it to you. Only the
+// names and options in Raft are pointers, which must stay valid. Each field has a default, so set
+// only what you know. whitewater.h documents the fields, which mostly have the same names there.
+//
+// A leader of term 3, which has voted for itself as n1, appends a command as entry 8. It describes
+// the save and the message for n2 like this:
+//
+//     ww::Save save{3, 1};  // the current term and vote belong into each save
+//     save.first_index = 8;
+//     save.entries = {{3, command}};
+//
+//     ww::Message message{2, ww::MessageKind::append_entries, encoded_by_your_library, 3};
+//     message.index = 8;  // only for the checks; n2 gets nothing but the encoded bytes
 #pragma once
 
 #include <whitewater.h>

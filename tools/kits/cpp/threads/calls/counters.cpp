@@ -42,6 +42,8 @@ class EventCounter final : public Counter {
         return bits;
     }
 
+    // Adds the written number to the count, as an eventfd does. Waits for a read while the sum
+    // would be too large.
     long write(std::string_view bytes) override {
         std::uint64_t added = 0;
         if (bytes.size() < sizeof added) return -EINVAL;
@@ -104,6 +106,7 @@ class Timer final : public Counter {
 
     itimerspec setting() const { return {timespec_of(period_), timespec_of(time_left())}; }
 
+    // Answers timerfd_settime(): arms the timer in simulated time, or disarms it for the value 0.
     long set(const SystemCall& call) {
         constexpr int known_flags = TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET;
         const itimerspec wanted = *call.pointer<const itimerspec>(2);

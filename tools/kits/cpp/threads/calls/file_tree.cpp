@@ -55,6 +55,8 @@ long check_parent(const std::string& path) {
     return parent.is_folder() ? 0 : -ENOTDIR;
 }
 
+// Returns the names in a real folder with their types, such as DT_DIR. It asks the kernel directly,
+// because readdir() would be trapped and come back to the kit.
 std::map<std::string, unsigned char> real_names_in(const std::string& folder) {
     const KernelDescriptor opened(call_kernel({SYS_open, {as_argument(folder.c_str()), O_RDONLY}}));
     std::map<std::string, unsigned char> names;
@@ -87,8 +89,8 @@ ino_t next_inode() {
 long make_real_entry(const std::string& path, mode_t mode) {
     const long name = as_argument(path.c_str());
     if (S_ISDIR(mode)) return call_kernel({SYS_mkdir, {name, mode & ALLPERMS}});
-    const KernelDescriptor made(call_kernel({SYS_open, {name, O_CREAT, mode & ALLPERMS}}));
-    return std::min(made.number(), 0L);
+    const KernelDescriptor created(call_kernel({SYS_open, {name, O_CREAT, mode & ALLPERMS}}));
+    return std::min(created.number(), 0L);
 }
 
 }  // namespace
@@ -106,21 +108,23 @@ OwnEntry::OwnEntry(std::string first_path, mode_t mode)
     note_write();
 }
 
+// Returns what stat() says about a file in memory. Only the size comes from the memory's own
+// descriptor, because the real inode and times would differ from run to run.
 struct stat OwnEntry::status() const {
     constexpr long block_size = 4096, sector_size = 512;
     struct stat real {};
     call_kernel({SYS_fstat, {memory_.number(), as_argument(&real)}});
-    struct stat told {};
-    told.st_ino = inode_;
-    told.st_mode = mode_;
-    told.st_nlink = 1;
-    told.st_uid = static_cast<uid_t>(call_kernel({SYS_geteuid}));
-    told.st_gid = static_cast<gid_t>(call_kernel({SYS_getegid}));
-    told.st_size = real.st_size;
-    told.st_blksize = block_size;
-    told.st_blocks = (real.st_size + sector_size - 1) / sector_size;
-    told.st_atim = told.st_mtim = told.st_ctim = written_at_;
-    return told;
+    struct stat simulated {};
+    simulated.st_ino = inode_;
+    simulated.st_mode = mode_;
+    simulated.st_nlink = 1;
+    simulated.st_uid = static_cast<uid_t>(call_kernel({SYS_geteuid}));
+    simulated.st_gid = static_cast<gid_t>(call_kernel({SYS_getegid}));
+    simulated.st_size = real.st_size;
+    simulated.st_blksize = block_size;
+    simulated.st_blocks = (real.st_size + sector_size - 1) / sector_size;
+    simulated.st_atim = simulated.st_mtim = simulated.st_ctim = written_at_;
+    return simulated;
 }
 
 void OwnEntry::note_write() {
@@ -160,6 +164,8 @@ std::string absolute_path(const std::string& folder, std::string_view path) {
     return result;
 }
 
+// Returns what the server sees at a path. The nearest changed path decides, which is this one or a
+// folder above it. The real file counts only if the server has changed none of those.
 PathEntry look_up(const std::string& path, int flags) {
     for (std::string part = path; part != "/"; part = parent_of(part)) {
         const auto change = changed_paths().find(part);
@@ -198,10 +204,10 @@ PathEntry make_entry(const std::string& path, mode_t mode) {
 }
 
 PathEntry make_writable(const std::string& path) {
-    PathEntry found = look_up(path);
-    if (found.own || !are_files_in_memory()) return found;
-    if (!S_ISREG(found.status.st_mode)) refuse_call("to change the real folder or device " + path);
-    const auto copy = std::make_shared<OwnEntry>(path, found.status.st_mode);
+    PathEntry entry = look_up(path);
+    if (entry.own || !are_files_in_memory()) return entry;
+    if (!S_ISREG(entry.status.st_mode)) refuse_call("to change the real folder or device " + path);
+    const auto copy = std::make_shared<OwnEntry>(path, entry.status.st_mode);
     if (const long error = copy->copy_from(path)) return {error, {}, nullptr};
     changed_paths()[path] = copy;
     return look_up(path);
@@ -211,15 +217,17 @@ long remove_entry(const std::string& path, mode_t type) {
     if (!are_files_in_memory())
         return call_kernel({type == S_IFDIR ? SYS_rmdir : SYS_unlink, {as_argument(path.c_str())}});
     constexpr std::size_t dots = 2;
-    const PathEntry found = look_up(path, AT_SYMLINK_NOFOLLOW);
-    if (found.error != 0) return found.error;
-    if (found.is_folder() && type != S_IFDIR) return -EISDIR;
-    if (!found.is_folder() && type == S_IFDIR) return -ENOTDIR;
-    if (found.is_folder() && names_in(path).size() > dots) return -ENOTEMPTY;
+    const PathEntry entry = look_up(path, AT_SYMLINK_NOFOLLOW);
+    if (entry.error != 0) return entry.error;
+    if (entry.is_folder() && type != S_IFDIR) return -EISDIR;
+    if (!entry.is_folder() && type == S_IFDIR) return -ENOTDIR;
+    if (entry.is_folder() && names_in(path).size() > dots) return -ENOTEMPTY;
     hide(path);
     return 0;
 }
 
+// Answers rename(). With files in memory, it moves the entry and all changes below it to the new
+// path, and hides the old one. A real file is copied into memory first, so that it stays as it is.
 long rename_entry(const std::string& from, const std::string& to) {
     if (!are_files_in_memory())
         return call_kernel({SYS_rename, {as_argument(from.c_str()), as_argument(to.c_str())}});

@@ -35,6 +35,7 @@ long fill_randomly(char* bytes, std::size_t size) {
     return static_cast<long>(size);
 }
 
+// Answers mmap(), and chooses an address that is the same in each run, unless the caller has one.
 // malloc() makes this call, so the answer for an anonymous mapping must not allocate.
 long map_memory(const SystemCall& call) {
     constexpr long alignment = 1 << 16;
@@ -76,12 +77,12 @@ long tell_usage(const SystemCall& call) {
 }
 
 long tell_memory(const SystemCall& call) {
-    struct sysinfo told {};
-    told.mem_unit = 1;
-    told.totalram = 8UL << 30;
-    told.freeram = told.totalram / 2;
-    told.procs = 1;
-    *call.pointer<struct sysinfo>(0) = told;
+    struct sysinfo machine {};
+    machine.mem_unit = 1;
+    machine.totalram = 8UL << 30;
+    machine.freeram = machine.totalram / 2;
+    machine.procs = 1;
+    *call.pointer<struct sysinfo>(0) = machine;
     return 0;
 }
 

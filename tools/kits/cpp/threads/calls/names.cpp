@@ -78,6 +78,8 @@ ifaddrs* list_interfaces() {
 #pragma GCC visibility push(default)
 extern "C" {
 
+// Resolves "localhost", a server's name such as "n3", or an address in digits, without asking any
+// name server. The result is always one address of IPv4.
 [[gnu::weak]] int getaddrinfo(const char* name, const char* service, const addrinfo* hints,
                               addrinfo** result) {
     const addrinfo wanted = hints == nullptr ? addrinfo{} : *hints;
@@ -107,6 +109,8 @@ extern "C" {
     delete static_cast<FoundAddress*>(result);
 }
 
+// Resolves the same names as getaddrinfo(). As in the C library, the next call overwrites the
+// result. The list of aliases is empty, so it shares the null at the end of `addresses`.
 [[gnu::weak]] hostent* gethostbyname(const char* name) {
     static in_addr address;
     static std::array<char, NI_MAXHOST> own_name;

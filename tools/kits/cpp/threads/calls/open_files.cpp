@@ -79,7 +79,8 @@ bool OpenEntry::is_locked_against(int mode) const {
     return false;
 }
 
-// As on Linux, a change of the mode first gives up the old lock.
+// Answers flock(), and blocks while another descriptor of this server holds a conflicting lock. As
+// on Linux, a change of the mode first gives up the old lock.
 long OpenEntry::lock(int operation) {
     const int mode = operation & ~LOCK_NB;
     if (mode != LOCK_SH && mode != LOCK_EX && mode != LOCK_UN) return -EINVAL;
@@ -119,6 +120,8 @@ class OpenFile final : public OpenEntry {
         return found;
     }
 
+    // Passes the calls for the file's contents to the kernel, with the real descriptor in place of
+    // the simulated one. Returns nullopt for a call that gets the answer of all descriptors.
     std::optional<long> answer(const SystemCall& call) override {
         switch (call.number) {
             case SYS_write:
@@ -189,7 +192,8 @@ class OpenFolder final : public OpenEntry {
         return position_;
     }
 
-    // The names are those from the first read, so a loop that removes each of them skips none.
+    // Answers getdents64(): fills the caller's buffer with the next names, and returns the number
+    // of bytes. The names are those from the first read, so a loop that removes them skips none.
     long list(const SystemCall& call) {
         if (position_ == 0) {
             const std::map<std::string, unsigned char> names = names_in(path());
@@ -199,7 +203,8 @@ class OpenFolder final : public OpenEntry {
         for (; position_ < static_cast<long>(names_.size()); ++position_) {
             const auto& [name, kind] = names_[static_cast<std::size_t>(position_)];
             const std::size_t used = offsetof(dirent64, d_name) + name.size() + 1;
-            const std::size_t size = (used + 7) / 8 * 8;
+            constexpr std::size_t alignment = 8;
+            const std::size_t size = (used + alignment - 1) / alignment * alignment;
             const bool fits = filled + size <= static_cast<unsigned>(call.integer(2));
             if (!fits && filled == 0) return -EINVAL;
             if (!fits) break;

@@ -26,7 +26,7 @@ struct NamedPath {
     std::string path;  // absolute
 };
 
-// It never changes, because chdir is refused.
+// Returns the working folder. It never changes, because chdir() is refused.
 const std::string& working_folder() {
     static const std::string* const folder = [] {
         std::string room(PATH_MAX, '\0');
@@ -36,7 +36,8 @@ const std::string& working_folder() {
     return *folder;
 }
 
-// `position` is that of the argument with the folder. The path follows it.
+// Returns the absolute path that a call such as openat() means, or its error. `position` is that of
+// the argument with the folder's descriptor. The path follows that argument.
 NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
     if (call.arguments[position + 1] == 0) return {-EFAULT, ""};
     const std::string_view given = call.pointer<const char>(position + 1);
@@ -47,7 +48,8 @@ NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
     return {0, absolute_path(folder, given)};
 }
 
-// Returns nullopt for the path of an ordinary file.
+// Opens a device or a file of the kernel, and returns the call's result. Returns nullopt for the
+// path of an ordinary file.
 std::optional<long> open_special(const std::string& path, int flags) {
     std::shared_ptr<Descriptor> special = open_name_of_thread(path);
     if (path == "/dev/urandom" || path == "/dev/random") special = std::make_shared<RandomDevice>();
@@ -94,6 +96,8 @@ long check_open(const PathEntry& entry, int flags) {
 
 }  // namespace
 
+// Answers openat(). Opening a file for writing causes a warning, because no simulated crash would
+// lose what the server writes there.
 long open_path(const SystemCall& call) {
     const auto [error, path] = path_in(call);
     if (error != 0) return error;

@@ -12,7 +12,7 @@ std::vector<PortHolder*>& port_holders() {
     return *holders;
 }
 
-// Returns 0 if all are taken.
+// Returns the next free port of Linux's range for ephemeral ports, or 0 if all are taken.
 template <class IsTaken>
 std::uint32_t free_port(const IsTaken& is_taken) {
     constexpr std::uint32_t first = 32'768, count = 28'232;

@@ -60,6 +60,8 @@ void run_handler(int signal) {
     blocked_signals = blocked_before;
 }
 
+// Answers a call that sends a signal to a thread of this server. A fatal signal is reported as a
+// crash. Another one runs its handler at once, or is refused if it would have to stay pending.
 long send_signal(int signal, int thread) {
     if (signal < 0 || signal > last_signal) return -EINVAL;
     if (signal == 0) return 0;  // it only asks whether the receiver exists
@@ -101,6 +103,7 @@ long set_signal_action(const SystemCall& call) {
     return 0;
 }
 
+// Answers sigprocmask(). It changes only the simulated mask, so the kit's own signals still arrive.
 long set_signal_mask(const SystemCall& call) {
     const SignalSet before = blocked_signals;
     if (const auto* const given = call.pointer<const SignalSet>(1)) {

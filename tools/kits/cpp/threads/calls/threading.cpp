@@ -58,6 +58,8 @@ void abandon_robust_mutexes() {
     }
 }
 
+// Answers FUTEX_WAIT and FUTEX_WAIT_BITSET: blocks the thread until another wakes the word, unless
+// the word has already changed. The first has a relative timeout, and the second an absolute one.
 long wait_on_futex(const SystemCall& call) {
     int* const word = call.pointer<int>(0);
     const auto* const time = call.pointer<const timespec>(3);
@@ -79,8 +81,8 @@ long wait_on_futex(const SystemCall& call) {
 
 long clone_thread(const SystemCall& call) {
     if ((call.arguments[0] & CLONE_THREAD) == 0) {
-        // fork() holds the lock of malloc(), which the refusal needs. From now on, it may take
-        // that.
+        // fork() holds the lock of malloc(), which the refusal needs. After this call,
+        // wait_on_futex() lets the thread take any lock.
         scheduler().stop_interrupting();
         reveal_caller_of_clone(call);
         refuse_call("to start a child process");
@@ -98,6 +100,8 @@ long end_thread(const SystemCall& /*call*/) {
     scheduler().exit_thread();
 }
 
+// Answers futex(), on which the C library builds its mutexes and condition variables, with the
+// scheduler's block() and wake(). Refuses all other operations.
 long use_futex(const SystemCall& call) {
     const int operation = call.integer(1) & FUTEX_CMD_MASK;
     const bool has_bitset = operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET;
@@ -124,6 +128,7 @@ long yield_thread(const SystemCall& /*call*/) {
     return after_retry(0);
 }
 
+// Answers prctl(). It keeps the names of threads, ignores harmless options, and refuses the rest.
 long control_process(const SystemCall& call) {
     char* const name = call.pointer<char>(1);
     switch (call.integer(0)) {

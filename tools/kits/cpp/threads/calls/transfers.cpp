@@ -85,6 +85,8 @@ bool await_more(const Descriptor& source, const Transfer& transfer) {
     return !source.input().empty();
 }
 
+// Fills the call's buffers from the descriptor, and returns the number of bytes, or an error. As on
+// Linux, it waits only for the first byte, unless the call has MSG_WAITALL.
 long receive(Descriptor& source, const Transfer& transfer) {
     const bool would_wait = (source.readiness() & (POLLIN | POLLHUP)) == 0;
     if (would_wait && transfer.has(MSG_DONTWAIT)) return after_retry(-EAGAIN);
@@ -130,6 +132,8 @@ long read_from_descriptor(const SystemCall& call) {
     return receive(*source, transfer);
 }
 
+// Answers write(), writev(), sendto(), and sendmsg(). It joins the call's buffers, so that the
+// descriptor gets all bytes in one write.
 long write_to_descriptor(const SystemCall& call) {
     const std::shared_ptr<Descriptor> target = descriptor_at(call.integer(0));
     if (!target) return -EBADF;
