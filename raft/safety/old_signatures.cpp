@@ -280,13 +280,13 @@ std::string old_rule_words(std::string_view rule, std::string_view variant, std:
 }
 
 std::vector<std::pair<std::string, std::string>> described_ids() {
-    std::vector<std::pair<std::string, std::string>> all;
-    all.reserve(std::size(violations) + std::size(audit_rules));
+    std::vector<std::pair<std::string, std::string>> descriptions;
+    descriptions.reserve(std::size(violations) + std::size(audit_rules));
     for (const Row& row : violations)
-        all.emplace_back(row.key, fmt::format(fmt::runtime(row.text), "server"));
+        descriptions.emplace_back(row.key, fmt::format(fmt::runtime(row.text), "server"));
     for (const Row& row : audit_rules)
-        all.emplace_back(row.key, fmt::format("a server {}", row.text));
-    return all;
+        descriptions.emplace_back(row.key, fmt::format("a server {}", row.text));
+    return descriptions;
 }
 
 std::string old_path(const std::string& file) {

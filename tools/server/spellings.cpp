@@ -66,10 +66,14 @@ scenarios::Quantity<std::uint64_t> read_bytes(std::string_view text) {
 scenarios::Quantity<Duration> read_time(std::string_view text) {
     const auto [number, unit] = split(text);
     if (unit == "us" || unit == "ms" || unit == "s") return scenarios::read_duration(number + unit);
-    const auto sixtieth = scenarios::read_duration(number + "s").value;
-    if ((unit != "m" && unit != "min") || !sixtieth || *sixtieth * 60 > scenarios::longest_duration)
+    // The language of scenarios has no minutes, so read the number as seconds, and multiply.
+    constexpr int seconds_per_minute = 60;
+    const auto as_seconds = scenarios::read_duration(number + "s").value;
+    const bool is_minutes = unit == "m" || unit == "min";
+    if (!is_minutes || !as_seconds ||
+        *as_seconds * seconds_per_minute > scenarios::longest_duration)
         return scenarios::read_duration(text);
-    return {*sixtieth * 60, ""};
+    return {*as_seconds * seconds_per_minute, ""};
 }
 
 scenarios::Quantity<std::uint64_t> read_number(std::string_view text) {

@@ -12,8 +12,8 @@
 
 namespace ww::threads {
 
-// It is closed once no number and no waiting thread holds it. Results are those of system calls, so
-// an error is negative.
+// A descriptor is closed once no number and no waiting thread holds it. Results are those of system
+// calls, so an error is negative.
 class Descriptor {
   public:
     Descriptor() = default;
