@@ -252,6 +252,8 @@ class ListAnomalyFinder {
 
 }  // namespace
 
+// Explains the first wrong read in a history of transactions that append to lists. The quick checks
+// assume that all lists start empty. For any other history, this returns an empty cause.
 Cause lists_cause(const Log& log) {
     const bool starts_empty = !log.initial || list_text(*log.initial) == "nil";
     const auto is_well_formed = [&log](const Logged& txn) {

@@ -63,6 +63,8 @@ std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
     return doubts;
 }
 
+// Returns the line that tells the user how the file was read: its format, and how many lines,
+// operations, and fields were ignored, each with the first example.
 std::string format_and_ignored_text(const Log& log) {
     const std::vector<Omission>& omissions = log.omissions.all();
     std::string ignored;

@@ -168,6 +168,8 @@ std::string advice_lines(const std::vector<Finding>& advice) {
     return text;
 }
 
+// Runs the checkers over a recorded trace for `whitewater check`, prints the result, and returns
+// the verdict. A crash leaves no event to check, so it is taken from the trace's header.
 Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
                     ResultFormat format) {
     Result<Judgement> judged = judge(trace, file, explain);

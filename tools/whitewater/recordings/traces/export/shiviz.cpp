@@ -42,12 +42,10 @@ void for_each_clock(const Trace& trace, const std::vector<NodeId>& hosts,
     const auto is_from_elsewhere = [&trace](const Record& record) {
         return record.cause != 0 && trace.records[record.cause - 1].node != record.node;
     };
-    std::map<Seq, VectorClock>
-        clocks_of_causes;  // the clocks of events that cause events on other hosts
+    std::map<Seq, VectorClock> clocks_of_causes;  // only those with effects on other hosts
     for (const Record& record : trace.records)
         if (is_from_elsewhere(record)) clocks_of_causes.try_emplace(record.cause);
-    std::vector<VectorClock> clocks_of_hosts(hosts.size(),
-                                             VectorClock(hosts.size(), 0));  // by host
+    std::vector<VectorClock> clocks_of_hosts(hosts.size(), VectorClock(hosts.size(), 0));
     for (const Record& record : trace.records) {
         const auto host = static_cast<std::size_t>(
             std::find(hosts.begin(), hosts.end(), record.node) - hosts.begin());

@@ -23,7 +23,7 @@ bool hashes_differ(const Hash& a, const Hash& b) {
 
 }  // namespace
 
-// How the logs of real servers are judged
+// The logs of real servers are judged without knowing how their events interleave.
 //
 // Each server writes its own log, and their clocks may differ by any amount. So the files are never
 // merged by time, and their order doesn't matter for a comparison of servers. judge.cpp follows
@@ -32,13 +32,12 @@ bool hashes_differ(const Hash& a, const Hash& b) {
 //
 //     who led a term           Two servers that both led one term violate Election Safety.
 //     what an entry contains   Two entries with the same index and term must have the same data,
-//     and
-//                              the same term before them (Log Matching).
+//                              and the same term before them (Log Matching).
 //     what is committed        Two servers that commit or apply one index must have the same entry,
 //                              data, and state there (State Machine Safety).
 //
 // A value that a line leaves out is unknown, and an unknown value never differs from another. So a
-// sparse log can hide a violation, but can't cause a false alarm.
+// missing value can hide a violation, but can't cause a false alarm.
 //
 // Leader Completeness seems to need an order: was the entry committed before the election? Terms
 // give that order. If a server in term T says that an entry is committed, then it was committed in

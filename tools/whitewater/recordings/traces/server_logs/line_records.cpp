@@ -74,6 +74,9 @@ LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::Dat
 
 }  // namespace
 
+// Removes a terminal's colors from a line, and turns non-breaking spaces into plain ones. Logs that
+// were copied from a terminal or a web page have both, which would hide their words from the
+// readers.
 std::string plain_log_text(std::string_view line) {
     std::string plain;
     // A color begins with the escape character, and ends with an m.
