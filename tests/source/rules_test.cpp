@@ -307,6 +307,13 @@ TEST(TypeNames, CountARepeatedAliasOnce) {
     EXPECT_NE(to_text(shared_type_names({first, {"kv/b.cpp", "using Id = long;"}})), "");
 }
 
+TEST(TypeNames, CountTheBranchesOfAnIfOnce) {
+    const std::string branches = "#if A\nstruct Id {};\n#else\nstruct Id {};\n#endif\n";
+    const std::string namespaces = "namespace a { struct Id {}; }\nnamespace b { struct Id {}; }\n";
+    EXPECT_EQ(to_text(shared_type_names({{"kv/a.cpp", branches}})), "");
+    EXPECT_NE(to_text(shared_type_names({{"kv/a.cpp", namespaces}})), "");
+}
+
 TEST(TypeNames, AllowAnOldClashButNoFurtherType) {
     const std::string guest = "class Guest {};";
     std::vector<SourceFile> files = {{"raft/a.hpp", guest}, {"tools/whitewater/a.hpp", guest}};

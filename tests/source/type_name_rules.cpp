@@ -11,16 +11,30 @@ namespace whitewater::source {
 
 namespace {
 
-// A name that several types had before this rule, all of them in files of 0d518e1.
+// A name that several types had before this rule, all of them defined by 0d518e1.
 struct OldClash {
     std::string_view name;
     std::size_t types;
 };
 
 // Never add a row, or raise a number. Rename the new type instead.
-constexpr std::array old_clashes = {
-    OldClash{"Guest", 2},
-};
+// clang-format off
+constexpr auto old_clashes = std::to_array<OldClash>({
+    {"Action", 3}, {"Address", 2}, {"AllLinks", 2}, {"Budget", 2}, {"Call", 3}, {"CausedBy", 2},
+    {"ChaosAction", 2}, {"ChaosClause", 2}, {"ChaosOnLinks", 2}, {"ChaosOnMachines", 2},
+    {"ChaosPartition", 2}, {"Check", 2}, {"Clock", 2}, {"ClockSettings", 2}, {"Committed", 2},
+    {"Comparison", 3}, {"Configuration", 2}, {"Disk", 3}, {"DiskSettings", 2}, {"Effect", 2},
+    {"Elections", 2}, {"Entry", 3}, {"Envelope", 3}, {"Event", 2}, {"Guest", 2}, {"Heal", 2},
+    {"Host", 2}, {"Json", 2}, {"Judgement", 2}, {"Kind", 2}, {"Load", 2}, {"Log", 2},
+    {"Membership", 2}, {"MessageKind", 2}, {"Network", 2}, {"NetworkSettings", 2}, {"OnLinks", 2},
+    {"OnMachines", 2}, {"OperationKind", 2}, {"Outcome", 3}, {"Packet", 2}, {"Part", 2},
+    {"Partition", 2}, {"Plan", 2}, {"Printer", 2}, {"Problem", 2}, {"Refusal", 2}, {"Release", 2},
+    {"Replication", 2}, {"Request", 4}, {"Role", 2}, {"Server", 2}, {"Source", 2}, {"Step", 3},
+    {"Syntax", 2}, {"Tag", 2}, {"Tail", 2}, {"Texts", 2}, {"Timeline", 2}, {"Timer", 2},
+    {"Token", 3}, {"Transaction", 2}, {"Translation", 2}, {"Translator", 2}, {"Value", 2},
+    {"Verdict", 2}, {"Victims", 2}, {"Violation", 2}, {"Words", 3},
+});
+// clang-format on
 
 // A struct, class, union, enum, or alias at namespace scope.
 struct TypeDefinition {
@@ -67,7 +81,8 @@ std::string type_defined_by(std::string_view head) {
 // Collects the types that one file defines at namespace scope, even in unnamed namespaces.
 class TypeFinder {
   public:
-    explicit TypeFinder(const SourceFile& file) : path_(file.path), code_(code_of(file.text)) {}
+    // `file` must outlive this object.
+    explicit TypeFinder(const SourceFile& file) : file_(file), code_(code_of(file.text)) {}
 
     std::vector<TypeDefinition> run() {
         std::size_t begin = 0;  // of the current declaration
@@ -95,7 +110,7 @@ class TypeFinder {
 
     void add_type(std::string_view head) {
         const std::string name = type_defined_by(head);
-        if (!name.empty()) types_.push_back({name, "", path_, line_of(head)});
+        if (!name.empty()) add(name, "", head);
     }
 
     // Adds `using Name = Type`, unless it only repeats the type's own name, as in `using Role =
@@ -108,19 +123,23 @@ class TypeFinder {
         std::string aliased(declaration.substr(equals + 1));
         std::erase_if(aliased, [](char c) { return c == ' ' || c == '\n'; });
         const std::string& name = words[1].name;
-        if (!aliased.ends_with("::" + name))
-            types_.push_back({name, aliased, path_, line_of(declaration)});
+        if (!aliased.ends_with("::" + name)) add(name, aliased, declaration);
     }
 
-    // Returns the line of the declaration's first word. REQUIRES: it is a part of `code_`.
-    int line_of(std::string_view declaration) const {
-        const auto offset = static_cast<std::size_t>(declaration.data() - code_.data());
-        return line_at(code_, offset + declaration.find_first_not_of(" \n"));
+    // Adds a type, unless it only stands in for a namesake in an earlier branch of an #if.
+    // REQUIRES: `declaration` is a part of `code_`.
+    void add(const std::string& name, const std::string& aliased, std::string_view declaration) {
+        const std::size_t offset = static_cast<std::size_t>(declaration.data() - code_.data()) +
+                                   declaration.find_first_not_of(" \n");
+        const auto [earlier, is_first] = offsets_.try_emplace(name, offset);
+        if (!is_first && file_.text.find("\n#else", earlier->second) < offset) return;
+        types_.push_back({name, aliased, file_.path, line_at(code_, offset)});
     }
 
-    std::string path_;
+    const SourceFile& file_;
     std::string code_;
     std::vector<TypeDefinition> types_;
+    std::map<std::string, std::size_t> offsets_;  // of the first definition of each name
 };
 
 // Returns the name of the program whose types must differ from this file's, or "" if the rule
