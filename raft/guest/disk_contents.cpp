@@ -80,7 +80,7 @@ bool DiskContents::continues_snapshot() const {
     return end.index <= last() && at(end.index).term == end.term.value;
 }
 
-// Returns one save that would turn an empty disk into this one. It points into these contents.
+// Returns the save with which an empty disk would become this one. It points into these contents.
 ListedSave DiskContents::as_one_save() const {
     ListedSave save;
     save.fields.term = hard_state_.term.value;

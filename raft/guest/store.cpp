@@ -24,7 +24,7 @@ void mark_sent_before_save(RecordedCall& call) {
 
 }  // namespace
 
-// Rejects a save that no Raft could mean, with a message for the adapter's author. Otherwise,
+// Rejects a save if no Raft could mean it, with a message for the adapter's author. Otherwise,
 // returns the save with its snapshot in the form that our disk holds.
 ww_save SaveStore::checked(ww_save change) {
     CHECK(!context_.hides_log(), "a server with WW_HIDDEN_LOG only writes files");

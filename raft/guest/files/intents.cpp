@@ -85,7 +85,7 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
     return whole;
 }
 
-// Ends the save that intend() began with this ID. If `error` is null, the save is durable, and the
+// Ends the save with this ID, begun by intend(). If `error` is null, the save is durable, and the
 // store must keep it from now on. Otherwise, the checkers get the old entries back, unless a later
 // save has changed the log.
 void OwnStore::settle(std::uint64_t id, const char* error) {

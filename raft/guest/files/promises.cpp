@@ -90,7 +90,7 @@ void Promises::recovered(const ww_save& found) {
 }
 
 // Compares what a store has recovered with its promises: the vote, the snapshot, the entries, and
-// the keys. Returns the first loss. A save that was in progress may have happened or not.
+// the keys. Returns the first loss. An unfinished save may have happened or not.
 std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
     if (is_new_) return std::nullopt;
     if (auto broken = check_vote(found)) return broken;
