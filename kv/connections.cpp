@@ -3,6 +3,9 @@
 
 namespace whitewater::kv {
 
+// Passes each attempt of a client to a server at most once, as TCP would. An attempt that is
+// outdated or was withdrawn is dropped. A duplicate of the latest attempt gets the earlier reply,
+// if there is one, or "unknown" if the server has restarted since. A new attempt gets an ID.
 Connections::Arrival Connections::arrive(const Command& command, std::uint64_t incarnation) {
     LatestAttempt& latest = latest_[command.client];
     const std::pair number(command.sequence, command.attempt);
@@ -15,8 +18,10 @@ Connections::Arrival Connections::arrive(const Command& command, std::uint64_t i
         return {.duplicate_reply =
                     incarnation == latest.incarnation ? latest.answered : unanswered};
     }
-    std::erase_if(open_, [&](const auto& each) {
-        return each.second.client == command.client && each.second.reply.op != command.op;
+    // The client no longer waits for its earlier operations.
+    std::erase_if(open_, [&](const auto& id_and_call) {
+        const Call& call = id_and_call.second;
+        return call.client == command.client && call.reply.op != command.op;
     });
     latest = {number, {++arrivals_}, incarnation};
     open_[latest.id] = unanswered;
@@ -30,6 +35,9 @@ bool Connections::withdraw(NodeId client, std::uint64_t sequence, std::uint32_t 
     return true;
 }
 
+// Translates the answer of a server's own state machine into the reply to its client, and closes
+// the call. Returns nullopt if the call isn't open. An outcome other than `done` or `unknown` means
+// "no match": a get or a remove found no key, or a compare-and-swap found another value.
 std::optional<Connections::Call> Connections::answer(const raft::OwnAnswer& answer) {
     using enum raft::OwnAnswer::Outcome;
     if (!open_.contains(answer.id)) return std::nullopt;

@@ -5,6 +5,8 @@
 
 namespace whitewater::kv {
 
+// Hands a client's request to a guest that has its own state machine. Such a guest has no sessions,
+// so a duplicate never reaches it, and gets the earlier reply instead.
 void Replica::pass_to_own_state(const Command& command) {
     const auto [id, duplicate_reply] =
         settings_.connections->arrive(command, machine_.incarnation());
@@ -19,16 +21,18 @@ void Replica::pass_to_own_state(const Command& command) {
     step(raft::Propose{request, id});
 }
 
+// Sends the answers and refusals of a guest's own state machine to their clients, and passes its
+// observations to the checkers. Stops as soon as the server is crashing.
 void Replica::pass_on_from_own_state() {
     const auto send = [this](const std::optional<Connections::Call>& call) {
         if (call) answer(call->client, call->reply, call->kind);
     };
-    for (const auto& said : effects_.said) {
+    for (const auto& output : effects_.said) {
         if (machine_.is_dying()) return;
-        if (const auto* item = std::get_if<raft::SequenceItem>(&said))
-            listener_.on_observed(*item);
+        if (const auto* observation = std::get_if<raft::SequenceItem>(&output))
+            listener_.on_observed(*observation);
         else
-            send(settings_.connections->answer(std::get<raft::OwnAnswer>(said)));
+            send(settings_.connections->answer(std::get<raft::OwnAnswer>(output)));
     }
     if (settings_.connections == nullptr || machine_.is_dying()) return;
     for (const raft::Refused& refusal : effects_.refused)

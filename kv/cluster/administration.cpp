@@ -32,6 +32,10 @@ void Cluster::ask(NodeId node, const raft::Input& request) {
     world_.call_process(node, [&] { replicas_[node.value]->step(request); });
 }
 
+// Replaces the machine of a removed server by a new one. Does nothing while there is no leader, the
+// members are changing, `node` is still a member, or the leader hasn't committed in the latest
+// term. Returns false only if a blank disk would be unsafe.
+//
 // Our own Raft starts the new server in the term of the latest leader, so that it follows no
 // earlier one. Other Rafts can't be given a term, so they get a blank disk, and only if
 // is_unsafe_to_wipe() is false.
@@ -50,12 +54,13 @@ bool Cluster::replace(NodeId node) {
 }
 
 void Cluster::report_replaced(NodeId node) {
-    raft::Observation said;
-    said.kind = raft::ObservationKind::replaced;
-    said.node = node;
-    on_observation(said);
+    raft::Observation observation;
+    observation.kind = raft::ObservationKind::replaced;
+    observation.node = node;
+    on_observation(observation);
 }
 
+// Tells the trace, the safety checkers, and the clients about a newly committed configuration.
 void Cluster::members_changed() {
     const sim::Seq event = emitter_.emit_members(membership_.committed());
     safety_.members_committed(membership_.committed(), world_.now(), event);
@@ -89,12 +94,12 @@ void Cluster::report_moved_leases() {
 }
 
 void Cluster::report_lease(NodeId node, Time end) {
-    raft::Observation said;
-    said.kind = raft::ObservationKind::leased;
-    said.node = node;
-    said.term = view(node).term;
-    said.hash = static_cast<std::uint64_t>(end.us);
-    on_observation(said);
+    raft::Observation observation;
+    observation.kind = raft::ObservationKind::leased;
+    observation.node = node;
+    observation.term = view(node).term;
+    observation.hash = static_cast<std::uint64_t>(end.us);
+    on_observation(observation);
 }
 
 }  // namespace whitewater::kv

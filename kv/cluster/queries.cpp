@@ -6,10 +6,10 @@
 namespace whitewater::kv {
 
 NodeSet Cluster::up() const {
-    NodeSet set;
+    NodeSet running;
     for (const NodeId id : servers_)
-        if (view(id).is_up) set.insert(id);
-    return set;
+        if (view(id).is_up) running.insert(id);
+    return running;
 }
 
 bool Cluster::is_leader(NodeId node) const {
@@ -17,15 +17,17 @@ bool Cluster::is_leader(NodeId node) const {
 }
 
 std::optional<NodeId> Cluster::leader(NodeSet among) const {
-    std::optional<NodeId> found;
+    std::optional<NodeId> latest;
     for (const NodeId id : among& servers_)
-        if (is_leader(id) && (!found.has_value() || view(id).term > view(*found).term)) found = id;
+        if (is_leader(id) && (!latest.has_value() || view(id).term > view(*latest).term))
+            latest = id;
     // A server whose log we can't see may report no terms. If n1 is cut off but still believes that
     // it leads, and n2 was elected later, the result must be n2.
     const bool lacks_terms =
-        found && settings_.traits.hides_log && view(*found).term == raft::Term{};
-    return lacks_terms && among.contains(last_elected_) && is_leader(last_elected_) ? last_elected_
-                                                                                    : found;
+        latest && settings_.traits.hides_log && view(*latest).term == raft::Term{};
+    if (lacks_terms && among.contains(last_elected_) && is_leader(last_elected_))
+        return last_elected_;
+    return latest;
 }
 
 std::uint32_t Cluster::leader_count() const {
@@ -77,20 +79,25 @@ NodeSet Cluster::converging_members() const {
     return running_members() & membership_.used_by(*leader(servers_)).members();
 }
 
+// Returns true if a leader exists, and each member that must converge is in its term, has caught up
+// with it, and doesn't lead as well. A follower has caught up if it has the leader's log and state,
+// and has applied all of that log. Less is required if we can't see the logs, or if the leader has
+// appended nothing in its term, because it then can't commit the entries that it inherited.
 bool Cluster::is_converged() const {
     const bool is_idle = has_idle_leader();
     const std::optional<NodeId> leading = lasting_leader();
     if (!leading) return false;
-    const ServerView& model = view(*leading);
-    const auto has_caught_up = [&](const ServerView& other) {
-        if (settings_.traits.hides_log) return other.applied == model.committed;
+    const ServerView& leader_view = view(*leading);
+    const auto has_caught_up = [&](const ServerView& member) {
+        if (settings_.traits.hides_log) return member.applied == leader_view.committed;
         if (is_idle)
-            return other.term_at(model.last) == model.term_at(model.last) &&
-                   other.applied >= model.applied;
-        return other.last == model.last && other.applied == other.last && other.hash == model.hash;
+            return member.term_at(leader_view.last) == leader_view.term_at(leader_view.last) &&
+                   member.applied >= leader_view.applied;
+        return member.last == leader_view.last && member.applied == member.last &&
+               member.hash == leader_view.hash;
     };
     for (const NodeId id : converging_members()) {
-        if (view(id).term != model.term || !has_caught_up(view(id))) return false;
+        if (view(id).term != leader_view.term || !has_caught_up(view(id))) return false;
         if (id != *leading && is_leader(id)) return false;
     }
     return true;

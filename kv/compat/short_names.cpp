@@ -13,10 +13,11 @@ namespace {
 // Returns the first entry name such as "2^1" (index^term) in `text`; empty if there is none.
 std::string_view first_short_name(std::string_view text) {
     constexpr std::string_view digits = "0123456789";
-    for (std::size_t at = text.find('^'); at < text.size(); at = text.find('^', at + 1)) {
-        const std::size_t from = text.substr(0, at).find_last_not_of(digits) + 1;
-        const std::size_t end = std::min(text.find_first_not_of(digits, at + 1), text.size());
-        if (from < at && end > at + 1) return text.substr(from, end - from);
+    for (std::size_t caret = text.find('^'); caret < text.size();
+         caret = text.find('^', caret + 1)) {
+        const std::size_t from = text.substr(0, caret).find_last_not_of(digits) + 1;
+        const std::size_t end = std::min(text.find_first_not_of(digits, caret + 1), text.size());
+        if (from < caret && end > caret + 1) return text.substr(from, end - from);
     }
     return {};
 }
@@ -30,24 +31,24 @@ std::string_view text_before(std::string_view part, std::string_view whole) {
 
 std::string with_entry_names(std::string_view sentence) {
     std::string text;
-    for (std::string_view found; !(found = first_short_name(sentence)).empty();) {
-        const std::string_view before = text_before(found, sentence);
-        const std::size_t middle = found.find('^');
+    for (std::string_view short_name; !(short_name = first_short_name(sentence)).empty();) {
+        const std::string_view before = text_before(short_name, sentence);
+        const std::size_t caret = short_name.find('^');
         // "entries 7^3 to 9^4" becomes "entries 7 (term 3) to 9 (term 4)".
         const bool is_range = !text.empty() && before == " to ";
         const bool has_noun = before.ends_with("entry ") || before.ends_with("entries ");
         text += fmt::format("{}{}{} (term {})", before, is_range || has_noun ? "" : "entry ",
-                            found.substr(0, middle), found.substr(middle + 1));
-        sentence.remove_prefix(before.size() + found.size());
+                            short_name.substr(0, caret), short_name.substr(caret + 1));
+        sentence.remove_prefix(before.size() + short_name.size());
     }
     return text.append(sentence);
 }
 
 bool mentions(std::string_view sentence, raft::EntryId entry) {
     const std::string searched = fmt::format("{}^{}", entry.index.value, entry.term.value);
-    for (std::string_view found; !(found = first_short_name(sentence)).empty();) {
-        if (found == searched) return true;
-        sentence.remove_prefix(text_before(found, sentence).size() + found.size());
+    for (std::string_view short_name; !(short_name = first_short_name(sentence)).empty();) {
+        if (short_name == searched) return true;
+        sentence.remove_prefix(text_before(short_name, sentence).size() + short_name.size());
     }
     return false;
 }

@@ -25,6 +25,8 @@ std::string vote_clause(const KnowledgeClaim& claim) {
 
 }  // namespace
 
+// Describes a server's role, vote, log, snapshot, and members just before it acted, so that a
+// reader can judge the action.
 std::string sentence(const KnowledgeClaim& claim) {
     const std::string node = name_of(claim.node);
     const std::string role = claim.role == raft::Role::leader

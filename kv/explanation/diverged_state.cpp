@@ -19,6 +19,8 @@ std::string_view field_around(std::string_view text, std::size_t offset) {
     return text.substr(0, end).substr(begin);
 }
 
+// Returns a sentence that quotes the first field in which two servers' observations of the same
+// position differ. Returns an empty string if no single field shows the difference.
 std::string difference_of_observations(const sim::Record& later, const sim::Record& earlier,
                                        const sim::Trace& trace) {
     const std::string_view found = trace.text_of(later.seq);
@@ -36,8 +38,9 @@ std::string difference_of_observations(const sim::Record& later, const sim::Reco
                        name_of(later.node), found_field, name_of(earlier.node), expected_field);
 }
 
-// A trace has only the hash of our own store. But if a snapshot that claims entry 7 holds the state
-// after entry 5, some server has had that hash before.
+// Returns a sentence that names the entry after which some server had the wrong state's hash, or an
+// empty string. A trace has only the hash of our own store. But if a snapshot that claims entry 7
+// holds the state after entry 5, some server has had that hash before.
 std::string difference_of_hashes(const sim::Record& wrong, const sim::Trace& trace) {
     for (sim::Seq seq = wrong.seq - 1; seq > 0; --seq) {
         const sim::Record& event = trace.records[seq - 1];

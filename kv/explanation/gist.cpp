@@ -54,55 +54,65 @@ std::string summary_of_deposed(const DeposedClaim& deposed, const sim::Trace& tr
                        name_of(served.node), occasion, name_of(deposed.leader), deposed.term.value);
 }
 
+// Returns one sentence on why a leader was wrong to answer a read, or to change the members, in
+// this step of an explanation. Returns an empty string if the step has no such claim.
 std::string summary_of_read(const Step& step, const sim::Trace& trace) {
-    if (const auto* c = wrong_claim_in<UnconfirmedLeaderClaim>(step))
+    if (const auto* claim = wrong_claim_in<UnconfirmedLeaderClaim>(step))
         return fmt::format(
             "{} answered a read although no majority had confirmed that it still led: it had heard "
             "{}{}.",
-            name_of(c->node),
-            c->heard.is_empty() ? "from no other server" : "only from " + list_of(c->heard),
-            c->learners.is_empty() ? "" : ", and a learner has no vote");
-    if (const auto* c = wrong_claim_in<NoCommitInTermClaim>(step)) {
-        const bool is_change = has_kind(trace.records[c->seq - 1], TraceKind::configured);
+            name_of(claim->node),
+            claim->heard.is_empty() ? "from no other server" : "only from " + list_of(claim->heard),
+            claim->learners.is_empty() ? "" : ", and a learner has no vote");
+    if (const auto* claim = wrong_claim_in<NoCommitInTermClaim>(step)) {
+        const bool is_change = has_kind(trace.records[claim->seq - 1], TraceKind::configured);
         return fmt::format(
             "{} {} before it had committed an entry of its own term {}, so it could "
             "not know what earlier leaders had committed.",
-            name_of(c->node), is_change ? "changed the members" : "answered a read", c->term.value);
+            name_of(claim->node), is_change ? "changed the members" : "answered a read",
+            claim->term.value);
     }
-    if (const auto* c = wrong_claim_in<DeposedClaim>(step)) return summary_of_deposed(*c, trace);
+    if (const auto* claim = wrong_claim_in<DeposedClaim>(step))
+        return summary_of_deposed(*claim, trace);
     return {};
 }
 
+// Returns one sentence on a server's mistake with its disk in this step of an explanation. Returns
+// an empty string if the step has no such claim.
 std::string summary_of_storing(const Step& step) {
-    if (const auto* c = wrong_claim_in<UnsyncedAckClaim>(step)) return words_of(Claim{*c});
-    if (const auto* c = wrong_claim_in<ForgottenStateClaim>(step))
+    if (const auto* claim = wrong_claim_in<UnsyncedAckClaim>(step)) return words_of(Claim{*claim});
+    if (const auto* claim = wrong_claim_in<ForgottenStateClaim>(step))
         return fmt::format("{} restarted without {}term {}, although its disk had held that.",
-                           name_of(c->node), c->term < c->durable_term ? "" : "its vote of ",
-                           c->durable_term.value);
-    if (const auto* c = wrong_claim_in<TornRecordClaim>(step))
+                           name_of(claim->node),
+                           claim->term < claim->durable_term ? "" : "its vote of ",
+                           claim->durable_term.value);
+    if (const auto* claim = wrong_claim_in<TornRecordClaim>(step))
         return fmt::format("{} took a torn record for a whole one, and so read a wrong {}.",
-                           name_of(c->node), name(c->entry));
-    if (const auto* c = wrong_claim_in<FailedSyncClaim>(step))
+                           name_of(claim->node), name(claim->entry));
+    if (const auto* claim = wrong_claim_in<FailedSyncClaim>(step))
         return fmt::format(
             "{} went on after a sync of its {} had failed, and relied on that write.",
-            name_of(c->node), file_phrase(c->file));
+            name_of(claim->node), file_phrase(claim->file));
     return {};
 }
 
+// Returns one sentence on a wrong commit, vote, or repeated command in this step of an explanation.
+// Returns an empty string if the step has no such claim.
 std::string summary_of_agreement(const Step& step) {
-    if (const auto* c = wrong_claim_in<OldTermCommitClaim>(step))
+    if (const auto* claim = wrong_claim_in<OldTermCommitClaim>(step))
         return fmt::format(
             "{}, the leader of term {}, committed {}, although {} could still win an election and "
             "overwrite it.",
-            name_of(c->leader), c->term.value, name(c->entry), name_of(c->rival));
-    if (const auto* c = wrong_claim_in<VoteClaim>(step))
+            name_of(claim->leader), claim->term.value, name(claim->entry), name_of(claim->rival));
+    if (const auto* claim = wrong_claim_in<VoteClaim>(step))
         return fmt::format("{} voted for {} in term {}, although its own log was more up to date.",
-                           name_of(c->voter), name_of(c->candidate), c->term.value);
-    if (const auto* c = wrong_claim_in<RepeatedExecutionClaim>(step))
+                           name_of(claim->voter), name_of(claim->candidate), claim->term.value);
+    if (const auto* claim = wrong_claim_in<RepeatedExecutionClaim>(step))
         return fmt::format(
             "{} executed a retry of \"{}\" as {}, although it had taken effect as {}.",
-            name_of(c->server), shortened(c->request), name(c->entry), name(c->first_entry));
-    if (const auto* c = wrong_claim_in<EventClaim>(step)) return words_of(Claim{*c});
+            name_of(claim->server), shortened(claim->request), name(claim->entry),
+            name(claim->first_entry));
+    if (const auto* claim = wrong_claim_in<EventClaim>(step)) return words_of(Claim{*claim});
     return {};
 }
 
@@ -121,7 +131,8 @@ std::string rule_sentence(raft::Check check) {
     return fmt::format("In a correct Raft, {}{}.", requirement_of(check), source);
 }
 
-// Returns true if the claim only repeats the loss, the gist, or a step of the scenario.
+// Returns true if the claim only repeats what a report says above its story: the harm, the sentence
+// about the cause, or a step of the scenario. The abridged story leaves such claims out.
 bool is_said_before_the_story(const Claim& claim, const Explanation& explanation,
                               const sim::Trace& trace) {
     if (const auto* violation = std::get_if<ViolationClaim>(&claim)) {
@@ -178,7 +189,8 @@ std::string first_sentence_of(std::string_view text) {
     return std::string(text) + (text.ends_with('.') ? "" : ".");
 }
 
-// Prefers a server's wrong decision to the step's violation, which shows only the effect.
+// Fills in the explanation's gist and rule from the step of its cause. Prefers a server's wrong
+// decision to the step's violation, which shows only the effect.
 void sum_up(const Step& step, const sim::Trace& trace, Explanation& explanation) {
     std::string& gist = explanation.gist;
     gist = summary_of_read(step, trace);
@@ -203,17 +215,20 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
     return has_news ? words_of(step) : "";
 }
 
+// Chooses up to `max_cited_events` events for the table at the top of a report, and returns them in
+// the order of time. The cause, the harm, and any restore that may have corrupted a state come
+// first. Other events that their sentences cite fill the remaining rows.
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace) {
     const sim::Seq cause = explanation.cause;
     if (cause == 0 || trace.findings.empty()) return {};
     std::vector<sim::Seq> essential{cause};
     std::vector<sim::Seq> cited;
-    for (const Sentence& each : explanation.sentences) {
-        const bool is_harm = each.check == trace.findings.front().name ||
-                             each.check == name_of(raft::Check::linearizability);
-        if (is_harm) essential.push_back(each.events.front());
-        if (is_harm || each.events.front() == cause)
-            cited.insert(cited.end(), each.events.begin(), each.events.end());
+    for (const Sentence& sentence : explanation.sentences) {
+        const bool is_harm = sentence.check == trace.findings.front().name ||
+                             sentence.check == name_of(raft::Check::linearizability);
+        if (is_harm) essential.push_back(sentence.events.front());
+        if (is_harm || sentence.events.front() == cause)
+            cited.insert(cited.end(), sentence.events.begin(), sentence.events.end());
     }
     // If the cluster stalled and nobody is blamed, `cause` is only the last event, and shows
     // nothing.

@@ -30,10 +30,13 @@ bool may_have_lines(const Record& event) {
 
 }  // namespace
 
+// Returns a sentence that quotes the warning or error that one server logged most often in the
+// second half of the run, because that often names the reason for a stall. Lines that differ only
+// in digits count as one. Returns an empty string if no line came three times.
 std::string GuestLog::most_frequent_warning() const {
     constexpr std::size_t repetitions = 3;
     std::map<std::pair<NodeId, std::string>, std::size_t> counts;
-    std::size_t most = repetitions - 1;
+    std::size_t highest_count = repetitions - 1;
     std::string complaint;
     for (const Record& event : trace_.records) {
         if (event.time.us < trace_.records.back().time.us / 2 || !may_have_lines(event)) continue;
@@ -41,8 +44,8 @@ std::string GuestLog::most_frequent_warning() const {
             if (!has_any(line, {"WARN", "warn", "ERRO", "error", "failed"})) continue;
             if (has_any(line, {"DEBUG"})) continue;
             const std::size_t count = ++counts[{event.node, without_digits(line)}];
-            if (count <= most) continue;
-            most = count;
+            if (count <= highest_count) continue;
+            highest_count = count;
             complaint = fmt::format("{} logged at least {} lines like this: {}",
                                     name_of(event.node), count, line);
         }
@@ -50,6 +53,9 @@ std::string GuestLog::most_frequent_warning() const {
     return complaint;
 }
 
+// Returns the first lines that the Raft logged during the call in which the event happened. A trace
+// attaches them to the call's input and to the events that it caused. Each call's lines are
+// returned only once, so that an explanation doesn't repeat them.
 std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
     const Record& event = trace_.records[seq - 1];
     const bool has_input = event.cause != 0 && trace_.records[event.cause - 1].node == event.node &&
@@ -57,12 +63,13 @@ std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
     const Seq input = has_input ? event.cause : seq;
     std::vector<std::string> lines;
     if (!taken_.insert(input).second) return lines;
-    for (Seq at = input; at <= trace_.records.size(); ++at) {
-        const Record& each = trace_.records[at - 1];
-        if (each.time != event.time) break;
-        const bool is_of_call = each.node == event.node && (at == input || each.cause == input);
-        if (!is_of_call || !may_have_lines(each)) continue;
-        for (const std::string_view line : lines_of(trace_.text_of(at)))
+    for (Seq position = input; position <= trace_.records.size(); ++position) {
+        const Record& record = trace_.records[position - 1];
+        if (record.time != event.time) break;
+        const bool is_of_call =
+            record.node == event.node && (position == input || record.cause == input);
+        if (!is_of_call || !may_have_lines(record)) continue;
+        for (const std::string_view line : lines_of(trace_.text_of(position)))
             if (!line.empty() && lines.size() < max_lines) lines.emplace_back(line);
     }
     return lines;

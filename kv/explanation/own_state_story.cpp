@@ -36,24 +36,27 @@ class OwnStateStory {
   private:
     enum class Topic : std::uint8_t { lifecycle, fault, request, election, snapshot, stall, write };
 
-    // Adds context, such as crashes and elections, to the events in `told`. Of each kind, it takes
-    // the last ones before the first of `told`, and the first and last ones after it. Crashes of
-    // other servers must not crowd out those of the servers in question.
-    std::set<Seq> with_context(std::set<Seq> told) const {
-        const Seq first = *told.begin();
+    // Returns the events in `evidence` with context, such as crashes and elections. Of each topic,
+    // it takes the last few events before the evidence begins, and the first and last few from
+    // there to its end. Crashes of other servers must not crowd out those of the servers in
+    // question.
+    std::set<Seq> with_context(std::set<Seq> evidence) const {
+        const Seq first = *evidence.begin();
+        // The events by their topic, and by whether they concern a server in question.
         std::map<std::pair<Topic, bool>, std::vector<Seq>> topics;
-        for (Seq seq = 1; seq < *told.rbegin(); ++seq)
+        for (Seq seq = 1; seq < *evidence.rbegin(); ++seq)
             if (const auto topic = topic_of(trace_.event(seq)))
                 topics[{*topic, *topic != Topic::write && is_involved(seq)}].push_back(seq);
-        for (const auto& [topic, all] : topics) {
-            const std::ptrdiff_t few =
-                topic.first < Topic::request || topic == std::pair(Topic::request, true) ? 4 : 2;
-            const auto middle = std::lower_bound(all.begin(), all.end(), first);
-            const std::ptrdiff_t after = std::min(few, all.end() - middle);
-            told.insert(middle - std::min(few, middle - all.begin()), middle + after);
-            told.insert(all.end() - after, all.end());
+        for (const auto& [topic, events] : topics) {
+            const bool is_major =
+                topic.first < Topic::request || topic == std::pair(Topic::request, true);
+            const std::ptrdiff_t per_place = is_major ? 4 : 2;
+            const auto middle = std::lower_bound(events.begin(), events.end(), first);
+            const std::ptrdiff_t after = std::min(per_place, events.end() - middle);
+            evidence.insert(middle - std::min(per_place, middle - events.begin()), middle + after);
+            evidence.insert(events.end() - after, events.end());
         }
-        return told;
+        return evidence;
     }
 
     bool is_involved(Seq seq) const {
@@ -62,6 +65,8 @@ class OwnStateStory {
         return !(own & involved_ & trace_.servers()).is_empty();
     }
 
+    // Returns the kind of context that the event gives a story, or nullopt if it gives none.
+    // Snapshots and stalled threads count only on the servers in question.
     std::optional<Topic> topic_of(const Record& event) const {
         using enum TraceKind;
         if (of_kind(Kind::crash, Kind::pause, Kind::resume)(event) ||
@@ -84,15 +89,17 @@ class OwnStateStory {
     // so for a crash, a pause, and a repair, and for the faults of `elect`, which the election
     // shows.
     bool is_shown_elsewhere(const Record& fault) const {
-        const Seq begin = trace_.previous(fault.node, fault.seq, [&](const Record& each) {
-            return each.kind == Kind::fault_on && each.a == fault.a;
+        const Seq begin = trace_.previous(fault.node, fault.seq, [&](const Record& event) {
+            return event.kind == Kind::fault_on && event.a == fault.a;
         });
         return begin == 0 || trace_.begins<Crash, Pause>(begin) ||
                sim::row_of(trace_.event(begin)).course == FaultRow::Course::repairs ||
                trace_.is(trace_.event(begin).cause, StepKind::elect);
     }
 
-    // Describes the event in words. Returns an empty string if it tells a reader nothing.
+    // Returns the sentence about one event in the story of a server whose state machine we can't
+    // see, or an empty string if the event tells a reader nothing. A crash also says what the
+    // server was doing, and which writes it lost, because that is often the cause.
     std::string words(const Record& event) const {
         const std::string node = name_of(event.node);
         const std::string_view text = trace_.text(event.seq);
@@ -132,14 +139,14 @@ class OwnStateStory {
         // Stalled threads' events, by the time that each stall had left.
         std::map<std::uint64_t, Seq> stalls;
         for (Seq seq = crash.seq - 1; seq > 0; --seq) {
-            const Record& each = trace_.event(seq);
-            if (each.node != crash.node) continue;
-            if (each.kind == Kind::boot) break;
-            const auto age = static_cast<std::uint64_t>((crash.time - each.time).us);
-            if (age == 0 && each.kind == Kind::send && is_client(each.peer))
-                return fmt::format(" It had just answered {}'s \"{}\".", name_of(each.peer),
-                                   shortened(trace_.request(each.op)));
-            if (has_kind(each, TraceKind::stalled) && age < each.a) stalls[each.a - age] = seq;
+            const Record& event = trace_.event(seq);
+            if (event.node != crash.node) continue;
+            if (event.kind == Kind::boot) break;
+            const auto age = static_cast<std::uint64_t>((crash.time - event.time).us);
+            if (age == 0 && event.kind == Kind::send && is_client(event.peer))
+                return fmt::format(" It had just answered {}'s \"{}\".", name_of(event.peer),
+                                   shortened(trace_.request(event.op)));
+            if (has_kind(event, TraceKind::stalled) && age < event.a) stalls[event.a - age] = seq;
         }
         return stalls.empty() ? ""
                               : " A thread was stalled" + place_of(stalls.begin()->second) + ".";
@@ -164,22 +171,22 @@ class OwnStateStory {
 
 // Returns the violation's sentence with its events. If a subscriber, such as a watch, has missed a
 // position in a sequence, this also cites the first event that observed that position.
-Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& found) {
-    Sentence failure{found.sentence, {found.event}, {}, {}, found.property};
-    for (const Seq seq : found.events)
-        if (seq != 0 && seq != found.event) failure.events.push_back(seq);
-    if (!trace.is(found.event, TraceKind::observed) || found.id.ends_with(".differs"))
+Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& violation) {
+    Sentence failure{violation.sentence, {violation.event}, {}, {}, violation.property};
+    for (const Seq seq : violation.events)
+        if (seq != 0 && seq != violation.event) failure.events.push_back(seq);
+    if (!trace.is(violation.event, TraceKind::observed) || violation.id.ends_with(".differs"))
         return failure;
     const auto sequence = [&](Seq seq) {
         return trace.text(seq).substr(0, trace.text(seq).find(' '));
     };
-    const std::uint64_t due =
+    const std::uint64_t missed_position =
         failure.events.size() > 1
             ? trace.event(failure.events[1]).a + 1
-            : trace.details(found.event).find(TraceDetail::from_position).value_or(0);
-    for (Seq seq = 1; seq < found.event; ++seq) {
-        if (!trace.is(seq, TraceKind::observed) || trace.event(seq).a != due ||
-            sequence(seq) != sequence(found.event))
+            : trace.details(violation.event).find(TraceDetail::from_position).value_or(0);
+    for (Seq seq = 1; seq < violation.event; ++seq) {
+        if (!trace.is(seq, TraceKind::observed) || trace.event(seq).a != missed_position ||
+            sequence(seq) != sequence(violation.event))
             continue;
         failure.events.push_back(seq);
         break;
@@ -187,14 +194,16 @@ Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& found)
     return failure;
 }
 
-Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violation& found) {
-    Sentence failure{words_of(Claim{ContradictionClaim{0, found.core, {}, found.sentence}}),
+// Returns the sentence about answers that can't be linearized. It cites the results and the calls
+// of the first few conflicting operations.
+Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violation& violation) {
+    Sentence failure{words_of(Claim{ContradictionClaim{0, violation.core, {}, violation.sentence}}),
                      {},
                      {},
                      {},
                      std::string(name_of(raft::Check::linearizability))};
     constexpr std::size_t most_events = 10;
-    for (const OperationId op : found.core)
+    for (const OperationId op : violation.core)
         if (const Call* call = trace.call(op);
             call != nullptr && call->result != 0 && failure.events.size() < most_events)
             failure.events.insert(failure.events.end(), {call->result, call->invoke});
@@ -214,10 +223,13 @@ bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& de
             (!trace.findings.empty() && trace.findings.front().verdict == "expectation"));
 }
 
+// Explains a failure in a state machine or a log that we can't see. It tells the first violation, a
+// wrong answer, or else the run's verdict, with the events that led there. It blames no decision,
+// because either of two servers that differ may be right.
 Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& detected) {
     std::vector<Sentence> failures;
-    if (const raft::Violation* grave = first_serious_violation(detected.findings))
-        failures.push_back(failure_sentence(trace, *grave));
+    if (const raft::Violation* violation = first_serious_violation(detected.findings))
+        failures.push_back(failure_sentence(trace, *violation));
     if (detected.contradiction() != nullptr)
         failures.push_back(failure_sentence(trace, *detected.contradiction()));
     if (failures.empty() && trace.finding() != nullptr && trace.last() != 0)

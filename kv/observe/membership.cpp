@@ -27,27 +27,34 @@ Configuration first_configuration(const sim::Trace& trace) {
 
 }  // namespace
 
+// Updates the configurations that are in use, pending, and committed from one observation of a
+// server, whose state is `view`. Returns true if another configuration is now committed.
+//
 // Once an entry is committed, each configuration with a smaller ID is either committed, too, or can
 // never be. So it is no longer pending.
-bool Membership::follow(const raft::Observation& said, const ServerView& view) {
-    if (is_log_hidden_) return follow_hidden(said);
-    if (said.kind == ObservationKind::recovered) used_.erase(said.node);
+bool Membership::follow(const raft::Observation& observation, const ServerView& view) {
+    if (is_log_hidden_) return follow_hidden(observation);
+    if (observation.kind == ObservationKind::recovered) used_.erase(observation.node);
     // n3 appends a configuration as entry 5, and loses it in a crash before it has sent it. If it
     // resumes its term, its next entry has the same ID.
-    if (said.kind == ObservationKind::role_changed && said.role == raft::Role::leader)
-        std::erase_if(pending_, [&](const auto& each) {
-            return each.first.term == said.term && each.first.index > view.last;
+    if (observation.kind == ObservationKind::role_changed && observation.role == raft::Role::leader)
+        std::erase_if(pending_, [&](const auto& id_and_configuration) {
+            const raft::EntryId& entry = id_and_configuration.first;
+            return entry.term == observation.term && entry.index > view.last;
         });
-    if (said.kind == ObservationKind::configured) {
-        used_[said.node] = said.configuration;
-        if (std::find(ever_used_.begin(), ever_used_.end(), said.configuration) == ever_used_.end())
-            ever_used_.push_back(said.configuration);
+    if (observation.kind == ObservationKind::configured) {
+        used_[observation.node] = observation.configuration;
+        if (std::find(ever_used_.begin(), ever_used_.end(), observation.configuration) ==
+            ever_used_.end())
+            ever_used_.push_back(observation.configuration);
         // We can't read another Raft's entries, and it may switch to a configuration only once that
         // is saved. So the report of a server with the entry on disk replaces an earlier one.
-        const bool is_news = view.durable >= said.entry.index || !pending_.contains(said.entry);
-        if (said.entry > committed_.id && is_news) pending_[said.entry] = said.configuration;
-    } else if (said.kind == ObservationKind::commit_advanced) {
-        last_commit_ = std::max(last_commit_, said.entry);
+        const bool is_news =
+            view.durable >= observation.entry.index || !pending_.contains(observation.entry);
+        if (observation.entry > committed_.id && is_news)
+            pending_[observation.entry] = observation.configuration;
+    } else if (observation.kind == ObservationKind::commit_advanced) {
+        last_commit_ = std::max(last_commit_, observation.entry);
     } else {
         return false;
     }
@@ -64,11 +71,12 @@ bool Membership::follow(const raft::Observation& said, const ServerView& view) {
 // If we can't see the log, only leaders report the members, together with their commit index. A
 // report with a lower index is ignored: a new leader may not know yet what its predecessor has
 // committed.
-bool Membership::follow_hidden(const raft::Observation& said) {
-    if (said.kind != ObservationKind::configured || said.entry.index < committed_.id.index ||
-        said.configuration == committed_.configuration)
+bool Membership::follow_hidden(const raft::Observation& observation) {
+    if (observation.kind != ObservationKind::configured ||
+        observation.entry.index < committed_.id.index ||
+        observation.configuration == committed_.configuration)
         return false;
-    committed_ = {said.entry, said.configuration};
+    committed_ = {observation.entry, observation.configuration};
     return true;
 }
 
@@ -80,7 +88,7 @@ const Configuration& Membership::used_by(NodeId server) const {
 
 NodeSet Membership::possible_members() const {
     NodeSet members = committed_.configuration.members();
-    for (const auto& each : pending_) members = members | each.second.members();
+    for (const auto& [id, configuration] : pending_) members = members | configuration.members();
     return members;
 }
 
@@ -98,15 +106,18 @@ bool Membership::is_quorum_in(const Configuration& configuration, NodeSet nodes)
 bool Membership::is_met_by(NodeSet nodes) const {
     return is_quorum_in(committed_.configuration, nodes) &&
            std::all_of(pending_.begin(), pending_.end(),
-                       [&](const auto& each) { return is_quorum_in(each.second, nodes); });
+                       [&](const auto& change) { return is_quorum_in(change.second, nodes); });
 }
 
 bool Membership::was_ever_met_by(NodeSet nodes, NodeId voter) const {
-    return std::any_of(ever_used_.begin(), ever_used_.end(), [&](const Configuration& each) {
-        return each.voters().contains(voter) && each.is_met_by(nodes);
-    });
+    return std::any_of(
+        ever_used_.begin(), ever_used_.end(), [&](const Configuration& configuration) {
+            return configuration.voters().contains(voter) && configuration.is_met_by(nodes);
+        });
 }
 
+// Returns the Raft's own quorum sizes, which a trace records before its first server starts. The
+// result is empty for a Raft that uses majorities.
 raft::QuorumSizes quorum_sizes_in(const sim::Trace& trace) {
     raft::QuorumSizes sizes;
     for (const sim::Record& event : trace.records) {
@@ -146,10 +157,10 @@ raft::MemberRequest wishes_of(RequestKind kind, NodeSet who, NodeSet learners) {
 Configuration parse_configuration(std::string_view text) {
     const std::string_view voters = text.substr(0, text.find(','));
     const std::size_t arrow = voters.find("->") == std::string_view::npos ? 0 : voters.find("->");
-    const Configuration found(nodes_in(voters.substr(arrow)), nodes_in(text.substr(voters.size())),
-                              nodes_in(voters.substr(0, arrow)));
-    CHECK(describe(found) == text, "'{}' is no configuration", text);
-    return found;
+    const Configuration parsed(nodes_in(voters.substr(arrow)), nodes_in(text.substr(voters.size())),
+                               nodes_in(voters.substr(0, arrow)));
+    CHECK(describe(parsed) == text, "'{}' is no configuration", text);
+    return parsed;
 }
 
 // Falls back on the event's text, because a program for an earlier release may build a trace
@@ -161,6 +172,9 @@ Configuration configuration_of(const sim::Trace& trace, sim::Seq seq) {
                          details.nodes(TraceDetail::old_voters));
 }
 
+// Returns the configuration that the event's server uses at that event. For a client's result, that
+// is the server that answered. For an event without a server, it is the cluster's committed
+// configuration. A server that has reported none since its start has the run's first one.
 Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
     if (seq == 0) return first_configuration(trace);
     const sim::Record& asked = trace.records[seq - 1];

@@ -21,14 +21,14 @@ bool is_from_leader(const Record& event) {
 // Returns the server's last event of one of these kinds since it started; 0 if there is none.
 template <class... Kinds>
 Seq last_since_start(const TraceIndex& trace, NodeId server, Seq seq, Kinds... kinds) {
-    const Seq found = trace.previous(server, seq, of_kind(TraceKind::recovered, kinds...));
-    return found == 0 || trace.is(found, TraceKind::recovered) ? 0 : found;
+    const Seq last = trace.previous(server, seq, of_kind(TraceKind::recovered, kinds...));
+    return last == 0 || trace.is(last, TraceKind::recovered) ? 0 : last;
 }
 
 Index snapshot_index_at(const TraceIndex& trace, NodeId server, Seq seq) {
-    const Seq found =
+    const Seq snapshot =
         last_since_start(trace, server, seq, TraceKind::snapshot_taken, TraceKind::snapshot_loaded);
-    return Index{found == 0 ? 0 : trace.event(found).a};
+    return Index{snapshot == 0 ? 0 : trace.event(snapshot).a};
 }
 
 // Returns the arrival of the request that an acknowledgment or a vote answers; 0 if there is none.
@@ -38,9 +38,9 @@ Seq request_before(const TraceIndex& trace, const Record& answer) {
     if (answer.kind == Kind::deliver && trace.servers().contains(answer.peer)) return answer.seq;
     const bool is_ack = trace.is(answer.seq, TraceKind::ack_sent);
     if (!is_ack && !trace.is(answer.seq, TraceKind::vote_sent)) return 0;
-    return trace.previous(answer.node, answer.seq, [&](const Record& each) {
-        return each.peer == answer.peer &&
-               (is_ack ? is_from_leader(each) : is_arrival(each, MessageKind::request_vote));
+    return trace.previous(answer.node, answer.seq, [&](const Record& event) {
+        return event.peer == answer.peer &&
+               (is_ack ? is_from_leader(event) : is_arrival(event, MessageKind::request_vote));
     });
 }
 
@@ -70,15 +70,19 @@ EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq) {
     return {view.term_at(view.last), view.last};
 }
 
+// Returns claims (checkable facts) that show why a server took the action: the message that it was
+// handling and, for a leader, the replies that it had. Returns none if the server was starting or
+// down, because it then decided nothing on an input.
 std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
-    const Record& done = trace.event(action);
-    if (!trace.servers().contains(done.node) || action == 0) return {};
-    const bool has_input = done.cause != 0 && done.kind != Kind::timer_fired &&
-                           trace.event(done.cause).node == done.node;
-    const Seq before = has_input ? done.cause : action;
-    if (trace.event(before).kind == Kind::boot || !trace.server(done.node, before).is_up) return {};
+    const Record& event = trace.event(action);
+    if (!trace.servers().contains(event.node) || action == 0) return {};
+    const bool has_input = event.cause != 0 && event.kind != Kind::timer_fired &&
+                           trace.event(event.cause).node == event.node;
+    const Seq input = has_input ? event.cause : action;
+    if (trace.event(input).kind == Kind::boot || !trace.server(event.node, input).is_up) return {};
     std::vector<Claim> claims = trigger_of(trace, action);
-    if (const Seq request = claims.empty() ? request_before(trace, done) : 0; request != 0)
+    const Seq request = claims.empty() ? request_before(trace, event) : 0;
+    if (request != 0)
         claims.emplace_back(
             message_of(trace, trace.event(request).msg, action, MessageClaim::Use::received));
     if (const auto topic = topic_of(trace, action))
@@ -86,18 +90,21 @@ std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
     return claims;
 }
 
+// Returns claims (checkable facts) about the message from another server that caused the action, or
+// none if there was no such message. They also say whether it was a duplicate, or was overtaken by
+// a later one, because many bugs need such a message.
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
-    const Record& done = trace.event(action);
+    const Record& event = trace.event(action);
     // A timer's `cause` is the call that set it, perhaps long ago, so we don't name that as the
     // trigger.
-    if (done.kind == Kind::timer_fired) return {};
-    const Record& message = trace.event(done.cause == 0 ? action : done.cause);
-    const bool is_from_server = message.kind == Kind::deliver && message.node == done.node &&
+    if (event.kind == Kind::timer_fired) return {};
+    const Record& message = trace.event(event.cause == 0 ? action : event.cause);
+    const bool is_from_server = message.kind == Kind::deliver && message.node == event.node &&
                                 trace.servers().contains(message.peer);
-    if (done.cause == 0 || !is_from_server || message.msg == 0) return {};
+    if (event.cause == 0 || !is_from_server || message.msg == 0) return {};
     TriggerClaim claim{action,
                        message.seq,
-                       done.node,
+                       event.node,
                        message.peer,
                        static_cast<MessageKind>(message.label),
                        Term{message.term},
@@ -105,37 +112,41 @@ std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
                        0,
                        0};
     for (Seq seq = message.seq - 1; seq > message.msg; --seq) {
-        const Record& each = trace.event(seq);
-        if (each.kind != Kind::deliver || each.node != message.node) continue;
-        if (each.msg == message.msg) claim.first_arrival = seq;
-        const bool is_later =
-            each.peer == message.peer && each.label == message.label && each.msg > message.msg;
-        if (is_later && claim.overtaken_by == 0) claim.overtaken_by = seq;
+        const Record& earlier = trace.event(seq);
+        if (earlier.kind != Kind::deliver || earlier.node != message.node) continue;
+        if (earlier.msg == message.msg) claim.first_arrival = seq;
+        const bool was_sent_later = earlier.peer == message.peer &&
+                                    earlier.label == message.label && earlier.msg > message.msg;
+        if (was_sent_later && claim.overtaken_by == 0) claim.overtaken_by = seq;
     }
     return {claim, message_of(trace, message.msg, action, MessageClaim::Use::trigger)};
 }
 
-KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at) {
+// Returns a claim (a checkable fact) about the state that the server of `action` had after the
+// event `moment`. Its log is summed up as one range of entries for each of its last few terms.
+KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq moment) {
     const NodeId server = trace.event(action).node;
-    const ServerView& view = trace.server(server, at);
-    KnowledgeClaim known{action, at, server, view.role, view.term, view.vote, {}, {}, {}, {}, {}};
-    // Each entry has an event, so the log can't be longer than the event number `at`. That bounds
-    // the loop for a damaged trace.
-    for (Index index = std::min(view.last, Index{at}); index > Index{}; index = previous(index)) {
+    const ServerView& view = trace.server(server, moment);
+    KnowledgeClaim state{action, moment, server, view.role, view.term, view.vote,
+                         {},     {},     {},     {},        {}};
+    // Each entry has an event, so the log can't be longer than the event number `moment`. That
+    // bounds the loop for a damaged trace.
+    for (Index index = std::min(view.last, Index{moment}); index > Index{};
+         index = previous(index)) {
         const Term term = view.term_at(index);
-        if (known.log.empty() || known.log.back().last.term != term) {
-            if (known.log.size() == KnowledgeClaim::max_runs) break;
-            known.log.push_back({index, {term, index}});
+        if (state.log.empty() || state.log.back().last.term != term) {
+            if (state.log.size() == KnowledgeClaim::max_runs) break;
+            state.log.push_back({index, {term, index}});
         }
-        known.log.back().first = index;
+        state.log.back().first = index;
     }
-    std::reverse(known.log.begin(), known.log.end());
-    known.snapshot = snapshot_index_at(trace, server, at);
-    known.durable = view.durable;
-    known.committed = view.committed;
-    const Seq configured = last_since_start(trace, server, at, TraceKind::configured);
-    if (configured != 0) known.members = describe(trace.members(configured));
-    return known;
+    std::reverse(state.log.begin(), state.log.end());
+    state.snapshot = snapshot_index_at(trace, server, moment);
+    state.durable = view.durable;
+    state.committed = view.committed;
+    const Seq configured = last_since_start(trace, server, moment, TraceKind::configured);
+    if (configured != 0) state.members = describe(trace.members(configured));
+    return state;
 }
 
 MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim::Use use) {
@@ -150,52 +161,60 @@ MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim
             crash <= seq ? crash : 0};
 }
 
+// Sums up the successful AppendEntries replies that a leader had received in its term before its
+// event `seq`: how far each follower had acknowledged the log, and how long ago. That shows whether
+// the leader had the support for a commit or a read. Returns nullopt if the server is no leader,
+// has no peers, or if its Raft doesn't say which replies succeed.
 std::optional<RepliesClaim> replies_to(TraceIndex& trace, Seq seq, RepliesClaim::Topic topic) {
-    const Record& event = trace.event(seq);
-    const ServerView& view = trace.server(event.node, seq);
+    const Record& action = trace.event(seq);
+    const ServerView& view = trace.server(action.node, seq);
     if (view.role != raft::Role::leader || trace.servers().size() < 2) return std::nullopt;
-    RepliesClaim made{seq, topic, event.node, view.term, {}, trace.servers(), std::nullopt};
+    RepliesClaim claim{seq, topic, action.node, view.term, {}, trace.servers(), std::nullopt};
     std::map<NodeId, RepliesClaim::Reply> replies;
-    for (Seq at = 1; at < seq; ++at) {
-        const Record& each = trace.event(at);
-        if (each.node != event.node) continue;
-        if (is_arrival(each, MessageKind::request) && each.op == event.op)
-            made.read_age = event.time - each.time;
-        if (!is_arrival(each, MessageKind::append_entries_reply)) continue;
-        const auto outcome = trace.details(each.msg).find(TraceDetail::outcome);
-        const auto fetched = last_term_of_fetch(each, trace.details(each.msg));
-        if (!outcome && !fetched) return std::nullopt;
+    for (Seq earlier = 1; earlier < seq; ++earlier) {
+        const Record& arrival = trace.event(earlier);
+        if (arrival.node != action.node) continue;
+        if (is_arrival(arrival, MessageKind::request) && arrival.op == action.op)
+            claim.read_age = action.time - arrival.time;
+        if (!is_arrival(arrival, MessageKind::append_entries_reply)) continue;
+        const auto outcome = trace.details(arrival.msg).find(TraceDetail::outcome);
+        const auto fetch_term = last_term_of_fetch(arrival, trace.details(arrival.msg));
+        if (!outcome && !fetch_term) return std::nullopt;
         const bool is_accepted =
-            fetched ? view.term_at(Index{each.a}) == Term{*fetched}
-                    : outcome == static_cast<std::uint64_t>(MessageOutcome::accepted);
-        if (!is_accepted || Term{each.term} != made.term) continue;
-        RepliesClaim::Reply& reply = replies[each.peer];
-        reply = {
-            each.peer, std::max(reply.acknowledged, Index{each.a}), event.time - each.time, {}};
-        if (const Seq request = request_of_reply(trace, each); request != 0)
-            reply.asked = event.time - trace.event(request).time;
+            fetch_term ? view.term_at(Index{arrival.a}) == Term{*fetch_term}
+                       : outcome == static_cast<std::uint64_t>(MessageOutcome::accepted);
+        if (!is_accepted || Term{arrival.term} != claim.term) continue;
+        RepliesClaim::Reply& reply = replies[arrival.peer];
+        reply = {arrival.peer,
+                 std::max(reply.acknowledged, Index{arrival.a}),
+                 action.time - arrival.time,
+                 {}};
+        if (const Seq request = request_of_reply(trace, arrival); request != 0)
+            reply.asked = action.time - trace.event(request).time;
     }
-    made.silent.erase(event.node);
-    for (const auto& each : replies) {
-        made.replies.push_back(each.second);
-        made.silent.erase(each.first);
+    claim.silent.erase(action.node);
+    for (const auto& [follower, reply] : replies) {
+        claim.replies.push_back(reply);
+        claim.silent.erase(follower);
     }
-    return made;
+    return claim;
 }
 
+// Returns a claim (a checkable fact) for each vote that another server gave the winner before the
+// event `election`. Each has the ends of both logs, which show whether the vote was allowed.
 std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election) {
     const Record& won = trace.event(election);
     std::vector<VoteClaim> votes;
     for (const NodeId voter : trace.servers() - NodeSet::of(won.node)) {
-        const auto is_of_election = [&](const Record& each) {
-            return each.peer == won.node && each.term == won.term;
+        const auto is_of_election = [&](const Record& event) {
+            return event.peer == won.node && event.term == won.term;
         };
-        const Seq vote = trace.next(voter, 0, [&](const Record& each) {
-            return is_of_election(each) && (trace.is(each.seq, TraceKind::voted) ||
-                                            trace.is(each.seq, TraceKind::vote_sent));
+        const Seq vote = trace.next(voter, 0, [&](const Record& event) {
+            return is_of_election(event) && (trace.is(event.seq, TraceKind::voted) ||
+                                             trace.is(event.seq, TraceKind::vote_sent));
         });
-        const Seq request = trace.previous(voter, vote, [&](const Record& each) {
-            return is_of_election(each) && is_arrival(each, MessageKind::request_vote);
+        const Seq request = trace.previous(voter, vote, [&](const Record& event) {
+            return is_of_election(event) && is_arrival(event, MessageKind::request_vote);
         });
         if (request == 0 || vote > election) continue;
         const EntryId offered = last_entry(trace, won.node, trace.event(request).msg);
@@ -207,8 +226,8 @@ std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election) {
 }
 
 void add_last_contact(const TraceIndex& trace, VoteClaim& vote) {
-    vote.heard = trace.previous(vote.voter, vote.request, [&](const Record& each) {
-        return is_from_leader(each) && each.peer != vote.candidate;
+    vote.heard = trace.previous(vote.voter, vote.request, [&](const Record& event) {
+        return is_from_leader(event) && event.peer != vote.candidate;
     });
     if (vote.heard == 0) return;
     vote.heard_from = trace.event(vote.heard).peer;

@@ -34,14 +34,16 @@ class Milestones {
         }
     }
 
+    // Adds all effects of the scenario's steps up to `horizon`, and the last few events of other
+    // kinds.
     void add_until(Seq horizon) {
-        std::map<Milestone, std::vector<Seq>> found;
+        std::map<Milestone, std::vector<Seq>> events_by_kind;
         for (Seq seq = 1; seq <= horizon; ++seq)
-            if (const auto kind = kind_of(trace_.event(seq))) found[*kind].push_back(seq);
-        for (const auto& [kind, events] : found) {
+            if (const auto kind = kind_of(trace_.event(seq))) events_by_kind[*kind].push_back(seq);
+        for (const auto& [kind, events] : events_by_kind) {
             const std::size_t count = kind == Milestone::of_step ? events.size() : kept_per_kind;
-            for (std::size_t i = events.size() - std::min(count, events.size()); i < events.size();)
-                add(trace_.event(events[i++]));
+            const std::size_t first_kept = events.size() - std::min(count, events.size());
+            for (std::size_t i = first_kept; i < events.size(); ++i) add(trace_.event(events[i]));
         }
     }
 
@@ -128,8 +130,8 @@ class Milestones {
         // This style always loses all unsynced bytes.
         if (static_cast<CrashStyle>(crash.label) == CrashStyle::losing) return;
         for (Seq seq = crash.seq + 1; seq <= trace_.last(); ++seq) {
-            const Record& each = trace_.event(seq);
-            if (each.kind != Kind::disk_lost || each.cause != crash.seq) return;
+            const Record& loss = trace_.event(seq);
+            if (loss.kind != Kind::disk_lost || loss.cause != crash.seq) return;
             steps_.add(Step::Importance::context,
                        {trace_.claim_about(crash.seq), trace_.claim_about(seq)});
         }
@@ -138,8 +140,8 @@ class Milestones {
     // Adds the event with which a server made the snapshot.
     void add_origin_of(const Record& loaded) {
         const NodeId source = loaded.peer == nobody ? loaded.node : loaded.peer;
-        const Seq taken = trace_.previous(source, loaded.seq, [&](const Record& each) {
-            return trace_.is(each.seq, TraceKind::snapshot_taken) && each.a == loaded.a;
+        const Seq taken = trace_.previous(source, loaded.seq, [&](const Record& event) {
+            return trace_.is(event.seq, TraceKind::snapshot_taken) && event.a == loaded.a;
         });
         if (taken != 0) add(trace_.event(taken));
     }

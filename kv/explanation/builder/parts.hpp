@@ -49,8 +49,8 @@ std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action);
 // none if there was no such message.
 std::vector<Claim> trigger_of(TraceIndex& trace, Seq action);
 
-// Returns the state of the server of `action` after the event `at`.
-KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq at);
+// Returns the state of the server of `action` after the event `moment`.
+KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq moment);
 
 // Returns the contents of the message that the event `sent` sends, as a checkable fact about the
 // event `seq`.

@@ -42,23 +42,26 @@ std::optional<TrafficClaim> traffic_of(const TraceIndex& trace, Seq fault, Seq h
     const Record& begin = trace.event(fault);
     const std::optional<TrafficClaim::Fate> fate = effect_on_messages(sim::row_of(begin));
     if (!fate) return std::nullopt;
-    TrafficClaim made{fault, fault, *fate, 0, {}, {}};
-    const auto ends = [&](const Record& each) {
-        return each.kind == Kind::fault_off && each.a == begin.a;
+    TrafficClaim claim{fault, fault, *fate, 0, {}, {}};
+    const auto ends = [&](const Record& event) {
+        return event.kind == Kind::fault_off && event.a == begin.a;
     };
-    while (made.end < horizon && !ends(trace.event(made.end))) ++made.end;
+    while (claim.end < horizon && !ends(trace.event(claim.end))) ++claim.end;
     for (Seq seq = fault; seq <= trace.last(); ++seq) {
-        const Record& each = trace.event(seq);
-        if (!shows(*fate, each)) continue;
-        const Record& sent = trace.event(each.msg);
-        const Seq met = *fate == lost ? seq : sent.seq;
-        if (met < fault || met > made.end || !is_on_links(trace.details(fault), sent)) continue;
-        const Duration took = *fate == late ? each.time - sent.time : Duration{};
-        if (++made.count > 1 && took <= made.took) continue;
-        made.example = sent;
-        made.took = took;
+        const Record& event = trace.event(seq);
+        if (!shows(*fate, event)) continue;
+        const Record& sent = trace.event(event.msg);
+        const Seq hit_event = *fate == lost ? seq : sent.seq;
+        if (hit_event < fault || hit_event > claim.end || !is_on_links(trace.details(fault), sent))
+            continue;
+        const Duration took = *fate == late ? event.time - sent.time : Duration{};
+        ++claim.count;
+        // The example is the first message or, among late ones, the slowest.
+        if (claim.count > 1 && took <= claim.took) continue;
+        claim.example = sent;
+        claim.took = took;
     }
-    return made.count == 0 ? std::nullopt : std::optional(made);
+    return claim.count == 0 ? std::nullopt : std::optional(claim);
 }
 
 // Merges the scenario's steps with the sentences about events, in the order of time.
@@ -67,6 +70,9 @@ class Story {
     Story(TraceIndex& trace, Seq horizon, std::vector<Step> events)
         : trace_(trace), horizon_(horizon), events_(std::move(events)) {}
 
+    // Returns the explanation's sentences with the scenario's steps merged in, so that a reader
+    // sees each step beside what it did. `scenario` has the events of those steps. Call it only
+    // once.
     std::vector<Step> with(const std::vector<Seq>& scenario) {
         for (const Seq step : scenario) {
             tell_events_before(step);
@@ -99,6 +105,9 @@ class Story {
                trace_.is(step, closing);
     }
 
+    // Moves the sentences about events before `end` into the result. An effect of the scenario's
+    // latest action shares a sentence with that action, and with its other effects of the same
+    // moment.
     void tell_events_before(Seq end) {
         for (; next_ < events_.size() && seq_of(events_[next_]) < end; ++next_) {
             Step& event = events_[next_];
@@ -148,8 +157,9 @@ class Story {
         tell({beginning_of(last_acting_step_), Step::Importance::context}, last_acting_step_);
     }
 
-    // Returns checkable facts about the faults, operations, and requests that the scenario's step
-    // began or ended.
+    // Returns claims (checkable facts) about the faults, operations, and requests that the
+    // scenario's step began or ended, for a step whose effect has no sentence. A network fault is
+    // described by the messages that it hit, which tells a reader more than its name.
     std::vector<Claim> beginning_of(Seq step) const {
         if (trace_.is(step, StepKind::closing)) return {trace_.claim_about(step)};
         std::vector<Claim> claims;
@@ -170,8 +180,9 @@ class Story {
     // Adds the sentence to the result, together with the scenario's steps up to the event `last`
     // that have no sentence yet.
     void tell(Step sentence, Seq last) {
-        const auto end = std::find_if(pending_steps_.begin(), pending_steps_.end(),
-                                      [&](const ScenarioStepClaim& s) { return s.seq > last; });
+        const auto end =
+            std::find_if(pending_steps_.begin(), pending_steps_.end(),
+                         [&](const ScenarioStepClaim& pending) { return pending.seq > last; });
         for (auto step = pending_steps_.begin(); step != end; ++step)
             if (step->kind != StepKind::closing) sentence.claims.emplace_back(*step);
         pending_steps_.erase(pending_steps_.begin(), end);
@@ -183,8 +194,8 @@ class Story {
     std::vector<Step> events_;     // in the order of time
     std::size_t next_ = 0;         // the first of `events_` that isn't in the result
     std::vector<Step> sentences_;  // the result so far
-    std::vector<ScenarioStepClaim>
-        pending_steps_;  // the scenario's steps that have no sentence yet
+    // The scenario's steps that have no sentence yet.
+    std::vector<ScenarioStepClaim> pending_steps_;
     // The scenario's last step that acted on the cluster; 0 once an unrelated event has followed
     // it.
     Seq last_acting_step_ = 0;
@@ -209,6 +220,9 @@ std::vector<Seq> scenario_steps(const TraceIndex& trace, Seq horizon) {
     return steps;
 }
 
+// Returns the explanation with the steps that the scenario took up to its failure, and with context
+// such as elections and crashes. A scenario with too many steps hasn't been shrunk, and would bury
+// the explanation, so it is left out.
 std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
                                 Seq first_violation) {
     const Seq horizon = last_event_of_failure(trace, explanation);

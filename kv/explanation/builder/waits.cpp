@@ -30,6 +30,8 @@ class Requests {
   public:
     Requests(const TraceIndex& trace, NodeId sender) : trace_(trace), sender_(sender) {}
 
+    // Counts the event if it sends one of the sender's requests, or notes what it shows about one:
+    // that it arrived, or was lost, ignored, or answered. REQUIRES: it gets the events in order.
     void follow(const Record& event) {
         const auto kind = static_cast<MessageKind>(event.label);
         if (event.kind == Kind::send && event.node == sender_ && is_request(kind)) {
@@ -52,13 +54,13 @@ class Requests {
     }
 
     std::vector<WaitClaim::Requests> all() const {
-        std::vector<WaitClaim::Requests> made;
-        for (const auto& each : answers_) {
-            const MessageKind kind = each.first.first;
-            if (made.empty() || made.back().kind != kind) made.push_back({kind, {}});
-            made.back().answers.push_back(each.second);
+        std::vector<WaitClaim::Requests> by_kind;
+        for (const auto& [kind_and_peer, answer] : answers_) {
+            const MessageKind kind = kind_and_peer.first;
+            if (by_kind.empty() || by_kind.back().kind != kind) by_kind.push_back({kind, {}});
+            by_kind.back().answers.push_back(answer);
         }
-        return made;
+        return by_kind;
     }
 
   private:
@@ -101,21 +103,22 @@ WaitClaim wait_of(TraceIndex& trace, NodeId node, Seq since) {
 
 // Returns the last message of this kind between the two; 0 if there is none.
 Seq last_message(const TraceIndex& trace, NodeId from, NodeId to, MessageKind kind) {
-    return trace.previous(from, trace.last(), [&](const Record& each) {
-        return each.kind == Kind::send && each.peer == to &&
-               each.label == static_cast<std::uint8_t>(kind);
+    return trace.previous(from, trace.last(), [&](const Record& event) {
+        return event.kind == Kind::send && event.peer == to &&
+               event.label == static_cast<std::uint8_t>(kind);
     });
 }
 
 // Adds the leader's last round trip with the first follower that answers but doesn't catch up. If
 // the leader's match index is beyond that follower's log, also adds the event that set it.
 void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) {
-    const raft::Index end = trace.server(wait.node, trace.last()).last;
+    const raft::Index leader_last = trace.server(wait.node, trace.last()).last;
     for (const WaitClaim::Requests& requests : wait.requests) {
         for (const Answer& answer : requests.answers) {
-            const raft::Index has = trace.server(answer.peer, trace.last()).last;
-            const bool is_stuck = answer.fate == Answer::Fate::refused ||
-                                  (answer.fate > Answer::Fate::refused && has < end);
+            const raft::Index follower_last = trace.server(answer.peer, trace.last()).last;
+            const bool is_stuck =
+                answer.fate == Answer::Fate::refused ||
+                (answer.fate > Answer::Fate::refused && follower_last < leader_last);
             if (!is_replication(requests.kind) || !is_stuck) continue;
             std::vector<Claim> claims{wait};
             for (const Seq sent :
@@ -123,10 +126,10 @@ void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) 
                   last_message(trace, answer.peer, wait.node, reply_to(requests.kind))})
                 claims.emplace_back(message_of(trace, sent, wait.seq, MessageClaim::Use::sent));
             steps.add(Step::Importance::essential, std::move(claims));
-            const Seq match = trace.previous(wait.node, trace.last(), [&](const Record& each) {
-                return trace.is(each.seq, TraceKind::match_advanced) && each.peer == answer.peer;
+            const Seq match = trace.previous(wait.node, trace.last(), [&](const Record& event) {
+                return trace.is(event.seq, TraceKind::match_advanced) && event.peer == answer.peer;
             });
-            if (match == 0 || trace.event(match).a <= has.value) return;
+            if (match == 0 || trace.event(match).a <= follower_last.value) return;
             claims = trigger_of(trace, match);
             claims.insert(claims.begin(), trace.claim_about(match));
             return steps.add(Step::Importance::essential, std::move(claims));
@@ -136,6 +139,10 @@ void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) 
 
 }  // namespace
 
+// Explains a stall by what each running server kept sending at the end of the run, and what became
+// of those requests. For a leader, it adds the follower that doesn't catch up, and the
+// acknowledgments that it has. If there is a leader, it also adds the first client that still
+// waits.
 void add_waits(TraceIndex& trace, Steps& steps) {
     const Seq since = middle_of_last_step(trace);
     const bool has_leader =
@@ -156,11 +163,11 @@ void add_waits(TraceIndex& trace, Steps& steps) {
         if (replies && view.committed < view.last)
             steps.add(Step::Importance::essential, {wait, *replies});
     }
-    const auto open =
+    const auto open_call =
         std::find_if(trace.calls().begin(), trace.calls().end(),
                      [&](const Call& call) { return call.result == 0 && call.invoke <= since; });
-    if (!has_leader || open == trace.calls().end()) return;
-    if (const WaitClaim wait = wait_of(trace, open->client, since); !wait.requests.empty())
+    if (!has_leader || open_call == trace.calls().end()) return;
+    if (const WaitClaim wait = wait_of(trace, open_call->client, since); !wait.requests.empty())
         steps.add(Step::Importance::essential, {wait});
 }
 

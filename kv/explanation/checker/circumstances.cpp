@@ -38,13 +38,13 @@ std::vector<KnowledgeClaim::Run> group_by_term(const std::vector<std::uint64_t>&
 }  // namespace
 
 const Record* ClaimChecker::last_of(NodeId node, Seq seq, TraceKind one, TraceKind other) const {
-    const Record* found = nullptr;
-    for (const Record& each : trace_.records) {
-        if (each.seq > seq || each.node != node) continue;
-        if (is(each.seq, TraceKind::recovered)) found = nullptr;
-        if (is(each.seq, one) || is(each.seq, other)) found = &each;
+    const Record* last = nullptr;
+    for (const Record& record : trace_.records) {
+        if (record.seq > seq || record.node != node) continue;
+        if (is(record.seq, TraceKind::recovered)) last = nullptr;
+        if (is(record.seq, one) || is(record.seq, other)) last = &record;
     }
-    return found;
+    return last;
 }
 
 raft::Index ClaimChecker::snapshot_of(NodeId node, Seq seq) const {
@@ -57,6 +57,8 @@ bool ClaimChecker::holds(const ScenarioStepClaim& claim) const {
            text_of(claim.seq) == claim.text;
 }
 
+// Returns true if the trace shows exactly the claimed state of the server after the event
+// `claim.at`. An explanation may only print claims that hold.
 bool ClaimChecker::holds(const KnowledgeClaim& claim) const {
     const Record* action = event(claim.seq);
     if (action == nullptr || action->node != claim.node || claim.at > claim.seq) return false;
@@ -75,32 +77,41 @@ bool ClaimChecker::holds(const KnowledgeClaim& claim) const {
            snapshot_of(claim.node, claim.at) == claim.snapshot && members == claim.members;
 }
 
+// Returns true if the trace has the claimed message with these contents, and it is the one that
+// `claim.use` says: the action's trigger, or the last of its kind on its link. The claim must also
+// be right about whether the sender has crashed since.
 bool ClaimChecker::holds(const MessageClaim& claim) const {
     const Record& sent = claim.sent;
     const sim::Details details = trace_.details_of(sent.seq);
-    const bool is_there =
+    const bool is_in_trace =
         event(claim.seq) != nullptr && sent.kind == Kind::send &&
         holds(EventClaim{sent, claim.text, request_of(sent.op)}) &&
         std::equal(details.begin(), details.end(), claim.details.begin(), claim.details.end());
     Seq crash = 0;
     Seq latest = 0;  // the last message that fits `claim.use`
-    for (const Record& each : trace_.records) {
-        const bool is_before = each.seq <= claim.seq;
-        if (each.kind == Kind::crash && each.node == sent.node && each.seq > sent.seq && is_before)
-            crash = crash == 0 ? each.seq : crash;
-        const bool is_on_link =
-            claim.use == MessageClaim::Use::sent
-                ? each.kind == Kind::send && each.node == sent.node && each.peer == sent.peer
-                : each.kind == Kind::deliver && each.node == sent.peer && each.peer == sent.node &&
-                      is_before;
-        if (!is_on_link || each.label != sent.label) continue;
+    for (const Record& record : trace_.records) {
+        const bool is_before = record.seq <= claim.seq;
+        const bool is_crash_of_sender = record.kind == Kind::crash && record.node == sent.node;
+        if (crash == 0 && is_crash_of_sender && record.seq > sent.seq && is_before)
+            crash = record.seq;
+        const bool is_sent_on_link =
+            record.kind == Kind::send && record.node == sent.node && record.peer == sent.peer;
+        const bool is_delivered_on_link =
+            record.kind == Kind::deliver && record.node == sent.peer && record.peer == sent.node;
+        const bool is_on_link = claim.use == MessageClaim::Use::sent
+                                    ? is_sent_on_link
+                                    : is_delivered_on_link && is_before;
+        if (!is_on_link || record.label != sent.label) continue;
         if (claim.use != MessageClaim::Use::trigger ||
-            (is_there && event(claim.seq)->cause == each.seq))
-            latest = each.msg;
+            (is_in_trace && event(claim.seq)->cause == record.seq))
+            latest = record.msg;
     }
-    return is_there && latest == sent.seq && crash == claim.sender_crashed;
+    return is_in_trace && latest == sent.seq && crash == claim.sender_crashed;
 }
 
+// Returns true if the trace has the claimed vote and its request, and both servers' logs ended as
+// claimed. If the claim cites the voter's last contact with another leader, that must be right,
+// too.
 bool ClaimChecker::holds(const VoteClaim& claim) const {
     const Record* vote = event(claim.seq);
     const Record* request = event(claim.request);
@@ -110,20 +121,23 @@ bool ClaimChecker::holds(const VoteClaim& claim) const {
     if (!is_vote || !is_delivery_of(*request, MessageKind::request_vote)) return false;
     if (std::tuple(vote->node, vote->peer, vote->term) != parties) return false;
     if (std::tuple(request->node, request->peer, request->term) != parties) return false;
-    const Record* heard = nullptr;
-    for (const Record& each : trace_.records)
-        if (each.seq < claim.request && each.node == claim.voter &&
-            delivers_entries_or_snapshot(each) && each.peer != claim.candidate)
-            heard = &each;
-    const bool has_heard = heard != nullptr && heard->seq == claim.heard &&
-                           heard->peer == claim.heard_from &&
-                           request->time - heard->time == claim.since_heard;
-    return (claim.heard == 0 || has_heard) &&
+    const Record* last_contact = nullptr;
+    for (const Record& record : trace_.records)
+        if (record.seq < claim.request && record.node == claim.voter &&
+            delivers_entries_or_snapshot(record) && record.peer != claim.candidate)
+            last_contact = &record;
+    const bool is_contact_right = last_contact != nullptr && last_contact->seq == claim.heard &&
+                                  last_contact->peer == claim.heard_from &&
+                                  request->time - last_contact->time == claim.since_heard;
+    return (claim.heard == 0 || is_contact_right) &&
            last_entry(claim.voter, claim.request) == claim.voter_last &&
            last_entry(claim.candidate, request->msg) == claim.candidate_last &&
            snapshot_of(claim.voter, claim.request) == claim.snapshot;
 }
 
+// Returns true if the claim lists exactly the successful AppendEntries replies that the leader had
+// received before its action. It collects them from the trace again, so that a mistake of the
+// explanation's builder can't reach the user.
 bool ClaimChecker::holds(const RepliesClaim& claim) const {
     const Record* action = event(claim.seq);
     if (action == nullptr || action->node != claim.leader) return false;
@@ -140,22 +154,24 @@ bool ClaimChecker::holds(const RepliesClaim& claim) const {
     };
     for (const NodeId peer : servers() - NodeSet::of(claim.leader)) {
         std::optional<RepliesClaim::Reply> reply;
-        for (const Record& each : trace_.records) {
-            if (each.seq >= claim.seq || each.node != claim.leader) continue;
-            if (is_delivery_of(each, MessageKind::request) && each.op == action->op)
-                read_age = action->time - each.time;
+        for (const Record& record : trace_.records) {
+            if (record.seq >= claim.seq || record.node != claim.leader) continue;
+            if (is_delivery_of(record, MessageKind::request) && record.op == action->op)
+                read_age = action->time - record.time;
             const bool is_acceptance =
-                is_delivery_of(each, MessageKind::append_entries_reply) && accepts(each);
-            if (!is_acceptance || each.peer != peer || each.term != claim.term.value) continue;
-            const raft::Index highest{std::max(each.a, reply ? reply->acknowledged.value : 0)};
-            reply = {peer, highest, action->time - each.time, std::nullopt};
+                is_delivery_of(record, MessageKind::append_entries_reply) && accepts(record);
+            if (!is_acceptance || record.peer != peer || record.term != claim.term.value) continue;
+            const raft::Index highest{std::max(record.a, reply ? reply->acknowledged.value : 0)};
+            reply = {peer, highest, action->time - record.time, std::nullopt};
             // The reply has details, so its `send` event exists.
-            const Record* request = event(event(each.msg)->cause);
+            const Record* request = event(event(record.msg)->cause);
             if (request != nullptr && delivers_entries_or_snapshot(*request) && request->msg != 0)
                 reply->asked = action->time - event(request->msg)->time;
         }
-        if (reply) replies.push_back(*reply);
-        if (!reply) silent.insert(peer);
+        if (reply)
+            replies.push_back(*reply);
+        else
+            silent.insert(peer);
     }
     return fact(claim.leader, Field::term, claim.seq) == claim.term.value &&
            replies == claim.replies && silent == claim.silent && read_age == claim.read_age;
@@ -166,7 +182,7 @@ bool ClaimChecker::holds(const FailedSyncClaim& claim) const {
     if (failed == nullptr || failed->kind != Kind::sync_failed) return false;
     const auto next = std::find_if(
         trace_.records.begin(), trace_.records.end(),
-        [&](const Record& each) { return each.seq > claim.seq && each.node == claim.node; });
+        [&](const Record& record) { return record.seq > claim.seq && record.node == claim.node; });
     return failed->node == claim.node && static_cast<raft::FileId>(failed->label) == claim.file &&
            claim.went_on == (next != trace_.records.end() && next->kind != Kind::crash);
 }

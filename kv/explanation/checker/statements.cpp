@@ -21,18 +21,20 @@ bool confirms(const sim::Trace& trace, const KnowledgeClaim& state) {
     return !ClaimChecker(trace).problem(Claim{state});
 }
 
+// Counts the matching events again, and returns true if their number, their peers, and the time
+// span are as claimed. For a claimed majority, those peers and the server itself must also be one.
 bool confirms(const sim::Trace& trace, const EventCount& counted) {
     std::uint64_t count = 0;
     NodeSet peers;
     Time begin;
     Time end;
-    for (const sim::Record& each : trace.records) {
-        if (each.seq == counted.after) begin = each.time;
-        if (each.seq == counted.until) end = each.time;
-        if (each.seq <= counted.after || each.seq > counted.until) continue;
-        if (!counted.pattern.matches(trace, each)) continue;
+    for (const sim::Record& event : trace.records) {
+        if (event.seq == counted.after) begin = event.time;
+        if (event.seq == counted.until) end = event.time;
+        if (event.seq <= counted.after || event.seq > counted.until) continue;
+        if (!counted.pattern.matches(trace, event)) continue;
         ++count;
-        if (is_node(each.peer)) peers.insert(each.peer);
+        if (is_node(event.peer)) peers.insert(event.peer);
     }
     if (counted.until > trace.records.size() || end - begin != counted.span) return false;
     if (count != counted.count || peers != counted.peers) return false;
@@ -50,8 +52,8 @@ bool confirms(const sim::Trace& trace, const ExitMessage& words) {
 bool is_confirmed(const Statement& statement, const sim::Trace& trace) {
     if (statement.seq == 0 || statement.seq > trace.records.size()) return false;
     return std::all_of(
-        statement.cited_facts.begin(), statement.cited_facts.end(), [&](const CitedFact& each) {
-            return std::visit([&](const auto& ground) { return confirms(trace, ground); }, each);
+        statement.cited_facts.begin(), statement.cited_facts.end(), [&](const CitedFact& cited) {
+            return std::visit([&](const auto& fact) { return confirms(trace, fact); }, cited);
         });
 }
 

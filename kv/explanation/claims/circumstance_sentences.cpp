@@ -17,13 +17,15 @@ std::string end_of_log(raft::EntryId last) {
     return last.index == raft::Index{} ? "was empty" : "ended with " + name(last);
 }
 
+// Returns a sentence on how far each follower had acknowledged the leader's log. Followers with the
+// same index are named together, the highest index first.
 std::string acknowledgments(const RepliesClaim& claim) {
     std::vector<std::string> parts;
-    std::map<raft::Index, NodeSet, std::greater<>> peers;
+    std::map<raft::Index, NodeSet, std::greater<>> peers_by_index;
     for (const RepliesClaim::Reply& reply : claim.replies)
-        peers[reply.acknowledged].insert(reply.peer);
-    parts.reserve(peers.size() + 1);
-    for (const auto& [index, nodes] : peers)
+        peers_by_index[reply.acknowledged].insert(reply.peer);
+    parts.reserve(peers_by_index.size() + 1);
+    for (const auto& [index, nodes] : peers_by_index)
         parts.push_back(index == raft::Index{}
                             ? "of no entry from " + list_of(nodes)
                             : fmt::format("up to entry {} from {}", index.value, list_of(nodes)));
@@ -35,6 +37,8 @@ std::string acknowledgments(const RepliesClaim& claim) {
                        claim.term.value, name_of(claim.leader), fmt::join(parts, "; "));
 }
 
+// Returns sentences on how long ago each follower had last confirmed the leader, from which a
+// reader can judge its lease.
 std::string confirmations(const RepliesClaim& claim) {
     const std::string leader = name_of(claim.leader);
     std::string text;
@@ -81,6 +85,7 @@ std::string steps_phrase(const std::vector<ScenarioStepClaim>& steps) {
     return fmt::format("{} {}", plural("Step", steps.size()), joined(texts));
 }
 
+// Describes a vote with the ends of both logs, and names Raft's rule if the vote broke it.
 std::string sentence(const VoteClaim& claim) {
     const std::string voter = name_of(claim.voter);
     const std::string candidate = name_of(claim.candidate);

@@ -47,7 +47,8 @@ struct KnowledgeClaim {
     static constexpr std::size_t max_runs = 4;
 
     sim::Seq seq = 0;  // the event at which the server acted
-    sim::Seq at = 0;   // the other fields hold the state after this event
+    // The other fields hold the state after this event.
+    sim::Seq at = 0;  // a released name
     NodeId node;
     raft::Role role{};
     raft::Term term;

@@ -28,23 +28,26 @@ constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
     return event.kind == sim::Kind::deliver && (event.b != 0) == (fate != TrafficClaim::Fate::late);
 }
 
-// Returns true if a fault with these details applies to the message that the event sends.
+// Returns true if a network fault with these details applies to the message that the event `sent`
+// sends: the message has the fault's kind, crosses its partition, and takes one of its links. A
+// detail that the fault lacks restricts nothing.
 inline bool is_on_links(sim::Details fault, const sim::Record& sent) {
     using enum sim::DetailKey;
     if (fault.find(messages).value_or(sent.label) != sent.label) return false;
-    NodeSet divided;
+    NodeSet partitioned;
     for (const NodeSet group : fault.groups(groups)) {
         if (group.contains(sent.node) && group.contains(sent.peer)) return false;
-        divided = divided | group;
+        partitioned = partitioned | group;
     }
     // A client that is in no group of a partition reaches all of them.
-    const bool has_both = divided.contains(sent.node) && divided.contains(sent.peer);
-    if (!divided.is_empty() && !has_both) return false;
-    const auto leads = [&](NodeId sender, NodeId receiver) {
+    const bool has_both = partitioned.contains(sent.node) && partitioned.contains(sent.peer);
+    if (!partitioned.is_empty() && !has_both) return false;
+    const auto covers_link = [&](NodeId sender, NodeId receiver) {
         return (fault.nodes(from).is_empty() || fault.nodes(from).contains(sender)) &&
                (fault.nodes(to).is_empty() || fault.nodes(to).contains(receiver));
     };
-    return leads(sent.node, sent.peer) || (fault.find(both_ways) && leads(sent.peer, sent.node));
+    return covers_link(sent.node, sent.peer) ||
+           (fault.find(both_ways) && covers_link(sent.peer, sent.node));
 }
 
 }  // namespace whitewater::kv

@@ -50,13 +50,14 @@ std::string kind_of(const Record& sent) {
     return spaced(raft::name_of(static_cast<MessageKind>(sent.label)));
 }
 
+// Describes the contents of an append: its entries, the entry before them, and the commit index.
 std::string entries_in(const Record& sent, sim::Details details) {
     const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
     const std::uint64_t previous = number(TraceDetail::prev_index);
     const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
-    const std::string entries = sent.a <= previous       ? "no entries"
-                                : sent.a == previous + 1 ? name(last)
-                                                         : "entries up to " + name(last);
+    std::string entries = "no entries";
+    if (sent.a > previous)
+        entries = sent.a == previous + 1 ? name(last) : "entries up to " + name(last);
     if (sent.a == 0 && previous == 0)
         return fmt::format("carried no entries, and commit index {}", number(TraceDetail::commit));
     const EntryId before{Term{number(TraceDetail::prev_term)}, Index{previous}};
@@ -76,7 +77,8 @@ std::string answer_in(const Record& sent, sim::Details details) {
                        next == 0 ? "" : fmt::format(", with the hint to go on at entry {}", next));
 }
 
-// Returns a predicate such as "said yes"; empty if the trace has no contents.
+// Returns the words that follow "That message" in a sentence, such as "said yes". Returns an empty
+// string if the trace has no contents for the message.
 std::string contents_of(const Record& sent, sim::Details details) {
     const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
     const auto kind = static_cast<MessageKind>(sent.label);
@@ -110,36 +112,40 @@ std::string subject_of(const MessageClaim& claim) {
                        name_of(sent.node), message);
 }
 
+// Returns a clause on what became of a waiting server's requests to `peers`, such as "n2 and n3
+// were down". All of `peers` have the outcome of `answer`.
 std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet peers) {
-    const std::string who = list_of(peers);
+    const std::string names = list_of(peers);
     switch (answer.fate) {
         case WaitClaim::Answer::Fate::lost:
-            return answer.reason == static_cast<std::uint8_t>(sim::DropCause::down)
-                       ? fmt::format("{} {} down", who, peers.size() == 1 ? "was" : "were")
-                       : "those to " + who + " were lost";
+            if (answer.reason != static_cast<std::uint8_t>(sim::DropCause::down))
+                return "those to " + names + " were lost";
+            return fmt::format("{} {} down", names, peers.size() == 1 ? "was" : "were");
         case WaitClaim::Answer::Fate::ignored:
-            return fmt::format("{} ignored them{}", who, reason_to_ignore(answer.reason));
+            return fmt::format("{} ignored them{}", names, reason_to_ignore(answer.reason));
         case WaitClaim::Answer::Fate::refused:
-            return fmt::format("{} refused in the end{}", who, reason_of_refusal(answer.reason));
+            return fmt::format("{} refused in the end{}", names, reason_of_refusal(answer.reason));
         case WaitClaim::Answer::Fate::granted:
-            if (kind == MessageKind::request) return who + " answered";
-            return who + (is_replication(kind) ? " accepted at least one" : " said yes");
+            if (kind == MessageKind::request) return names + " answered";
+            return names + (is_replication(kind) ? " accepted at least one" : " said yes");
         case WaitClaim::Answer::Fate::answered:
-            return who + " answered";
+            return names + " answered";
         case WaitClaim::Answer::Fate::silent:
             break;
     }
     // etcd answers a snapshot with the message that otherwise answers an append.
     return (kind == MessageKind::install_snapshot ? "no snapshot reply came from "
                                                   : "no answer came from ") +
-           who;
+           names;
 }
 
-// Returns "asked for votes 12 times: n2 refused; n3 was down".
+// Sums up a node's requests of one kind, as in "asked for votes 12 times: n2 refused; n3 was down".
+// Peers with the same outcome share a clause. A client's requests are added up, because it asks one
+// server at a time. A server asks all peers at once, so its highest count is given.
 std::string requests_phrase(const WaitClaim::Requests& requests) {
     std::uint64_t count = 0;
-    std::string fates;
-    NodeSet told;
+    std::string outcomes;
+    NodeSet described;
     for (const WaitClaim::Answer& answer : requests.answers) {
         count = requests.kind == MessageKind::request ? count + answer.sent
                                                       : std::max(count, answer.sent);
@@ -147,31 +153,33 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
         for (const WaitClaim::Answer& other : requests.answers)
             if (other.fate == answer.fate && other.reason == answer.reason)
                 alike.insert(other.peer);
-        if (told.contains(answer.peer)) continue;
-        fates += (fates.empty() ? "" : "; ") + fate_of(requests.kind, answer, alike);
-        told = told | alike;
+        if (described.contains(answer.peer)) continue;
+        outcomes += (outcomes.empty() ? "" : "; ") + fate_of(requests.kind, answer, alike);
+        described = described | alike;
     }
+    // The phrases are in the order of MessageKind.
     const char* verb = word_at(std::array{"asked for votes", "", "asked for pre-votes", "",
                                           "sent entries or heartbeats", "", "sent a snapshot", "",
                                           "", "sent a request", "", "", "asked for a read index"},
                                static_cast<std::uint64_t>(requests.kind));
-    if (count == 1) return fmt::format("{} once: {}", verb, fates);
-    const bool is_uneven = requests.kind != MessageKind::request &&
-                           std::any_of(requests.answers.begin(), requests.answers.end(),
-                                       [count](const auto& each) { return each.sent != count; });
+    if (count == 1) return fmt::format("{} once: {}", verb, outcomes);
+    const bool is_uneven =
+        requests.kind != MessageKind::request &&
+        std::any_of(requests.answers.begin(), requests.answers.end(),
+                    [count](const auto& answer) { return answer.sent != count; });
     return fmt::format("{} {}{} times{}: {}", verb, is_uneven ? "up to " : "", count,
-                       is_uneven ? " per server" : "", fates);
+                       is_uneven ? " per server" : "", outcomes);
 }
 
 }  // namespace
 
 std::string sentence(const MessageClaim& claim) {
-    std::string said = contents_of(claim.sent, sim::Details(std::span(claim.details)));
+    std::string contents = contents_of(claim.sent, sim::Details(std::span(claim.details)));
     if (!claim.text.empty())
-        said +=
-            fmt::format("{} \"{}\"", said.empty() ? "read" : ", or in its own words,", claim.text);
-    if (said.empty() && claim.use != MessageClaim::Use::trigger) said = "named no entry";
-    std::string text = said.empty() ? "" : fmt::format("{} {}.", subject_of(claim), said);
+        contents += fmt::format("{} \"{}\"", contents.empty() ? "read" : ", or in its own words,",
+                                claim.text);
+    if (contents.empty() && claim.use != MessageClaim::Use::trigger) contents = "named no entry";
+    std::string text = contents.empty() ? "" : fmt::format("{} {}.", subject_of(claim), contents);
     if (claim.sender_crashed != 0)
         text += fmt::format("{}{} had crashed since it sent it.", text.empty() ? "" : " ",
                             name_of(claim.sent.node));

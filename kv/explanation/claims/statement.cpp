@@ -15,6 +15,9 @@ namespace whitewater::kv {
 
 namespace {
 
+// Describes an append whose last entry is `last`, as in "an append of entry 3 (after entry 2 of
+// term 1, commit index 2)". Without details, which some Rafts don't report, it names only that
+// entry.
 std::string append_phrase(std::uint64_t last, sim::Details details) {
     if (details.is_empty())
         return last == 0 ? "a heartbeat" : fmt::format("an append up to entry {}", last);
@@ -58,6 +61,7 @@ std::string field_of(const CitedEvent& cited, std::string_view field) {
     return message_phrase(cited);
 }
 
+// Returns the text for a placeholder, such as "{1.role}", that refers to a server's state.
 std::string field_of(const KnowledgeClaim& state, std::string_view field) {
     if (field == "node") return name_of(state.node);
     if (field == "commit") return std::to_string(state.committed.value);
@@ -102,9 +106,9 @@ EventPattern EventPattern::with(NodeId other) const {
     return narrower;
 }
 
-EventPattern EventPattern::with_answer(Answer said) const {
+EventPattern EventPattern::with_answer(Answer required) const {
     EventPattern narrower = *this;
-    narrower.answer = said;
+    narrower.answer = required;
     return narrower;
 }
 
@@ -116,10 +120,14 @@ EventPattern EventPattern::index_at_least(std::uint64_t index) const {
     return where(&EventPattern::min_index, index);
 }
 
+// Returns true if the event meets every condition of this pattern. Conditions on a message's
+// contents are looked up in the details of its `send` event.
 bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) const {
     if (event.kind != kind || (node != nobody && event.node != node)) return false;
     if (peer != nobody && event.peer != peer) return false;
-    if (labels != 0 && (event.label >= 64 || (labels >> event.label & 1U) == 0)) return false;
+    constexpr unsigned label_bits = 64;
+    const bool has_label = event.label < label_bits && (labels >> event.label & 1U) != 0;
+    if (labels != 0 && !has_label) return false;
     if (operation != 0 && event.op.value != operation) return false;
     if (event.a < min_index || event.term < min_term || event.term > max_term) return false;
     const sim::Details details = trace.details_of(event.msg);
@@ -137,13 +145,17 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
 // evidence, "{0.node}" becomes "{2.node}". A number stays one character, so 10 is ':', which
 // follows '9' in ASCII.
 Statement& Statement::add(const char* more, std::initializer_list<CitedFact> its_facts) {
-    for (const char c : std::string_view(more))
-        form +=
-            form.ends_with('{') ? static_cast<char>(c + static_cast<int>(cited_facts.size())) : c;
-    for (const CitedFact& ground : its_facts) cited_facts.push_back(ground);
+    const int shift = static_cast<int>(cited_facts.size());
+    for (const char c : std::string_view(more)) {
+        const bool is_fact_number = form.ends_with('{');
+        form += is_fact_number ? static_cast<char>(c + shift) : c;
+    }
+    for (const CitedFact& fact : its_facts) cited_facts.push_back(fact);
     return *this;
 }
 
+// Returns a noun phrase for the cited message, such as "a snapshot up to entry 7", for use in a
+// sentence that blames a server. An unknown kind of message is quoted in its Raft's own words.
 std::string message_phrase(const CitedEvent& message) {
     using enum raft::MessageKind;
     const sim::Record& event = message.event.record;
@@ -165,6 +177,8 @@ std::string message_phrase(const CitedEvent& message) {
                                                                    : shortened(message.words));
 }
 
+// Returns the statement's text, followed by its rule. Each placeholder, such as "{1.node}", is
+// replaced by that field of the cited fact with that number.
 std::string words_of(const Statement& statement) {
     std::string text;
     std::string_view rest = statement.form;
@@ -172,9 +186,9 @@ std::string words_of(const Statement& statement) {
         const std::size_t close = rest.find('}', open);
         const std::string_view field = rest.substr(open + 3, close - open - 3);
         text += rest.substr(0, open);
-        text +=
-            std::visit([&](const auto& ground) { return field_of(ground, field); },
-                       statement.cited_facts.at(static_cast<std::size_t>(rest[open + 1] - '0')));
+        const auto fact_number = static_cast<std::size_t>(rest[open + 1] - '0');
+        text += std::visit([&](const auto& fact) { return field_of(fact, field); },
+                           statement.cited_facts.at(fact_number));
         rest.remove_prefix(close + 1);
     }
     text.append(rest);
@@ -183,8 +197,8 @@ std::string words_of(const Statement& statement) {
 
 std::vector<sim::Seq> events_in(const Statement& statement) {
     std::vector<sim::Seq> events{statement.seq};
-    for (const CitedFact& ground : statement.cited_facts) {
-        const auto* cited = std::get_if<CitedEvent>(&ground);
+    for (const CitedFact& fact : statement.cited_facts) {
+        const auto* cited = std::get_if<CitedEvent>(&fact);
         if (cited == nullptr) continue;
         const sim::Seq seq = cited->event.record.seq;
         if (std::find(events.begin(), events.end(), seq) == events.end()) events.push_back(seq);

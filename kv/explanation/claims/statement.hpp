@@ -27,7 +27,7 @@ struct EventPattern {
     // Requires that the event's peer is `other`.
     EventPattern with(NodeId other) const;
     // Requires a reply that says yes, or one that says no.
-    EventPattern with_answer(Answer said) const;
+    EventPattern with_answer(Answer required) const;
     EventPattern in_term(std::uint64_t term) const;
     // Requires that the event's log index is at least `index`.
     EventPattern index_at_least(std::uint64_t index) const;
@@ -76,7 +76,7 @@ struct ExitMessage {
 using CitedFact = std::variant<CitedEvent, KnowledgeClaim, EventCount, ExitMessage>;
 
 // Sentences about the event `seq`, as a template and the evidence that fills it in. In `form`,
-// "{1.node}" stands for a field of grounds[1]. statement.cpp lists the fields.
+// "{1.node}" stands for a field of cited_facts[1]. statement.cpp lists the fields.
 struct Statement {
     sim::Seq seq = 0;
     std::string form{};

@@ -24,19 +24,23 @@ class FileHistory {
   public:
     FileHistory(const sim::Trace& trace, std::span<const Record> events, NodeId server)
         : trace_(trace), server_(server) {
-        for (const Record& each : events)
-            if (each.node == server) note_outcome(each);
+        for (const Record& event : events)
+            if (event.node == server) note_outcome(event);
         if (!has_files_) return;
-        for (const Record& each : events)
-            if (each.node == server) add(each);
+        for (const Record& event : events)
+            if (event.node == server) add(event);
     }
 
     // Returns true if the store has reported no successful save since a crash or an I/O error.
     bool is_recovering() const { return std::max(crash_, error_) > last_save_event_; }
 
+    // Returns the sentences about lost changes, and the few rows that a reader needs for a storage
+    // failure: those around the last crash, I/O error, and truncation, the lost calls, and the last
+    // rows. A server makes thousands of file calls, so all others are left out.
     FileStory story() const {
         FileStory story{server_, {}, losses()};
         std::set<std::size_t> shown;
+        // Shows the last row up to the event, with `before` earlier rows and `after` later ones.
         const auto show = [&](Seq event, std::size_t before, std::size_t after) {
             std::size_t end = 0;
             while (end < rows_.size() && rows_[end].event <= event) ++end;
@@ -63,6 +67,9 @@ class FileHistory {
     }
 
   private:
+    // Notes what the event shows about earlier file calls: that a sync finished or failed, or that
+    // a power loss hit a change. This first pass lets the row of a call say what later became of
+    // it.
     void note_outcome(const Record& event) {
         has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
@@ -114,6 +121,8 @@ class FileHistory {
                !term_paths_.contains(trace_.text_of(loss.seq));
     }
 
+    // Adds the row for one event of the server, if it is a file call, a truncation, a finished
+    // save, a restart, or a crash. It also tracks what the store has reported as saved.
     void add(const Record& event) {
         if (event.kind == Kind::file_call) track_removal(event);
         if (event.kind == Kind::file_call ||
@@ -128,18 +137,22 @@ class FileHistory {
         if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
         const CrashStyle style{event.label};
-        const char* end = style == CrashStyle::stopped ? "shut down" : "ended without a power loss";
-        rows_.push_back({event.seq, is_power_loss(style) ? "lost power" : end});
+        const char* without_power_loss =
+            style == CrashStyle::stopped ? "shut down" : "ended without a power loss";
+        rows_.push_back({event.seq, is_power_loss(style) ? "lost power" : without_power_loss});
     }
 
+    // Adds a row for a file call. Consecutive writes to one file with the same outcome share a row.
     void add_call(const Record& call) {
         const auto known = loss_words_.find(call.seq);
         const std::string fate = known == loss_words_.end() ? "" : known->second;
         const std::string_view path = trace_.text_of(call.seq);
         const bool is_write =
             call.kind == Kind::file_call && FileChange::Kind{call.label} == FileChange::Kind::write;
-        if (is_write && !rows_.empty() && rows_.back().event == writes_.first &&
-            rows_.back().fate == fate && trace_.text_of(writes_.first) == path) {
+        const bool continues_row =
+            is_write && !rows_.empty() && rows_.back().event == writes_.first &&
+            rows_.back().fate == fate && trace_.text_of(writes_.first) == path;
+        if (continues_row) {
             writes_.bytes += call.b;
             rows_.back().words = fmt::format("wrote {} bytes to '{}' in {} calls", writes_.bytes,
                                              printable(path), ++writes_.count);
@@ -192,9 +205,9 @@ class FileHistory {
     // changes nothing. hashicorp/raft creates and removes `permTest` at each start.
     bool is_of_scratch_file(const Record& loss) const {
         const auto first = [&](FileChange::Kind kind) {
-            return std::find_if(lost_.begin(), lost_.end(), [&](const Record& each) {
-                return FileChange::Kind{each.label} == kind &&
-                       trace_.text_of(each.seq) == trace_.text_of(loss.seq);
+            return std::find_if(lost_.begin(), lost_.end(), [&](const Record& other) {
+                return FileChange::Kind{other.label} == kind &&
+                       trace_.text_of(other.seq) == trace_.text_of(loss.seq);
             });
         };
         const auto removal = first(FileChange::Kind::unlink);
@@ -205,27 +218,30 @@ class FileHistory {
     // A store without syncs loses hundreds of writes to one file, so only the oldest of a kind is
     // named.
     std::vector<Sentence> losses() const {
-        constexpr std::size_t most = 3;
-        std::vector<Sentence> all;
+        constexpr std::size_t most_losses = 3;
+        std::vector<Sentence> sentences;
         std::set<std::tuple<std::string_view, std::uint8_t, std::uint64_t>> kinds;
         for (const Record& loss : lost_)
-            if (all.size() < most &&
+            if (sentences.size() < most_losses &&
                 kinds.emplace(trace_.text_of(loss.seq), loss.label, loss.b).second &&
                 !is_of_scratch_file(loss) && !is_unrelated_to_term(loss))
-                all.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
-        if (const std::size_t others = lost_.size() - all.size(); others > 0 && !all.empty())
-            all.back().text +=
+                sentences.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
+        if (const std::size_t others = lost_.size() - sentences.size();
+            others > 0 && !sentences.empty())
+            sentences.back().text +=
                 fmt::format(" It also hit {} other {}.", others, plural("change", others));
-        if (removal_ == 0) return all;
+        if (removal_ == 0) return sentences;
         // The removed file comes first, unless a change was lost that the store had already
         // reported as saved.
-        all.insert(
-            !all.empty() && all.front().events[1] < last_save_event_ ? all.end() : all.begin(),
+        const bool has_lost_saved_change =
+            !sentences.empty() && sentences.front().events[1] < last_save_event_;
+        sentences.insert(
+            has_lost_saved_change ? sentences.end() : sentences.begin(),
             {fmt::format("'{}' was removed, and the server went down before another file "
                          "had taken that name for good.",
                          printable(trace_.text_of(removal_))),
              {removal_, removal_}});
-        return all;
+        return sentences;
     }
 
     // A series of writes to one file, which share a row.
@@ -258,6 +274,9 @@ class FileHistory {
 
 }  // namespace
 
+// Returns the file calls and lost changes of the server in the run's first finding, up to that
+// finding. The story is empty unless the files may be the cause: the store itself has failed, or
+// the server has failed before its first successful save after a crash or an I/O error.
 FileStory file_story(const sim::Trace& trace) {
     if (trace.findings.empty()) return {};
     const sim::TraceFinding& finding = trace.findings.front();
@@ -278,26 +297,31 @@ FileStory file_story(const sim::Trace& trace) {
     return finding.name == "storage" || history.is_recovering() ? history.story() : FileStory{};
 }
 
-// Joins rows with the same time into one sentence. A crash ends its sentence, so that the losses
-// can be printed between it and the restart.
+// Turns the rows and losses of a server's file story into sentences of an explanation. Rows with
+// the same time share a sentence. A crash ends its sentence, so that the losses can be printed
+// between it and the restart.
 std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& trace) {
-    std::vector<Sentence> all;
-    bool is_open = false;
+    std::vector<Sentence> sentences;
+    bool is_open = false;  // the last sentence may take another row
     for (const FileStory::Row& row : story.rows) {
         const Kind kind = trace.records[row.event - 1].kind;
         // The finding already mentions this restart.
         if (kind == Kind::boot && &row == &story.rows.back()) break;
-        if (std::exchange(is_open, kind != Kind::crash) && !row.follows_gap &&
-            trace.records[row.event - 1].time == trace.records[all.back().events[0] - 1].time)
-            all.back().text.back() = ';';
+        const bool may_join = is_open && !row.follows_gap;
+        is_open = kind != Kind::crash;
+        if (may_join &&
+            trace.records[row.event - 1].time == trace.records[sentences.back().events[0] - 1].time)
+            sentences.back().text.back() = ';';
         else
-            all.push_back({name_of(story.server), {}});
-        all.back().text += " " + row.words + (row.fate.empty() ? "." : " (" + row.fate + ").");
-        all.back().events.push_back(row.event);
+            sentences.push_back({name_of(story.server), {}});
+        sentences.back().text +=
+            " " + row.words + (row.fate.empty() ? "." : " (" + row.fate + ").");
+        sentences.back().events.push_back(row.event);
     }
     for (const Sentence& loss : story.losses)
-        all.push_back({fmt::format("On {}: {}", name_of(story.server), loss.text), loss.events});
-    return all;
+        sentences.push_back(
+            {fmt::format("On {}: {}", name_of(story.server), loss.text), loss.events});
+    return sentences;
 }
 
 }  // namespace whitewater::kv

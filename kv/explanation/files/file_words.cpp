@@ -68,25 +68,25 @@ std::string fill_in_file_call(const char* form, const sim::Record& call, std::st
 // Returns why no sync saved the call, such as "the sync of the file failed". A store may write `a`,
 // rename it to `b`, and sync `b`, so this follows the renames.
 std::string why_not_synced(const sim::Trace& trace, const sim::Record& call, sim::Seq loss) {
-    const bool is_of_name = FileChange::Kind{call.label} <= FileChange::Kind::rename;
+    const bool changes_folder = FileChange::Kind{call.label} <= FileChange::Kind::rename;
     std::string path(paths_in(call, trace.text_of(call.seq)).second);
-    if (const std::size_t slash = path.rfind('/'); is_of_name)
+    if (const std::size_t slash = path.rfind('/'); changes_folder)
         path = slash == std::string::npos ? "." : path.substr(0, slash);
-    const char* const what = is_of_name ? "its folder" : "the file";
+    const char* const target = changes_folder ? "its folder" : "the file";
     sim::Seq sync = 0;
     for (sim::Seq seq = call.seq + 1; seq < loss; ++seq) {
-        const sim::Record& each = trace.records[seq - 1];
-        if (sync != 0 && each.cause == sync && each.kind == sim::Kind::file_error)
-            return fmt::format("the sync of {} failed", what);
-        if (sync != 0 && each.cause == sync && each.kind == sim::Kind::file_synced)
+        const sim::Record& event = trace.records[seq - 1];
+        if (sync != 0 && event.cause == sync && event.kind == sim::Kind::file_error)
+            return fmt::format("the sync of {} failed", target);
+        if (sync != 0 && event.cause == sync && event.kind == sim::Kind::file_synced)
             return "no sync made that durable";
-        if (sync != 0 || each.node != call.node || each.kind != sim::Kind::file_call) continue;
-        const auto [from, to] = paths_in(each, trace.text_of(seq));
-        if (is_file_sync(each) && from == path) sync = seq;
+        if (sync != 0 || event.node != call.node || event.kind != sim::Kind::file_call) continue;
+        const auto [from, to] = paths_in(event, trace.text_of(seq));
+        if (is_file_sync(event) && from == path) sync = seq;
         if ((path + '/').starts_with(std::string(from) + '/')) path.replace(0, from.size(), to);
     }
-    return sync == 0 ? fmt::format("{} was never synced after that", what)
-                     : fmt::format("the sync of {} had not finished", what);
+    return sync == 0 ? fmt::format("{} was never synced after that", target)
+                     : fmt::format("the sync of {} had not finished", target);
 }
 
 }  // namespace

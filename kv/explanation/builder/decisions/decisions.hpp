@@ -1,7 +1,44 @@
 // Finds the wrong decisions that no safety check reports: those behind stalls and panics.
 //
-// These rules never make a run fail. They only explain one that has failed. Each needs strong
-// evidence, because blaming nobody is better than blaming a correct server.
+// An explanation begins with the first wrong decision. Usually a check has seen it, as when n2
+// sends a vote that isn't on its disk, and explanation.cpp takes the first such step. But if the
+// cluster stalls or a server panics, the finding only says how the run ended. The rules in this
+// folder then search the trace for the server that erred. They never make a run fail. Each needs
+// strong evidence, because blaming nobody is better than blaming a correct server.
+//
+// After a stall, missing_action() looks for something that a server never did:
+//
+// 1. Only a failure of the final recovery check is examined. A step such as `await leader within
+//    10ms` may be too short for any Raft.
+// 2. The stall lasts from the last fault, repair, crash, start, or step to the check's deadline.
+//    Nobody is blamed for an omission if that is less than 2 s, if a server is still paused or has
+//    a bad disk or clock, or if messages are still being damaged.
+// 3. The first half of the stall is the servers' time to act. A server is blamed only if it had
+//    reason to act before the middle, and still hasn't at the end. A message counts as ignored only
+//    if it came at least three times during the stall, and at least twice in the second half.
+// 4. If the server that leads at the end was elected before the middle, the rules follow its
+//    entries through sending, acknowledging, committing, and applying. If that blames nobody, they
+//    follow the requests of clients. Without such a leader, they follow the elections.
+// 5. If several rules blame a server, the earliest event wins, because it may have caused the rest.
+//
+// After a panic, cause_of_server_exit() names the input on which the server failed. That is only a
+// place to start, and blames nobody, because a panic may come long after the mistake. The exception
+// is a heartbeat whose commit index is beyond the follower's log and was never acknowledged: its
+// leader is blamed.
+//
+// Whichever event has been chosen so far, wrong_message() then reads the trace up to that event. It
+// looks for a message that contradicts its server's own state, such as an append that names the
+// wrong term for the preceding entry. The first one that the chosen event's server sent or received
+// replaces the choice. If a stall has no chosen event, any server's wrong message counts.
+//
+// For example, the last partition heals at 4 s, and the deadline is at 10 s, so the middle is at
+// 7 s. n1 has led since 4.3 s. n3 last answered at 3.5 s, although n1's appends have arrived every
+// 50 ms since 4.3 s. So n3 is blamed, at the first append after its last answer. If n3 had answered
+// once at 8 s, it wouldn't be blamed for its silence. And if n2, as an earlier leader, had sent n3
+// an append with a wrong preceding term at 2 s, the explanation would blame n2 for that instead.
+//
+// A rule that relies on a missing event first asks whether the Raft reports such events at all.
+// Each rule returns a Statement with its evidence, which checker/statements.hpp verifies.
 #pragma once
 
 #include <optional>

@@ -14,12 +14,11 @@ namespace {
 Seq last_interference(const TraceQueries& run) {
     using enum FaultRow::Course;
     Seq last = 0;
-    std::set<std::uint64_t> hindrances;
+    std::set<std::uint64_t> hindrances;  // the numbers of the faults that still hinder a server
     for (const Record& event : run.trace().records) {
-        if (of_kind(Kind::fault_on, Kind::fault_off, Kind::crash, Kind::boot,
-                    TraceKind::step)(event) &&
-            event.time < run[run.end()].time)
-            last = event.seq;
+        const auto interferes =
+            of_kind(Kind::fault_on, Kind::fault_off, Kind::crash, Kind::boot, TraceKind::step);
+        if (interferes(event) && event.time < run[run.end()].time) last = event.seq;
         if (step_kind(event) == StepKind::closing) hindrances.clear();
         if (event.kind == Kind::fault_off) hindrances.erase(event.a);
         if (event.kind != Kind::fault_on) continue;
@@ -37,13 +36,16 @@ Seq last_interference(const TraceQueries& run) {
 // own. Vote requests don't count, because a server that hears from a leader may ignore them.
 void find_ignored_term(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
-    const std::uint64_t later = stall.final_states[server].term.value + 1;
-    const auto news = gets(server, append_entries)
-                          .labeled(append_entries_reply)
-                          .where(&EventPattern::min_term, later);
-    const auto adopts = does(server, TraceKind::term_changed).where(&EventPattern::min_term, later);
-    if (!stall.repeats(news) || run.first(news, stall.since(adopts)) > stall.middle) return;
-    const Seq arrival = run.first(news, stall.since(adopts));
+    const std::uint64_t next_term = stall.final_states[server].term.value + 1;
+    const auto later_messages = gets(server, append_entries)
+                                    .labeled(append_entries_reply)
+                                    .where(&EventPattern::min_term, next_term);
+    const auto adopts =
+        does(server, TraceKind::term_changed).where(&EventPattern::min_term, next_term);
+    if (!stall.repeats(later_messages) ||
+        run.first(later_messages, stall.since(adopts)) > stall.middle)
+        return;
+    const Seq arrival = run.first(later_messages, stall.since(adopts));
     if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
     stall.blame(
         run.on_arrival(arrival)
@@ -78,7 +80,11 @@ void StalledCluster::blame(const Statement& decision) {
     if (!found || decision.seq < found->seq) found = decision;
 }
 
-void find_missing_reply(StalledCluster& stall, const EventPattern& requests, const EventPattern& replies) {
+// Blames the receiver of `requests` if they keep arriving in a stalled cluster, but it has sent
+// none of `replies` since before the middle of the stall. The statement names the first unanswered
+// one.
+void find_missing_reply(StalledCluster& stall, const EventPattern& requests,
+                        const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(requests) || !stall.lacks(replies)) return;
     const Seq arrival = run.first(requests, stall.since(replies));
@@ -93,18 +99,23 @@ void find_missing_reply(StalledCluster& stall, const EventPattern& requests, con
                 "{0.node} never answered {0.message} from {0.peer}, although more kept arriving."));
 }
 
+// Returns the earliest thing that a server should have done to end a stall, but never did. The
+// stall begins with the last fault or step, and servers get its first half to act. If a leader has
+// been in place since then, this examines replication and requests, and otherwise the elections.
+//
 // Examines only failures of the final recovery check, which waits as long as the Raft's timeouts
 // need. A step such as `await leader within 10ms` may be too short for any Raft, so its failure
 // proves no omission.
 WrongDecision missing_action(const TraceQueries& run) {
     using enum raft::Evidence;
+    constexpr Duration shortest_stall = seconds(2);
     if (run.index().finding()->name != "recovery" || !run.sees({roles, log})) return {};
     StalledCluster stall{run, last_interference(run)};
-    const Duration quiet = run[run.end()].time - run[stall.last_disturbance].time;
-    if (stall.last_disturbance == 0 || quiet < seconds(2)) return {};
+    const Duration stall_length = run[run.end()].time - run[stall.last_disturbance].time;
+    if (stall.last_disturbance == 0 || stall_length < shortest_stall) return {};
     stall.middle = stall.last_disturbance;
-    while (run[stall.middle + 1].time < run[stall.last_disturbance].time + quiet / 2)
-        ++stall.middle;
+    const Time halfway = run[stall.last_disturbance].time + stall_length / 2;
+    while (run[stall.middle + 1].time < halfway) ++stall.middle;
     for (const NodeId server : run.index().servers())
         stall.middle_states[server] = run.index().server(server, stall.middle);
     Seq election = 0;

@@ -37,7 +37,8 @@ struct StalledCluster {
 };
 
 // Blames the receiver of these requests if it has stopped sending these replies.
-void find_missing_reply(StalledCluster& stall, const EventPattern& requests, const EventPattern& replies);
+void find_missing_reply(StalledCluster& stall, const EventPattern& requests,
+                        const EventPattern& replies);
 
 // Blames a server that keeps the cluster from electing or keeping a leader.
 // REQUIRES: no server leads in the second half of the stall.

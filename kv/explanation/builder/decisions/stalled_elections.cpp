@@ -50,36 +50,41 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
     const EventPattern rounds = is_real ? self_votes(server) : sends(server, pre_vote);
     const EventPattern success = is_real ? wins(server) : self_votes(server);
     if (!stall.lacks(success)) return;
-    Seq begin = stall.since(success);
+    Seq round_start = stall.since(success);
     for (int round = 0; round < max_rounds; ++round) {
-        begin = run.first(rounds, begin);
-        if (begin == 0 || begin > stall.middle) return;
+        round_start = run.first(rounds, round_start);
+        if (round_start == 0 || round_start > stall.middle) return;
         EventPattern votes = gets(server, reply_to(kind)).with_answer(yes);
-        if (is_real) votes = votes.in_term(run[begin].term);
-        const Seq won = run.first_majority(votes, begin);
-        if (won == 0 || !is_undisturbed(run, run[begin], won)) continue;
+        if (is_real) votes = votes.in_term(run[round_start].term);
+        const Seq deciding_vote = run.first_majority(votes, round_start);
+        if (deciding_vote == 0 || !is_undisturbed(run, run[round_start], deciding_vote)) continue;
         // In a slow network, a vote may answer an earlier round.
-        if (won != begin && run[won].msg < begin) continue;
-        Statement said{won};
-        if (won == begin) {
-            said.add("{0.node} stood for election in term {0.term}.", {run.cite(begin)});
-            const Seq quit =
-                run.first(does(server, TraceKind::role_changed).labeled(Role::follower), won);
-            if (quit != 0 && run[quit].term == run[begin].term)
-                said.add(" It went back to being a follower in that term.", {run.cite(quit)}).seq =
-                    quit;
+        if (deciding_vote != round_start && run[deciding_vote].msg < round_start) continue;
+        Statement statement{deciding_vote};
+        if (deciding_vote == round_start) {  // the server alone is a majority
+            statement.add("{0.node} stood for election in term {0.term}.", {run.cite(round_start)});
+            const Seq step_down = run.first(
+                does(server, TraceKind::role_changed).labeled(Role::follower), deciding_vote);
+            if (step_down != 0 && run[step_down].term == run[round_start].term) {
+                statement.add(" It went back to being a follower in that term.",
+                              {run.cite(step_down)});
+                statement.seq = step_down;
+            }
         } else {
-            said = run.on_arrival(won);
-            if (run.index().server(server, won).role == Role::follower)
-                said.add(" It had asked at {0.time}, and was no candidate when the answer came.",
-                         {run.cite(begin)});
+            statement = run.on_arrival(deciding_vote);
+            if (run.index().server(server, deciding_vote).role == Role::follower)
+                statement.add(
+                    " It had asked at {0.time}, and was no candidate when the answer came.",
+                    {run.cite(round_start)});
         }
-        said.add(is_real
+        statement
+            .add(is_real
                      ? " It had the votes of a majority ({0.servers}), but never showed the "
                        "role of leader in the next {1.span}."
                      : " It and its supporters were a majority ({0.servers}), but it never began "
                        "the real election in the next {1.span}.",
-                 {run.majority(votes, begin, won), run.never(success, won)})
+                 {run.majority(votes, round_start, deciding_vote),
+                  run.never(success, deciding_vote)})
             .with_rule(is_real ? "A correct candidate waits for the votes, leads once it has a "
                                  "majority, and appends an entry (§3.4)."
                                : "A correct server waits for the pre-votes, and with a majority "
@@ -88,7 +93,7 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
                 is_real ? "{0.node} never became leader, although a majority had voted for it."
                         : "{0.node} never began the election, although it and those who had "
                           "granted it a pre-vote were a majority.");
-        return stall.blame(said);
+        return stall.blame(statement);
     }
 }
 
@@ -107,15 +112,16 @@ bool has_reason_to_refuse(const TraceQueries& run, const Record& arrival) {
 // Blames a voter that keeps refusing a candidate with a later term and a log as good as its own.
 // Without a leader, it has no reason to. If the request understates the candidate's log, this
 // blames the candidate.
-void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests, const EventPattern& replies) {
+void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests,
+                        const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(replies.with_answer(no)) || !stall.lacks(replies.with_answer(yes))) return;
     const EntryId offered = end_of_log_in(stall.middle_states[requests.peer]);
     if (offered < end_of_log_in(stall.final_states[requests.node])) return;
     // Until its own timeout, a voter may still believe in the last leader.
-    const Seq heard = run.last(gets(requests.node, append_entries));
-    const Seq timeout =
-        heard == 0 ? stall.last_disturbance : run.first(vote_requests(requests.node), heard);
+    const Seq last_append = run.last(gets(requests.node, append_entries));
+    const Seq timeout = last_append == 0 ? stall.last_disturbance
+                                         : run.first(vote_requests(requests.node), last_append);
     Seq arrival =
         std::max(stall.since(replies.with_answer(yes)), timeout == 0 ? stall.middle : timeout);
     for (int round = 0; round < max_rounds; ++round) {
@@ -125,14 +131,15 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests, con
         if (run[arrival].term <= run.index().server(requests.node, arrival).term.value) continue;
         const Seq sent = run[arrival].msg;
         if (has_reason_to_refuse(run, run[arrival])) continue;
-        const EntryId told{Term{run.detail(sent, TraceDetail::last_term)}, Index{run[sent].a}};
-        const CitedFact own_log = run.state(requests.peer, sent);
+        const EntryId named_last{Term{run.detail(sent, TraceDetail::last_term)},
+                                 Index{run[sent].a}};
+        const CitedFact candidate_state = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
-            told < last_entry(run.index(), requests.peer, sent))
+            named_last < last_entry(run.index(), requests.peer, sent))
             return stall.blame(
                 Statement{sent}
                     .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}.",
-                         {run.cite(sent), own_log})
+                         {run.cite(sent), candidate_state})
                     .with_rule("A correct candidate names its last entry (§3.6.1).")
                     .with_summary(
                         "{0.node} asked {0.peer} for a vote, but named an earlier last entry "
@@ -142,7 +149,7 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests, con
                 .add(" It refused, {0.times} from then on. But its own log {1.log}, and {2.node}'s "
                      "{2.log}.",
                      {run.count(replies.with_answer(no), arrival),
-                      run.state(requests.node, arrival), own_log})
+                      run.state(requests.node, arrival), candidate_state})
                 .with_rule("Without a leader, a correct voter says yes to a later term and a log "
                            "as good as its own (§3.6.1).")
                 .with_summary("{0.node} kept refusing {0.peer} its vote, although nobody led, and "
@@ -150,16 +157,18 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests, con
     }
 }
 
+// Looks for the reason why a candidate never gets one voter's vote in a stalled cluster. Blames the
+// candidate if it never asks, and the voter if it never answers or refuses without a reason.
 void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
     const TraceQueries& run = stall.run;
     const EventPattern requests = sends(candidate, request_vote).with(voter);
-    const Seq stood = run.first(self_votes(candidate), stall.since(requests));
-    if (stood != 0 && stall.repeats(self_votes(candidate)) && stall.lacks(requests))
+    const Seq campaign = run.first(self_votes(candidate), stall.since(requests));
+    if (campaign != 0 && stall.repeats(self_votes(candidate)) && stall.lacks(requests))
         stall.blame(
-            Statement{stood}
+            Statement{campaign}
                 .add("{0.node} stood for election in term {0.term}, but never asked {1.peer} for "
                      "its vote.",
-                     {run.cite(stood), run.never(requests, stood)})
+                     {run.cite(campaign), run.never(requests, campaign)})
                 .with_rule("A correct candidate asks every voter (§3.4).")
                 .with_summary(
                     "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
@@ -176,6 +185,7 @@ void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
     }
 }
 
+// Returns true if the server is a voter, and a majority of running servers has no better log.
 bool can_win(StalledCluster& stall, NodeId server) {
     const raft::Configuration members = stall.members_of(server);
     NodeSet supporters;
@@ -185,8 +195,9 @@ bool can_win(StalledCluster& stall, NodeId server) {
     return members.voters().contains(server) && members.is_met_by(supporters);
 }
 
-// Blames a learner that has the best log but never stands. n4 is a learner in its own log, but a
-// voter in n2's shorter one. So n2 needs a vote that n4 must refuse. REQUIRES: no voter can win.
+// Blames a learner that has the best log but never starts an election. n4 is a learner in its own
+// log, but a voter in n2's shorter one. So n2 needs a vote that n4 must refuse.
+// REQUIRES: no voter can win.
 void find_blocking_learner(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const auto refusals = sends(server, request_vote_reply).labeled(pre_vote_reply).with_answer(no);
@@ -211,46 +222,53 @@ void find_blocking_learner(StalledCluster& stall, NodeId server) {
                 "could win without it."));
 }
 
-// Blames a server that hears from no leader, but never starts an election.
+// Blames a server that could win an election and hears from no leader, but never starts one, so
+// that the cluster stays without a leader. It may be stuck as a pre-candidate, or never time out at
+// all.
 void find_missing_candidate(StalledCluster& stall, NodeId server) {
     const TraceQueries& run = stall.run;
     const EventPattern heartbeats = gets(server, append_entries);
-    const Seq last = std::max(
+    const Seq silence_start = std::max(
         {stall.since(heartbeats), run.last(vote_requests(server)), run.last(self_votes(server))});
     // Each vote that a server grants puts off its own election.
-    if (last > stall.middle || !stall.lacks(does(server, TraceKind::vote_sent))) return;
-    const Seq began =
-        run.first(does(server, TraceKind::role_changed).labeled(Role::pre_candidate), last);
-    if (began != 0 && began < stall.middle) {
-        Statement said{began};
-        said.add(
+    if (silence_start > stall.middle || !stall.lacks(does(server, TraceKind::vote_sent))) return;
+    const Seq pre_candidacy = run.first(
+        does(server, TraceKind::role_changed).labeled(Role::pre_candidate), silence_start);
+    if (pre_candidacy != 0 && pre_candidacy < stall.middle) {
+        Statement statement{pre_candidacy};
+        statement.add(
             "{0.node} became {0.role}, but neither asked for a vote nor voted for itself in the "
             "next {1.span}.",
-            {run.state(server, began), run.never(vote_requests(server), began),
-             run.never(self_votes(server), began)});
+            {run.state(server, pre_candidacy), run.never(vote_requests(server), pre_candidacy),
+             run.never(self_votes(server), pre_candidacy)});
         const EventPattern votes = gets(server, pre_vote_reply);
-        if (run.first_majority(votes, began) == began)
-            said.add(" Its own pre-vote was a majority.", {run.majority(votes, began, began)});
+        if (run.first_majority(votes, pre_candidacy) == pre_candidacy)
+            statement.add(" Its own pre-vote was a majority.",
+                          {run.majority(votes, pre_candidacy, pre_candidacy)});
         return stall.blame(
-            said.with_rule("A correct pre-candidate asks the other voters, counts its own "
+            statement
+                .with_rule("A correct pre-candidate asks the other voters, counts its own "
                            "pre-vote, and with a majority begins the real election (§9.6).")
                 .with_summary(
                     "{0.node} became a pre-candidate, but neither asked for a vote nor began "
                     "the election."));
     }
-    Statement said{last};
-    said.add(
+    Statement statement{silence_start};
+    statement
+        .add(
             "From here on, {0.node} heard from no leader for {1.span}. It ended as {0.role}, and "
             "never asked for a vote.",
-            {run.state(server, run.end()), run.never(heartbeats, last),
-             run.never(vote_requests(server), last), run.never(self_votes(server), last)})
+            {run.state(server, run.end()), run.never(heartbeats, silence_start),
+             run.never(vote_requests(server), silence_start),
+             run.never(self_votes(server), silence_start)})
         .with_summary(
             "{0.node} never asked for a vote, although it heard from no leader for {1.span}.");
     // If the silence begins with a restart, the trace doesn't show what went wrong, so the
     // statement cites no rule.
-    if (!has_kind(run[last], TraceKind::recovered))
-        said.with_rule("A correct voter starts an election whenever its timeout passes (§3.4).");
-    stall.blame(said);
+    if (!has_kind(run[silence_start], TraceKind::recovered))
+        statement.with_rule(
+            "A correct voter starts an election whenever its timeout passes (§3.4).");
+    stall.blame(statement);
 }
 
 // Blames the first leader after the last fault if it stepped down wrongly, or stopped sending
@@ -260,39 +278,43 @@ void find_lost_leadership(StalledCluster& stall) {
     const Record& won = run[run.first(wins(nobody), stall.last_disturbance)];
     const Record& lost = run[run.first(does(won.node, TraceKind::role_changed), won.seq)];
     if (lost.seq == 0) return;
-    Statement said{lost.seq};
-    said.add("{0.node} became leader of term {0.term} at {0.time}", {run.cite(won.seq)});
-    Seq half = won.seq;
-    while (run[half + 1].time < won.time + (lost.time - won.time) / 2) ++half;
+    Statement statement{lost.seq};
+    statement.add("{0.node} became leader of term {0.term} at {0.time}", {run.cite(won.seq)});
+    Seq midterm = won.seq;
+    while (run[midterm + 1].time < won.time + (lost.time - won.time) / 2) ++midterm;
     const EventPattern acks = gets(won.node, append_entries_reply).in_term(won.term);
-    const Seq recently = run.last_of(won.node, half);
-    const Seq confirmed = run.first_majority(acks, recently);
-    const EventCount sent = run.count(sends(won.node, append_entries), half, lost.seq);
-    const EventPattern news =
+    const Seq own_at_midterm = run.last_of(won.node, midterm);
+    const Seq confirmed = run.first_majority(acks, own_at_midterm);
+    const EventCount late_appends = run.count(sends(won.node, append_entries), midterm, lost.seq);
+    const EventPattern later_terms =
         EventPattern{Kind::deliver, won.node}.where(&EventPattern::min_term, won.term + 1);
-    const Seq later = run.last(news.labeled(append_entries_reply), lost.seq);
+    const Seq later_arrival = run.last(later_terms.labeled(append_entries_reply), lost.seq);
     // n2 wins, and at once hands its leadership to n1. It leaves before a heartbeat is due.
     const bool has_handed_over = run.last(sends(won.node, timeout_now), lost.seq) > won.seq;
-    if (lost.term == won.term && later > won.seq) {
-        said.add(
+    const bool kept_term = lost.term == won.term;
+    const bool had_majority = confirmed != 0 && confirmed < lost.seq;
+    if (kept_term && later_arrival > won.seq) {
+        statement
+            .add(
                 ". It received {0.message} of term {0.term} from {0.peer}, and stepped down, but "
                 "stayed in term {1.term}.",
-                {run.cite(later), run.cite(lost.seq)})
+                {run.cite(later_arrival), run.cite(lost.seq)})
             .with_rule("A correct server adopts the later term (§3.3).")
             .with_summary("{0.node} stepped down because of a later term, but stayed in its own.");
-    } else if (lost.term == won.term && run.last(news, lost.seq) < won.seq && confirmed != 0 &&
-               confirmed < lost.seq) {
-        said.add(
+    } else if (kept_term && run.last(later_terms, lost.seq) < won.seq && had_majority) {
+        statement
+            .add(
                 ", and stepped down in that term, although it had heard from a majority "
                 "({1.servers}) in the last {1.span}.",
-                {run.cite(lost.seq), run.majority(acks, recently, lost.seq)})
+                {run.cite(lost.seq), run.majority(acks, own_at_midterm, lost.seq)})
             .with_rule("A correct leader stays while a majority answers (§6.2).")
             .with_summary(
                 "{0.node} stepped down as leader, although a majority still answered it.");
-    } else if (sent.count == 0 && !has_handed_over &&
+    } else if (late_appends.count == 0 && !has_handed_over &&
                stall.repeats(acks.where(&EventPattern::max_term, EventPattern::unlimited))) {
-        said.add(", but sent no heartbeat in the {0.span} before it lost that role.",
-                 {sent, run.cite(lost.seq)})
+        statement
+            .add(", but sent no heartbeat in the {0.span} before it lost that role.",
+                 {late_appends, run.cite(lost.seq)})
             .with_rule(
                 "A correct leader sends heartbeats more often than followers time out (§3.4).")
             .with_summary(
@@ -300,12 +322,15 @@ void find_lost_leadership(StalledCluster& stall) {
     } else {
         return;
     }
-    stall.blame(said.add(" After that, a leader was elected {0.times}.",
-                         {run.count(wins(nobody), lost.seq)}));
+    stall.blame(statement.add(" After that, a leader was elected {0.times}.",
+                              {run.count(wins(nobody), lost.seq)}));
 }
 
 }  // namespace
 
+// Blames the server that keeps a stalled cluster from electing or keeping a leader. It looks first
+// at the elections that do take place. Only if nobody erred in those does it blame a server that
+// could win, but never tries.
 void examine_elections(StalledCluster& stall) {
     using enum raft::Evidence;
     if (!stall.run.sees({votes, votes_sent, acks_sent, members})) return;

@@ -19,17 +19,20 @@ class FollowerExchange {
           leader_(election.node),
           follower_(follower) {}
 
+    // Follows a round trip from the leader to the follower and back, and blames the server at the
+    // first step that never happens. Blames nobody if the Raft doesn't report what its replies say.
     void examine() {
-        const Seq answer = run_.last(sends(nobody, append_entries_reply));
-        if (answer != 0 && run_.index().details(answer).is_empty()) return;
-        if (answer != 0 && last_term_of_fetch(run_[answer], run_.index().details(answer)))
+        const Seq last_reply = run_.last(sends(nobody, append_entries_reply));
+        if (last_reply != 0 && run_.index().details(last_reply).is_empty()) return;
+        if (last_reply != 0 &&
+            last_term_of_fetch(run_[last_reply], run_.index().details(last_reply)))
             return examine_fetches();
         find_missing_reply(stall_, arrivals(), answers());
         if (stall_.final_states[follower_].term.value > election_.term) return;
         if (stall_.lacks(appends())) return find_missing_heartbeats();
         if (stall_.lacks(replies().with_answer(yes)) && stall_.lacks(replies().with_answer(no)))
             return;
-        std::uint64_t needed = 1;
+        std::uint64_t needed = 1;  // the first entry that the follower hasn't acknowledged
         for (Seq ack = election_.seq; ack != 0;) {
             ack = run_.first(replies().with_answer(yes).index_at_least(needed), ack);
             needed = std::max(needed, run_[ack].a + 1);
@@ -66,18 +69,24 @@ class FollowerExchange {
             .in_term(election_.term);
     }
 
-    // Examines a Raft whose followers pull entries, as KRaft's do. Then answers() and replies()
-    // match the fetches, and appends() the leader's responses.
+    // Examines a Raft whose followers pull entries, as KRaft's do. Blames a follower that is behind
+    // but stops fetching, or a leader that never sends the next entry. Here, answers() and
+    // replies() match the fetches, and appends() the leader's responses.
     void examine_fetches() {
-        const ServerView& has = stall_.final_states[follower_];
-        const ServerView& due = stall_.middle_states[leader_];
-        if (has.term.value != election_.term || has.term_at(due.last) == due.term_at(due.last))
+        const ServerView& follower_state = stall_.final_states[follower_];
+        const ServerView& leader_state = stall_.middle_states[leader_];
+        if (follower_state.term.value != election_.term ||
+            follower_state.term_at(leader_state.last) == leader_state.term_at(leader_state.last))
             return;
         if (stall_.lacks(answers())) return find_missing_fetch();
         if (stall_.lacks(appends())) return find_missing_reply(stall_, replies(), appends());
-        if (has.term_at(has.last) != due.term_at(has.last) || !stall_.repeats(replies())) return;
-        const EventPattern useful = appends().index_at_least(has.last.value + 1);
-        const Seq fetch = run_.first(replies().index_at_least(has.last.value), stall_.middle);
+        if (follower_state.term_at(follower_state.last) !=
+                leader_state.term_at(follower_state.last) ||
+            !stall_.repeats(replies()))
+            return;
+        const EventPattern useful = appends().index_at_least(follower_state.last.value + 1);
+        const Seq fetch =
+            run_.first(replies().index_at_least(follower_state.last.value), stall_.middle);
         if (fetch == 0 || !stall_.lacks(useful)) return;
         stall_.blame(
             run_.on_arrival(fetch)
@@ -90,13 +99,14 @@ class FollowerExchange {
                               "kept asking for it."));
     }
 
+    // Blames a follower that has heard from its leader, but never fetches again.
     void find_missing_fetch() {
-        const Seq news = run_.first(arrivals(), stall_.since(answers()));
-        if (news == 0 || news > stall_.middle) return;
+        const Seq arrival = run_.first(arrivals(), stall_.since(answers()));
+        if (arrival == 0 || arrival > stall_.middle) return;
         stall_.blame(
-            run_.on_arrival(news)
+            run_.on_arrival(arrival)
                 .add(" It fetched nothing in the next {0.span}, and in the end, its log {1.log}.",
-                     {run_.never(answers(), news), run_.state(follower_, run_.end())})
+                     {run_.never(answers(), arrival), run_.state(follower_, run_.end())})
                 .with_rule("A correct follower keeps fetching from its leader.")
                 .with_summary("{0.node} stopped fetching from its leader {0.peer}, although "
                               "it lacked entries."));
@@ -105,17 +115,20 @@ class FollowerExchange {
     // Blames a leader that sends nothing to a follower that is behind. A leader need not send
     // anything to one that is up to date.
     void find_missing_heartbeats() {
-        const ServerView& has = stall_.final_states[follower_];
-        const ServerView& due = stall_.middle_states[leader_];
-        if (has.last >= due.last && has.committed >= due.committed) return;
-        const Seq last = std::max({run_.last(appends()), election_.seq,
-                                   run_.last(does(leader_, TraceKind::configured), stall_.middle)});
+        const ServerView& follower_state = stall_.final_states[follower_];
+        const ServerView& leader_state = stall_.middle_states[leader_];
+        if (follower_state.last >= leader_state.last &&
+            follower_state.committed >= leader_state.committed)
+            return;
+        const Seq silence_start =
+            std::max({run_.last(appends()), election_.seq,
+                      run_.last(does(leader_, TraceKind::configured), stall_.middle)});
         stall_.blame(
-            Statement{last}
+            Statement{silence_start}
                 .add("From here on, {0.node}, {1.role}, sent the member {0.peer} neither entries "
                      "nor a heartbeat for {0.span}. In the end, its log {1.log}, and {0.peer}'s "
                      "{2.log}.",
-                     {run_.never(appends(), last), run_.state(leader_, run_.end()),
+                     {run_.never(appends(), silence_start), run_.state(leader_, run_.end()),
                       run_.state(follower_, run_.end())})
                 .with_rule("A correct leader keeps sending to every member (§3.5).")
                 .with_summary(
@@ -123,42 +136,49 @@ class FollowerExchange {
                     "{0.span}, although {0.peer} was behind."));
     }
 
-    // Blames a leader that never sends the entry `needed`, although the follower keeps answering.
+    // Blames a leader that never sends the entry `needed`, the first that the follower hasn't
+    // acknowledged, although the follower keeps answering. If the leader had sent it once, the
+    // statement says whether that message was lost.
     void find_missing_append(std::uint64_t needed) {
         const EventPattern useful = appends().index_at_least(needed);
         const Seq sent = run_.last(useful.in_term(election_.term));
-        Seq fate = sent == 0 ? 0 : sent + 1;
-        while (fate != 0 && run_[fate].msg != sent) fate = fate < run_.end() ? fate + 1 : 0;
-        const Seq made =
+        Seq delivery_or_drop = sent == 0 ? 0 : sent + 1;
+        while (delivery_or_drop != 0 && run_[delivery_or_drop].msg != sent)
+            delivery_or_drop = delivery_or_drop < run_.end() ? delivery_or_drop + 1 : 0;
+        const Seq appended =
             run_.first(does(leader_, TraceKind::appended).index_at_least(needed), election_.seq);
-        const Seq due = run_[made].a == needed ? made : election_.seq;
+        const Seq available = run_[appended].a == needed ? appended : election_.seq;
         const Seq progress =
             run_.first(replies().with_answer(yes).index_at_least(needed - 1), election_.seq);
-        const Seq reply =
-            run_.first(replies(), std::max({sent + 1, fate + 1, due + 1, progress}) - 1);
+        // The leader should have sent the entry, at the latest, on its first reply after all these.
+        const Seq reply = run_.first(
+            replies(), std::max({sent + 1, delivery_or_drop + 1, available + 1, progress}) - 1);
         if (reply == 0) return;
-        Statement said = run_.on_arrival(reply);
-        if (fate != 0)
-            said.add(run_[fate].kind == Kind::drop
-                         ? " At {0.time}, it had sent {0.peer} {0.message}, which was lost."
-                         : " At {0.time}, it had sent {0.peer} {0.message}, which arrived.",
-                     {run_.cite(sent), run_.cite(fate)});
-        said.add(
+        Statement statement = run_.on_arrival(reply);
+        if (delivery_or_drop != 0)
+            statement.add(run_[delivery_or_drop].kind == Kind::drop
+                              ? " At {0.time}, it had sent {0.peer} {0.message}, which was lost."
+                              : " At {0.time}, it had sent {0.peer} {0.message}, which arrived.",
+                          {run_.cite(sent), run_.cite(delivery_or_drop)});
+        statement.add(
             " In this term, it had no acknowledgment of entry {0.index}, but did not send it to "
             "{0.peer}, then or in the next {0.span}, in which {0.peer} answered {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
              run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
         if (stall_.repeats(appends().index_at_least(1)))
-            said.add(" Instead, it sent {0.message}.",
-                     {run_.cite(run_.first(appends().index_at_least(1), reply))});
+            statement.add(" Instead, it sent {0.message}.",
+                          {run_.cite(run_.first(appends().index_at_least(1), reply))});
         stall_.blame(
-            said.with_rule("A correct leader goes on after what a follower has acknowledged, and "
+            statement
+                .with_rule("A correct leader goes on after what a follower has acknowledged, and "
                            "retries until it has every entry (§3.5).")
                 .with_summary(
                     "The leader {0.node} did not go on to send {0.peer} the first entry "
                     "for which it had no acknowledgment, although {0.peer} kept answering."));
     }
 
+    // Blames a follower that keeps getting the entry `needed`, but neither acknowledges nor rejects
+    // it. If it does acknowledge the entry, the leader may be repeating a snapshot instead.
     void find_missing_acknowledgment(std::uint64_t needed) {
         const EventPattern useful = arrivals().index_at_least(needed);
         const EventPattern acks = answers().index_at_least(needed);
@@ -179,34 +199,39 @@ class FollowerExchange {
                               "{0.peer} kept sending."));
     }
 
-    // Blames a leader that is rejected again and again, but never goes back far enough in its log.
+    // Blames a leader whose appends are rejected again and again, but that never goes back far
+    // enough in its log to find an entry that the follower has. The follower can then never catch
+    // up.
     void find_ignored_rejection() {
         const EventPattern probes =
             sends(leader_, append_entries).with(follower_).index_at_least(1);
         const std::uint64_t previous = run_.detail(run_.last(probes), TraceDetail::prev_index);
-        const ServerView& has = stall_.final_states[follower_];
-        if (has.term_at(Index{previous}) == stall_.final_states[leader_].term_at(Index{previous}))
+        const ServerView& follower_state = stall_.final_states[follower_];
+        if (follower_state.term_at(Index{previous}) ==
+            stall_.final_states[leader_].term_at(Index{previous}))
             return;
-        const std::uint64_t gap = std::min(previous, has.last.value + 1);
-        const EventPattern earlier =
+        const std::uint64_t gap = std::min(previous, follower_state.last.value + 1);
+        const EventPattern earlier_appends =
             appends().index_at_least(1).where(&EventPattern::previous_below, gap);
-        if (!stall_.lacks(earlier)) return find_repeated_snapshot();
-        const Seq rejection = run_.first(replies().with_answer(no), run_.last(earlier));
-        const Seq next = run_.first(probes, rejection);
-        if (next == 0) return;
+        if (!stall_.lacks(earlier_appends)) return find_repeated_snapshot();
+        const Seq rejection = run_.first(replies().with_answer(no), run_.last(earlier_appends));
+        const Seq next_probe = run_.first(probes, rejection);
+        if (next_probe == 0) return;
         stall_.blame(
             run_.on_arrival(rejection)
                 .add(" {0.node}'s log {0.log}, but {1.node} next sent {1.message}. It never went "
                      "back far enough, and was rejected {2.times} more.",
-                     {run_.state(follower_, rejection), run_.cite(next),
+                     {run_.state(follower_, rejection), run_.cite(next_probe),
                       run_.count(replies().with_answer(no), rejection),
-                      run_.never(earlier, rejection)})
+                      run_.never(earlier_appends, rejection)})
                 .with_rule("A correct leader answers a rejection with earlier entries, or with its "
                            "snapshot (§3.5).")
                 .with_summary("The leader {0.node} never went back far enough in its log, although "
                               "{0.peer} kept rejecting its appends."));
     }
 
+    // Blames a leader that keeps sending a snapshot, although the follower has loaded it and has
+    // said so. The follower then never gets the entries after the snapshot.
     void find_repeated_snapshot() {
         const EventPattern snapshots = sends(leader_, install_snapshot).with(follower_);
         const auto receipts = gets(leader_, install_snapshot_reply).with(follower_);
@@ -252,18 +277,23 @@ class FollowerExchange {
     // Blames the follower or the leader if the follower never commits entries that it has
     // acknowledged, and that the leader has committed.
     void find_unknown_commit(std::uint64_t acknowledged) {
-        const ServerView& has = stall_.final_states[follower_];
-        const std::uint64_t due =
+        const ServerView& follower_state = stall_.final_states[follower_];
+        const std::uint64_t due_commit =
             std::min(acknowledged, stall_.middle_states[leader_].committed.value);
-        const std::uint64_t next = std::max(has.committed, has.applied).value + 1;
-        if (next > due || stall_.middle_states[leader_].term_at(Index{due}).value != election_.term)
+        const std::uint64_t first_uncommitted =
+            std::max(follower_state.committed, follower_state.applied).value + 1;
+        if (first_uncommitted > due_commit ||
+            stall_.middle_states[leader_].term_at(Index{due_commit}).value != election_.term)
             return;
-        const EventPattern commits = does(follower_, TraceKind::committed).index_at_least(next);
-        const Seq acked =
-            run_.first(answers().with_answer(yes).in_term(election_.term).index_at_least(next), 0);
-        const EventPattern news = arrivals().where(&EventPattern::min_commit, next);
-        const Seq told = run_.first(news, std::max(acked, stall_.since(commits)));
-        if (told != 0 && told < stall_.middle && stall_.repeats(news))
+        const EventPattern commits =
+            does(follower_, TraceKind::committed).index_at_least(first_uncommitted);
+        const Seq acked = run_.first(
+            answers().with_answer(yes).in_term(election_.term).index_at_least(first_uncommitted),
+            0);
+        const EventPattern commit_arrivals =
+            arrivals().where(&EventPattern::min_commit, first_uncommitted);
+        const Seq told = run_.first(commit_arrivals, std::max(acked, stall_.since(commits)));
+        if (told != 0 && told < stall_.middle && stall_.repeats(commit_arrivals))
             return stall_.blame(
                 run_.on_arrival(told)
                     .add(" It had acknowledged entry {1.index}, but never committed it in the next "
@@ -273,12 +303,14 @@ class FollowerExchange {
                                "entries (§3.5).")
                     .with_summary("{0.node} never committed an entry that it had acknowledged, "
                                   "although {0.peer} kept saying that it was committed."));
-        const EventPattern tells = appends().where(&EventPattern::min_commit, next);
-        const Seq known =
-            run_.first(does(leader_, TraceKind::committed).index_at_least(next), election_.seq);
-        const Seq heard =
-            run_.first(replies().with_answer(yes).index_at_least(next), election_.seq);
-        const Seq sent = run_.first(appends(), std::max({known, heard, run_.last(tells)}));
+        const EventPattern commit_sends =
+            appends().where(&EventPattern::min_commit, first_uncommitted);
+        const Seq leader_commit = run_.first(
+            does(leader_, TraceKind::committed).index_at_least(first_uncommitted), election_.seq);
+        const Seq ack_arrival =
+            run_.first(replies().with_answer(yes).index_at_least(first_uncommitted), election_.seq);
+        const Seq sent =
+            run_.first(appends(), std::max({leader_commit, ack_arrival, run_.last(commit_sends)}));
         const bool has_contents =
             !run_.index().details(run_.last(appends().index_at_least(1))).is_empty();
         if (sent == 0 || sent > stall_.middle || !has_contents) return;
@@ -287,8 +319,8 @@ class FollowerExchange {
                 .add("{0.node}, {1.role}, had commit index {1.commit}, and {0.peer} had "
                      "acknowledged entry {2.index}. But it sent {0.peer} {0.message}, and did not "
                      "tell it of the commit in the next {3.span}.",
-                     {run_.cite(sent), run_.state(leader_, sent), run_.cite(heard),
-                      run_.never(tells, sent)})
+                     {run_.cite(sent), run_.state(leader_, sent), run_.cite(ack_arrival),
+                      run_.never(commit_sends, sent)})
                 .with_rule("A correct leader keeps sending its commit index (§3.5).")
                 .with_summary("The leader {0.node} never told {0.peer} of a commit, although "
                               "{0.peer} had acknowledged that entry."));
@@ -301,21 +333,24 @@ class FollowerExchange {
     NodeId follower_;
 };
 
+// Blames the leader that won `election` if its commit index stays behind for one of two reasons.
+// Either it never appends an entry of its own term, without which it can't commit earlier ones. Or
+// a majority has stored such an entry before the middle of the stall, and it never commits that.
 void find_missing_commit(StalledCluster& stall, const Record& election) {
     const TraceQueries& run = stall.run;
     const NodeId leader = election.node;
     const ServerView& view = stall.final_states[leader];
-    const EventPattern own = does(leader, TraceKind::appended).in_term(election.term);
-    if (run.last(own) == 0 && view.committed < view.last)
+    const EventPattern own_appends = does(leader, TraceKind::appended).in_term(election.term);
+    if (run.last(own_appends) == 0 && view.committed < view.last)
         return stall.blame(
             Statement{election.seq}
                 .add("{0.node} became {0.role}, but appended no entry in the next {1.span}.",
-                     {run.state(leader, election.seq), run.never(own, election.seq)})
+                     {run.state(leader, election.seq), run.never(own_appends, election.seq)})
                 .with_rule("A correct leader appends one of its own term, because only that can "
                            "commit earlier ones (§3.6.2).")
                 .with_summary("{0.node} appended no entry as leader, although only an "
                               "entry of its own term can commit the earlier ones."));
-    const Record& entry = run[run.first(own.index_at_least(view.committed.value + 1), 0)];
+    const Record& entry = run[run.first(own_appends.index_at_least(view.committed.value + 1), 0)];
     if (entry.seq == 0 || stall.middle_states[leader].durable.value < entry.a) return;
     const auto acks = gets(leader, append_entries_reply)
                           .in_term(election.term)
@@ -323,16 +358,18 @@ void find_missing_commit(StalledCluster& stall, const Record& election) {
                           .index_at_least(entry.a);
     const Seq begin =
         std::max({entry.seq, election.seq, run.last(does(leader, TraceKind::configured))});
-    const Seq enough = run.first_majority(acks, begin);
-    if (enough == 0 || enough > stall.middle) return;
-    Statement said = enough != begin ? run.on_arrival(enough)
-                                     : Statement{begin}.add("{0.node} was {0.role}.",
-                                                            {run.state(leader, begin)});
+    const Seq deciding_ack = run.first_majority(acks, begin);
+    if (deciding_ack == 0 || deciding_ack > stall.middle) return;
+    Statement statement = deciding_ack != begin ? run.on_arrival(deciding_ack)
+                                                : Statement{begin}.add("{0.node} was {0.role}.",
+                                                                       {run.state(leader, begin)});
     stall.blame(
-        said.add(" A majority ({0.servers}) stored entry {0.index}, but {0.node} never committed "
+        statement
+            .add(" A majority ({0.servers}) stored entry {0.index}, but {0.node} never committed "
                  "it in the next {1.span}.",
-                 {run.majority(acks, begin, enough),
-                  run.never(does(leader, TraceKind::committed).index_at_least(entry.a), enough),
+                 {run.majority(acks, begin, deciding_ack),
+                  run.never(does(leader, TraceKind::committed).index_at_least(entry.a),
+                            deciding_ack),
                   run.cite(entry.seq), run.state(leader, stall.middle)})
             .with_rule("A correct leader counts each stored copy, also its own, and commits an "
                        "entry of its term once a majority has it (§3.5).")

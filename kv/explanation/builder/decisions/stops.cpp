@@ -36,51 +36,60 @@ Seq last_event(const TraceQueries& run, const sim::TraceFinding& finding) {
 
 // Returns the administrator's last request for a transfer or for other members; 0 if there is none.
 Seq last_request(const TraceQueries& run, Seq until) {
-    return run.index().previous(nobody, until, [](const Record& each) {
-        return has_kind(each, TraceKind::requested) &&
-               static_cast<RequestKind>(each.label) < RequestKind::snapshot;
+    return run.index().previous(nobody, until, [](const Record& event) {
+        return has_kind(event, TraceKind::requested) &&
+               static_cast<RequestKind>(event.label) < RequestKind::snapshot;
     });
 }
 
-// Adds rare events in the server's past, such as a restart, to `said`, because a panic often goes
-// back to one.
-void add_background(const TraceQueries& run, const Record& event, Statement& said) {
+// Adds rare events in the server's past, such as a restart, to the statement, because a panic often
+// goes back to one.
+void add_background(const TraceQueries& run, const Record& event, Statement& statement) {
     const Seq start = run.last(does(event.node, TraceKind::recovered));
     if (const Seq crash = run.last({Kind::crash, event.node}, start); crash != 0)
-        said.add(" At {0.time}, it had restarted with term {0.term} on its disk.",
-                 {run.cite(start), run.cite(crash)});
+        statement.add(" At {0.time}, it had restarted with term {0.term} on its disk.",
+                      {run.cite(start), run.cite(crash)});
     const Seq loaded = run.last(does(event.node, TraceKind::snapshot_loaded));
     if (loaded > start)
-        said.add(" At {0.time}, it had loaded a snapshot up to entry {0.index}.",
-                 {run.cite(loaded)});
+        statement.add(" At {0.time}, it had loaded a snapshot up to entry {0.index}.",
+                      {run.cite(loaded)});
     const Seq offered = run.last(gets(event.node, install_snapshot), event.seq);
-    if (offered > std::max(start, loaded) && offered != said.seq)
-        said.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
+    if (offered > std::max(start, loaded) && offered != statement.seq)
+        statement.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
     const Seq asked = last_request(run, event.seq);
     if (asked == 0) return;
-    said.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
+    statement.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
 }
 
-Statement failed_start(const TraceQueries& run, const Record& boot, const ExitMessage& words) {
-    Statement said{boot.seq};
+// Describes a server that panicked or exited while it started. After a crash, the statement adds
+// the log and the snapshot that the server had before, because it probably failed to read those
+// back.
+Statement failed_start(const TraceQueries& run, const Record& boot,
+                       const ExitMessage& exit_message) {
+    Statement statement{boot.seq};
     const Seq crash = run.last({Kind::crash, boot.node}, boot.seq);
     if (crash == 0) {
-        said.add("{0.node} stopped during its first start, with {1.words}.",
-                 {run.cite(boot.seq), words, run.count({Kind::crash, boot.node}, 0, boot.seq)});
+        statement.add(
+            "{0.node} stopped during its first start, with {1.words}.",
+            {run.cite(boot.seq), exit_message, run.count({Kind::crash, boot.node}, 0, boot.seq)});
         if (const Seq members = run.last(does(nobody, TraceKind::members), boot.seq); members != 0)
-            said.add(" The members were {0.text}.", {run.cite(members)});
-        return said.with_summary("{0.node} failed during its first start.");
+            statement.add(" The members were {0.text}.", {run.cite(members)});
+        return statement.with_summary("{0.node} failed during its first start.");
     }
-    said.add(
+    statement.add(
         "{0.node} stopped while it restarted from its disk, with {1.words}. Before its crash, its "
         "log {2.log}.",
-        {run.cite(boot.seq), words, run.state(boot.node, crash - 1)});
+        {run.cite(boot.seq), exit_message, run.state(boot.node, crash - 1)});
     if (const Seq taken = run.last(does(boot.node, TraceKind::snapshot_taken), crash); taken != 0)
-        said.add(" It had saved a snapshot up to entry {0.index}.", {run.cite(taken)});
-    return said.with_summary("{0.node} failed while it restarted from its disk.");
+        statement.add(" It had saved a snapshot up to entry {0.index}.", {run.cite(taken)});
+    return statement.with_summary("{0.node} failed while it restarted from its disk.");
 }
 
-WrongDecision failed_call(const TraceQueries& run, const Record& event, const ExitMessage& words) {
+// Describes the input on which a running server panicked or exited. `event` is its last event. The
+// statement cites no rule, so it is only a place to start. Returns nullopt if another server may
+// have been the one that failed.
+WrongDecision failed_call(const TraceQueries& run, const Record& event,
+                          const ExitMessage& exit_message) {
     const bool is_input = of_kind(Kind::deliver, Kind::timer_fired, Kind::sync_done)(event);
     // The administrator's calls into a Raft have no events. If the trace ends with an action of the
     // follower n2, the leader n1 may have failed in such a call, so n2 isn't blamed.
@@ -88,25 +97,28 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event, const Ex
     const bool is_named = !run.index().finding()->servers.empty();
     if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
         return {};
-    Statement said = event.kind == Kind::sync_done ? run.trigger_sentence(event.seq) : Statement{};
-    said.seq = event.seq;
+    Statement statement =
+        event.kind == Kind::sync_done ? run.trigger_sentence(event.seq) : Statement{};
+    statement.seq = event.seq;
     if (event.kind == Kind::deliver)
-        said = run.on_arrival(event.seq)
-                   .add(" It failed on that message")
-                   .with_summary("{0.node} failed when it received {0.message} from {0.peer}.");
+        statement =
+            run.on_arrival(event.seq)
+                .add(" It failed on that message")
+                .with_summary("{0.node} failed when it received {0.message} from {0.peer}.");
     else if (run[event.cause].kind == Kind::deliver && !is_input)
-        said = run.on_arrival(event.cause)
-                   .add(" Right after that, it failed")
-                   .with_summary(
-                       "{0.node} failed right after it had received {0.message} from {0.peer}.");
+        statement =
+            run.on_arrival(event.cause)
+                .add(" Right after that, it failed")
+                .with_summary(
+                    "{0.node} failed right after it had received {0.message} from {0.peer}.");
     else
-        said.add("{0.node} failed", {run.cite(event.seq)});
+        statement.add("{0.node} failed", {run.cite(event.seq)});
     if (event.kind == Kind::sync_done)
-        said.add(" when a write reached its disk,")
+        statement.add(" when a write reached its disk,")
             .with_summary("{0.node} failed when a write reached its disk.");
-    said.add(" with {0.words}.", {words});
-    add_background(run, event, said);
-    return said;
+    statement.add(" with {0.words}.", {exit_message});
+    add_background(run, event, statement);
+    return statement;
 }
 
 // Returns true if a fault made the server lose data, or made its disk fail. Then it is right to
@@ -122,6 +134,9 @@ bool had_bad_disk(const TraceQueries& run, NodeId server) {
 
 }  // namespace
 
+// Returns a statement about the request, start, or input on which a server panicked or exited. If
+// that input was a heartbeat with an impossible commit index, it blames the leader. Returns nullopt
+// if the run failed otherwise, or if a disk fault gave the server a reason to stop.
 WrongDecision cause_of_server_exit(const TraceQueries& run) {
     const sim::TraceFinding& finding = *run.index().finding();
     const std::string& name = finding.name;
@@ -131,20 +146,20 @@ WrongDecision cause_of_server_exit(const TraceQueries& run) {
     const Record& event = run[finding.event > run.end() ? 0 : last_event(run, finding)];
     if (event.seq == 0) return {};
     if (event.kind == Kind::deliver && run.sees({raft::Evidence::log}))
-        if (WrongDecision senders = commit_beyond_log(run, event)) return senders;
-    const ExitMessage words = exit_message_of(finding);
+        if (WrongDecision leaders_mistake = commit_beyond_log(run, event)) return leaders_mistake;
+    const ExitMessage exit_message = exit_message_of(finding);
     if (has_kind(event, TraceKind::requested))
         return Statement{event.seq}
             .add(
                 "The administrator asked for {0.text}, and the Raft failed at once with {1.words}.",
-                {run.cite(event.seq), words})
+                {run.cite(event.seq), exit_message})
             .with_summary("The Raft failed as soon as the administrator asked for {0.text}.");
     if (had_bad_disk(run, event.node)) return {};
     const Record& input = run[run.triggering_input(event.seq)];
-    if (input.kind == Kind::boot) return failed_start(run, input, words);
+    if (input.kind == Kind::boot) return failed_start(run, input, exit_message);
     if (!run.index().server(event.node, event.seq).is_up || !run.sees({raft::Evidence::log}))
         return {};
-    return failed_call(run, event, words);
+    return failed_call(run, event, exit_message);
 }
 
 }  // namespace whitewater::kv::decisions

@@ -38,6 +38,9 @@ Seq TraceQueries::last_of(NodeId server, Seq until) const {
     return index_.previous(server, until, [](const Record&) { return true; });
 }
 
+// Returns the first matching arrival after `after` with which the receiver has heard from a
+// majority, counting itself. Returns 0 if there is none, or if it is uncertain what a majority is:
+// the members changed meanwhile or aren't reported, or the Raft has its own quorum sizes.
 Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const {
     const raft::Configuration members = index_.members(after);
     NodeSet heard = NodeSet::of(arrivals.node);
@@ -72,9 +75,9 @@ CitedFact TraceQueries::cite(Seq seq) const {
         index_.claim_about(seq), {details.begin(), details.end()}, std::string(index_.text(sent))};
 }
 
-CitedFact TraceQueries::state(NodeId server, Seq at) const {
-    const Seq own = last_of(server, at);
-    return knowledge_of(index_, own, own);
+CitedFact TraceQueries::state(NodeId server, Seq moment) const {
+    const Seq own_event = last_of(server, moment);
+    return knowledge_of(index_, own_event, own_event);
 }
 
 CitedFact TraceQueries::never(const EventPattern& pattern, Seq after) const {

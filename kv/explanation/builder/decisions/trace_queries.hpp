@@ -55,7 +55,7 @@ class TraceQueries {
     // that a majority answered, and a count. never() and majority() don't verify their claims;
     // is_confirmed() does that later.
     CitedFact cite(Seq seq) const;
-    CitedFact state(NodeId server, Seq at) const;
+    CitedFact state(NodeId server, Seq moment) const;
     CitedFact never(const EventPattern& pattern, Seq after) const;
     CitedFact majority(const EventPattern& arrivals, Seq after, Seq until) const;
     EventCount count(const EventPattern& pattern, Seq after, Seq until) const;

@@ -44,6 +44,9 @@ WrongDecision commit_beyond_log(const TraceQueries& run, const Record& arrival) 
     return unacknowledged_commit(run, arrival);
 }
 
+// Finds out who erred if a follower, on an append, commits or applies an entry that differs from
+// its leader's. After a heartbeat without a previous entry, only the leader can be to blame.
+// Otherwise, the follower is, unless the append showed that the two logs agree up to that entry.
 WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event) {
     if (!of_kind(TraceKind::committed, TraceKind::applied)(event)) return {};
     const Record& arrival = run[run.triggering_input(event.seq)];

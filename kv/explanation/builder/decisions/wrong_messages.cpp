@@ -14,8 +14,9 @@ class WrongMessageFinder {
   public:
     explicit WrongMessageFinder(const TraceQueries& run) : run_(run) {}
 
-    // Returns the wrong decision that the event shows, if any. REQUIRES: it gets all events in
-    // order.
+    // Returns a statement that blames the event's server if the event contradicts that server's own
+    // log or term, and nullopt otherwise. It also tracks what can excuse a rejection: disk faults,
+    // snapshots, and appends that don't fit. REQUIRES: it gets all events in order.
     WrongDecision read(const Record& event) {
         if (event.kind == Kind::fault_on && sim::row_of(event).verb == "disk")
             bad_disks_ = bad_disks_ | run_.index().details(event.seq).nodes(sim::DetailKey::nodes);
@@ -56,6 +57,8 @@ class WrongMessageFinder {
                view.term_at(previous).value == run_.detail(arrival.seq, TraceDetail::prev_term);
     }
 
+    // Blames a follower that rejects an append which fits its log.
+    //
     // A reply doesn't say which request it answers. n2 gets an append with a gap, and then the one
     // that fills it. Its rejection of the first may leave only now. So a rejection is wrong only if
     // n2 has already sent one for each append that deserved it.
@@ -77,9 +80,9 @@ class WrongMessageFinder {
         // the time left.
         if (arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index)) {
             if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
-            const Time last =
+            const Time last_rejection =
                 run_[run_.last(sends(reply.node, append_entries_reply).with_answer(no))].time;
-            if (last - reply.time <= run_[run_.end()].time - last) return {};
+            if (last_rejection - reply.time <= run_[run_.end()].time - last_rejection) return {};
         }
         return run_.on_arrival(arrival.seq)
             .add(" It answered with {0.message}, although its log {1.log}.",
@@ -100,9 +103,9 @@ class WrongMessageFinder {
                  .index_at_least(entry.a)
                  .matches(run_.trace(), arrival))
             return {};
-        const Term named{run_.detail(arrival.seq, TraceDetail::prev_term)};
-        if (entry.a != previous.value + 1 || named == Term{}) return {};
-        if (view_at(entry).term_at(previous) == named) return {};
+        const Term named_term{run_.detail(arrival.seq, TraceDetail::prev_term)};
+        if (entry.a != previous.value + 1 || named_term == Term{}) return {};
+        if (view_at(entry).term_at(previous) == named_term) return {};
         if (run_.index().server(arrival.peer, entry.seq).term_at(Index{entry.a}).value !=
             entry.term)
             return {};
@@ -161,6 +164,7 @@ class WrongMessageFinder {
                 "later term {0.term}.");
     }
 
+    // Blames a voter that grants a vote in a term for which the candidate never asked it.
     WrongDecision unasked_vote(const Record& vote) const {
         const EventPattern requests = gets(vote.node, request_vote).with(vote.peer);
         const Seq arrival = run_.last(requests, vote.seq);
@@ -173,13 +177,13 @@ class WrongMessageFinder {
                 "{0.node} granted {0.peer} a vote in a term for which {0.peer} had not asked.");
     }
 
-    // n1's log ends with entry 2 of term 2, but its request says term 4. A voter with a better log
-    // then says yes, and is not to blame.
+    // Blames a candidate whose request overstates its log. n1's log ends with entry 2 of term 2,
+    // but its request says term 4. A voter with a better log then says yes, and is not to blame.
     WrongDecision overstated_log(const Record& sent) const {
         const ServerView& view = view_at(sent);
-        const Term own = view.term_at(view.last);
-        if (sent.a != view.last.value || own == Term{}) return {};
-        if (run_.detail(sent.seq, TraceDetail::last_term) <= own.value) return {};
+        const Term own_term = view.term_at(view.last);
+        if (sent.a != view.last.value || own_term == Term{}) return {};
+        if (run_.detail(sent.seq, TraceDetail::last_term) <= own_term.value) return {};
         return Statement{sent.seq}
             .add("{0.node} sent {0.peer} {0.message}, although its log {1.log}.",
                  {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
@@ -189,18 +193,21 @@ class WrongMessageFinder {
                 "had.");
     }
 
+    // Blames a leader whose append names another term for the preceding entry than its own log has.
+    // A correct follower would then reject a fitting append, or accept one that doesn't fit.
     WrongDecision wrong_append(const Record& sent) const {
         const ServerView& view = view_at(sent);
         const Index previous{run_.detail(sent.seq, TraceDetail::prev_index)};
-        const Term own = view.term_at(previous);
-        if (view.role != Role::leader || view.term.value != sent.term || own == Term{}) return {};
+        const Term own_term = view.term_at(previous);
+        if (view.role != Role::leader || view.term.value != sent.term || own_term == Term{})
+            return {};
         // The trace only suggests the terms of entries within a snapshot, so they prove nothing.
         // But no entry has the term 0.
-        const std::uint64_t named = run_.detail(sent.seq, TraceDetail::prev_term);
+        const std::uint64_t named_term = run_.detail(sent.seq, TraceDetail::prev_term);
         const auto snapshot = compacted_.find(sent.node);
         const bool is_compacted = snapshot != compacted_.end() && previous.value < snapshot->second;
-        if (is_compacted && named != 0) return {};
-        if (own.value == named) return {};
+        if (is_compacted && named_term != 0) return {};
+        if (own_term.value == named_term) return {};
         return Statement{sent.seq}
             .add("{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}.",
                  {run_.cite(sent.seq), run_.state(sent.node, sent.seq)})
