@@ -56,6 +56,9 @@ class TappedConsensus final : public raft::Consensus {
 
 }  // namespace
 
+// Changes the options of a run so that `listener` sees each call to a server's Raft. A guest
+// reports its calls and actions to a watcher. Our own Raft is wrapped instead. This object also
+// becomes the run's sink, so that it knows the latest event at each call.
 CallTap::CallTap(RunOptions& options, Listener listener)
     : listener_(std::move(listener)),
       collector_(*options.trace),

@@ -96,6 +96,9 @@ std::span<const CommonName> common_names() {
     return common_name_rows;
 }
 
+// Returns the name under which people know the finding, such as "lost write", for the title of a
+// report. A special case comes first, then the row of the ID, and then that of its check. A finding
+// without a fitting row is named after its gravity or its verdict.
 std::string common_name(const Finding& finding) {
     if (finding.verdict == Verdict::internal_error) return name_of(finding.verdict);
     if (finding.subcase == Subcase::stale_read) return "stale read";
@@ -106,8 +109,8 @@ std::string common_name(const Finding& finding) {
     const CommonName* row = common_name_for(finding.id);
     if (row == nullptr) row = common_name_for(check);
     // The only voter may lead one term twice. That is harmless, so don't name it like two leaders.
-    const std::optional<raft::Check> known = raft::check_named(check);
-    const bool is_lighter = known && finding.gravity > check_row(*known).gravity;
+    const std::optional<raft::Check> known_check = raft::check_named(check);
+    const bool is_lighter = known_check && finding.gravity > check_row(*known_check).gravity;
     if (row != nullptr && !is_lighter) return std::string(row->name);
     if (finding.gravity != raft::Gravity::harm) return std::string(name_of(finding.gravity));
     return name_of(finding.verdict);

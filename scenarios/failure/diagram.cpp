@@ -58,6 +58,9 @@ class Diagram {
         }
     }
 
+    // Appends the diagram to `out`, and returns the number of events that didn't fit into `size`.
+    // It keeps the first events or, with `prefers_last`, the last ones up to the failure. Notes say
+    // how many are left out at each end.
     std::size_t write(const MermaidSize& size, std::string& out) const {
         out += fmt::format("sequenceDiagram\n    %% {}, seed {}\n",
                            mermaid_text(trace_.scenario_file), trace_.seed);
@@ -123,8 +126,8 @@ class Diagram {
 
 }  // namespace
 
-// Replaces everything that has a meaning in Mermaid: the characters above, %% (a comment or
-// directive), and $$ (a formula).
+// Replaces everything that has a meaning in Mermaid: the characters in `lookalikes`, %% (a comment
+// or directive), and $$ (a formula).
 std::string mermaid_text(const std::string& text) {
     std::string result;
     for (const char c : printable(text)) {

@@ -84,6 +84,9 @@ EventFormatter::EventFormatter(const sim::Trace& trace, Wording wording)
     context_.follow(trace);
 }
 
+// Returns the phrase that describes the event, or null if its kind is unknown. A special phrase
+// replaces the usual one for a Raft whose log is hidden, for some kinds of crashes and file calls,
+// and for an applied entry that had no effect.
 const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
     const EventPhrase* const phrase = phrases_[static_cast<std::size_t>(record.kind)];
     if (phrase != nullptr && traits_.hides_log)
@@ -109,9 +112,9 @@ Importance EventFormatter::importance(const Record& record) const {
 }
 
 bool EventFormatter::is_notable(const Record& record) const {
-    const Importance its = importance(record);
-    return its == Importance::milestone || its == Importance::standard ||
-           (its == Importance::with_peer && record.peer != nobody);
+    const Importance level = importance(record);
+    return level == Importance::milestone || level == Importance::standard ||
+           (level == Importance::with_peer && record.peer != nobody);
 }
 
 std::string EventFormatter::describe(const Record& record) const {
@@ -144,6 +147,8 @@ std::string EventFormatter::describe_at_node(const Record& record) const {
     return text;
 }
 
+// Describes a change of a server's state. The trace stores each value as a number, so this turns it
+// back into a time, a node, or a word, depending on the field.
 FactWords EventFormatter::describe(const Fact& fact) const {
     const WordList* const words = names_.values_of_field(fact.field);
     const std::string field = word_or_number(&names_.fields(), fact.field);
@@ -159,6 +164,8 @@ FactWords EventFormatter::describe(const Fact& fact) const {
     return {name_of(fact.entity) + " " + field, text(fact.before), text(fact.after)};
 }
 
+// Returns the text for one placeholder of a phrase, such as "peer" or "entry"; event_phrases.hpp
+// lists them. The value is blank if the event lacks it, so that the phrase can omit that part.
 EventFormatter::Value EventFormatter::value(std::string_view placeholder,
                                             const Record& record) const {
     const Names::KindNames& names = names_.of(record.kind);
@@ -215,6 +222,8 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     return {text, text.empty()};
 }
 
+// Returns the text for the remaining placeholders, which mostly full sentences use, such as "held"
+// or "label_meaning"; event_phrases.hpp lists them.
 EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholder,
                                                      const Record& record) const {
     if (placeholder == "content") {
@@ -263,9 +272,10 @@ std::string EventFormatter::value_read(const Record& record) const {
 
 // Fills in `words` for the write or the entry that the event is about. Blank if that is unknown.
 EventFormatter::Value EventFormatter::subject(std::string_view words, const Record& record) const {
-    const EventContext::Subject* const its = context_.subject_of(record.seq);
-    if (its == nullptr) return {"", true};
-    return {expand(words, {.peer = its->vote, .term = its->term, .a = its->index}).text};
+    const EventContext::Subject* const described = context_.subject_of(record.seq);
+    if (described == nullptr) return {"", true};
+    return {expand(words, {.peer = described->vote, .term = described->term, .a = described->index})
+                .text};
 }
 
 // Returns the words that follow a message's kind. For a client's message, they name the operation,
@@ -279,7 +289,9 @@ std::string EventFormatter::content(const Record& record) const {
     return words + (own.empty() ? "" : ": " + printable(own));
 }
 
-// Fills in the placeholders. The result is blank if a value outside of brackets is blank.
+// Fills in a phrase for the event. Each {placeholder} is replaced by its value, and each optional
+// [part] by its first alternative that isn't blank. The result is blank if a value outside of
+// brackets is blank.
 EventFormatter::Value EventFormatter::expand(std::string_view words, const Record& record) const {
     Value result;
     while (!words.empty()) {

@@ -49,6 +49,8 @@ class ReportText {
         scenario_ = with_found_with(steps, run.result.raft);
     }
 
+    // Returns the whole report. The story of the failure is built last, because it gets the words
+    // that the other sections leave.
     std::string text() const {
         const std::string top = title() + harm() + difference() + cause() + rule_of_lab() +
                                 self_stop_section() + details() + files() + members() +
@@ -95,7 +97,8 @@ class ReportText {
         return rule.empty() ? "" : "\n" + rule + "\n";
     }
 
-    // Returns a collapsed section with the findings in full, as the checks have worded them.
+    // Returns a collapsed section with the main findings in full, as the checks have worded them.
+    // It omits those that the report's opening already states completely.
     std::string details() const {
         std::string text;
         for (std::size_t i = 0; i < main_findings_.size(); ++i) {
@@ -172,6 +175,9 @@ class ReportText {
         return row;
     }
 
+    // Returns the section about a server's own files: the changes that a power loss took, the file
+    // calls around them, and where the copies of the files are. It is empty if files played no
+    // part.
     std::string files() const {
         const kv::FileStory story = kv::file_story(run_.trace);
         std::vector<std::string> paragraphs;
@@ -193,8 +199,9 @@ class ReportText {
 
     // Returns the finding that a check reported at the wrong decision, or null.
     const Finding* finding_of_decision() const {
-        for (const Finding& each : run_.result.findings)
-            if (run_.explanation.is_decision && each.event == run_.explanation.cause) return &each;
+        for (const Finding& finding : run_.result.findings)
+            if (run_.explanation.is_decision && finding.event == run_.explanation.cause)
+                return &finding;
         return nullptr;
     }
 
@@ -227,11 +234,13 @@ class ReportText {
         return text;
     }
 
+    // Returns the section with the table of the Raft logs, as they were at the wrong decision, or
+    // else at the failure. The table is centered on the entry that the finding names.
     std::string logs() const {
         if (is_storage_failure() || is_outside_raft_log(run_)) return {};
-        const Finding* const broken = finding_of_decision();
+        const Finding* const decision = finding_of_decision();
         const auto& entries =
-            broken != nullptr && !broken->entries.empty() ? broken->entries : worst().entries;
+            decision != nullptr && !decision->entries.empty() ? decision->entries : worst().entries;
         const raft::Index focus = entries.empty() ? raft::Index{} : entries.front().index;
         if (run_.explanation.is_decision)
             return section("The logs at that decision",
@@ -241,23 +250,29 @@ class ReportText {
                        log_table(run_, event_of_failure(), focus));
     }
 
+    // Returns the instructions for repeating the failure, both from the scenario in the report and
+    // from the failure's folder. If the report shows only the scenario's beginning, only the folder
+    // will do.
     std::string commands() const {
-        const std::string first = fenced("sh", context_.command, context_.command.size() * 4);
+        constexpr std::size_t max_bytes_of_escape = 4;  // so that the command is never cut
+        const std::string run_command =
+            fenced("sh", context_.command, context_.command.size() * max_bytes_of_escape);
         if (context_.scenario_file.empty())
-            return "With the folder of this report, run the test that found it:\n\n" + first;
+            return "With the folder of this report, run the test that found it:\n\n" + run_command;
         const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
-        std::string others = fmt::format("whitewater replay {} --explain\n", folder);
-        if (!run_.calls.empty()) others += fmt::format("whitewater replay {} --debug\n", folder);
+        std::string replay_commands = fmt::format("whitewater replay {} --explain\n", folder);
+        if (!run_.calls.empty())
+            replay_commands += fmt::format("whitewater replay {} --debug\n", folder);
         std::string in_folder =
             fmt::format("In this report's folder, read every step{}:\n\n{}",
                         run_.calls.empty() ? ""
                                            : fmt::format(", or stop at the call that `{}/{}` marks",
                                                          folder, failure_files::calls),
-                        fenced("sh", others, largest_block));
+                        fenced("sh", replay_commands, largest_block));
         if (scenario_.size() > largest_scenario) return in_folder;
-        return fmt::format("Save the scenario as `{}`{}, and run:\n\n{}\n{}",
-                           context_.scenario_file,
-                           context_.has_paths ? " where the search ran" : "", first, in_folder);
+        return fmt::format(
+            "Save the scenario as `{}`{}, and run:\n\n{}\n{}", context_.scenario_file,
+            context_.has_paths ? " where the search ran" : "", run_command, in_folder);
     }
 
     std::string recording_error() const {

@@ -17,8 +17,8 @@ std::string FailureFolder::file(std::string_view name) const {
 }
 
 bool FailureFolder::has(std::string_view name) const {
-    std::error_code none;
-    return std::filesystem::exists(file(name), none);
+    std::error_code ignored_error;
+    return std::filesystem::exists(file(name), ignored_error);
 }
 
 std::string FailureFolder::text_of(std::string_view name) const {
@@ -43,8 +43,8 @@ bool FailureFolder::is_complete() const {
 
 std::string FailureFolder::lack() const {
     using namespace failure_files;
-    const bool was_one = has(verdict) || has(reproduce);
-    if (path_.empty() || !was_one || is_complete()) return "";
+    const bool looks_like_failure = has(verdict) || has(reproduce);
+    if (path_.empty() || !looks_like_failure || is_complete()) return "";
     std::string text = fmt::format("this failure's folder lacks {}; copy the whole folder",
                                    has(verdict) ? scenario : verdict);
     for (const char* name : {shrunk_trace, trace, shrunk, scenario})
@@ -54,9 +54,10 @@ std::string FailureFolder::lack() const {
 
 // Names the folder with the first word of the ID and a hash of the whole ID: "durability-3fa91c".
 FailureFolder failure_in(const std::string& directory, const std::string& id) {
+    constexpr int dropped_bits = 40;  // leaves six hexadecimal digits
     const std::string word = id.substr(0, id.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"));
     return FailureFolder(std::filesystem::path(directory) / "failures" /
-                         fmt::format("{}-{:06x}", word, hash_text(id) >> 40));
+                         fmt::format("{}-{:06x}", word, hash_text(id) >> dropped_bits));
 }
 
 }  // namespace whitewater::scenarios

@@ -22,14 +22,14 @@ namespace {
 
 constexpr const char* found_files = "files";  // with a folder for each server
 
-std::string command_without_comment(const FailureOrigin& finder, const std::string& file,
+std::string command_without_comment(const FailureOrigin& origin, const std::string& file,
                                     std::uint64_t seed) {
-    if (finder.needs_test) return finder.test_command;
+    if (origin.needs_test) return origin.test_command;
     std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
-                                      option_words(finder.options));
-    if (finder.source.is_empty()) return command;
-    command += " " + raft_words(finder.source);
-    for (const std::string& flag : finder.raft_flags) command += " " + flag;
+                                      option_words(origin.options));
+    if (origin.source.is_empty()) return command;
+    command += " " + raft_words(origin.source);
+    for (const std::string& flag : origin.raft_flags) command += " " + flag;
     return command;
 }
 
@@ -37,34 +37,36 @@ std::string command_without_comment(const FailureOrigin& finder, const std::stri
 // alone, or together with the Raft. So this saves the working directory both as an absolute path
 // and relative to the folder, and lists the files by which a replay can recognize it.
 nlohmann::ordered_json source_json(const RaftSource& source, const std::string& folder) {
-    std::error_code none;
+    std::error_code ignored_error;
     std::vector<std::string> files;
     for (const std::string& path : {source.file, source.checkout})
-        if (std::filesystem::exists(path, none)) files.push_back(path);  // @etcd is no file
+        if (std::filesystem::exists(path, ignored_error))
+            files.push_back(path);  // @etcd is no file
     std::istringstream words(source.command);
     for (std::string word; words >> word;)
-        if (std::filesystem::is_regular_file(word, none)) files.push_back(word);
-    const std::filesystem::path here = std::filesystem::current_path(none);
+        if (std::filesystem::is_regular_file(word, ignored_error)) files.push_back(word);
+    const std::filesystem::path here = std::filesystem::current_path(ignored_error);
     nlohmann::ordered_json json;
     json[source.file.empty() ? "command" : "file"] = source.file + source.command;
     if (!source.version.empty()) json["version"] = source.version;
     if (!source.checkout.empty()) json["checkout"] = source.checkout;
     json["directory"] = here.string();
-    json["directory_from_folder"] = std::filesystem::proximate(here, here / folder, none).string();
+    json["directory_from_folder"] =
+        std::filesystem::proximate(here, here / folder, ignored_error).string();
     json["needs"] = files;
     return json;
 }
 
-Json verdict_json(const Scenario& scenario, const RunResult& result, const FailureOrigin& finder,
+Json verdict_json(const Scenario& scenario, const RunResult& result, const FailureOrigin& origin,
                   const std::string& folder) {
     Json json = parse_json(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
     json["format"] = folder_format_version;
-    json["options"] = json_of(finder.options);
-    if (!finder.raft_flags.empty()) json["raft_flags"] = finder.raft_flags;
-    if (!finder.source.is_empty()) json["raft_source"] = source_json(finder.source, folder);
-    if (!finder.test_command.empty()) json["test_command"] = finder.test_command;
-    if (finder.defaults.empty()) return json;
-    json["raft_defaults"] = json["raft_options"] = finder.defaults;
+    json["options"] = json_of(origin.options);
+    if (!origin.raft_flags.empty()) json["raft_flags"] = origin.raft_flags;
+    if (!origin.source.is_empty()) json["raft_source"] = source_json(origin.source, folder);
+    if (!origin.test_command.empty()) json["test_command"] = origin.test_command;
+    if (origin.defaults.empty()) return json;
+    json["raft_defaults"] = json["raft_options"] = origin.defaults;
     json["raft_options"].update(scenario.setup.options);
     return json;
 }
@@ -182,28 +184,31 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
     return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, context, "");
 }
 
+// Saves the shrunk run of a broken rule, such as an unsaved vote, with the result of the search for
+// the harm that it leads to. A run with harm gets a complete folder of its own in harm/. Returns
+// false if a run no longer fails, or if a file can't be written.
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
-                       const HarmSearchResult& answer) {
+                       const HarmSearchResult& search) {
     if (!keep_earlier(folder, shrunk)) return false;
     const char* cutoff =
-        answer.cutoff == Cutoff::time
+        search.cutoff == Cutoff::time
             ? " The search stopped at its limit of time, so another machine may find more."
             : "";
     std::string note = fmt::format(
         "No harm was found in {} further runs, which doesn't prove that there is none.{}",
-        answer.runs, cutoff);
+        search.runs, cutoff);
     ReportContext context = context_of(shrunk);
     context.harm_note = note;
     std::string report;
-    if (const std::optional<Shrunk>& harm = answer.harm) {
-        const FailureFolder inner(folder.file(failure_files::harm));
-        if (!keep_earlier(inner, *harm)) return false;
+    if (const std::optional<Shrunk>& harm = search.harm) {
+        const FailureFolder harm_folder(folder.file(failure_files::harm));
+        if (!keep_earlier(harm_folder, *harm)) return false;
         const std::optional<RunResult> result = result_of(harm->scenario);
         if (!result || result->findings.empty()) return false;
-        if (!save(inner, harm->scenario, *result)) return false;
-        ReportContext of_harm = context_of(*harm);
-        of_harm.harm_id = harm->finding.id;
-        std::optional<RecordedRun> run = save_shrunk(inner, *harm, of_harm, "");
+        if (!save(harm_folder, harm->scenario, *result)) return false;
+        ReportContext harm_context = context_of(*harm);
+        harm_context.harm_id = harm->finding.id;
+        std::optional<RecordedRun> run = save_shrunk(harm_folder, *harm, harm_context, "");
         if (!run) return false;
         recall_difference(folder, *run);
         note =
@@ -211,9 +216,9 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
             cutoff;
         // A lost write convinces a maintainer more than a broken rule, so the rule's report
         // describes the run with the harm.
-        of_harm.rule_id = shrunk.finding.id;
-        of_harm.scenario_file = "harm.scenario";
-        report = report_of(*run, of_harm);
+        harm_context.rule_id = shrunk.finding.id;
+        harm_context.scenario_file = "harm.scenario";
+        report = report_of(*run, harm_context);
     }
     return save_shrunk(folder, shrunk, context, report) &&
            write(folder.file(failure_files::harm_note), note + "\n");
@@ -229,6 +234,9 @@ bool FolderWriter::keep_earlier(const FailureFolder& folder, const Shrunk& shrun
             return keep(folder.file(earlier), folder.file(name));
 }
 
+// Runs the shrunk scenario as it will be saved, so that line numbers fit, and writes its files. If
+// `report` isn't empty, it becomes REPORT.md in place of this run's report. Returns nullopt if the
+// run doesn't fail, or if a file can't be written.
 std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder,
                                                      const Shrunk& shrunk,
                                                      const ReportContext& context,
@@ -246,6 +254,9 @@ std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder
     return is_written ? std::optional(std::move(run)) : std::nullopt;
 }
 
+// Records the run, fills in its trace, calls, and explanation, and writes all its files except the
+// report and the scenario. If its servers use real files, a further run copies those as they were
+// at the last restart. Returns false if a file can't be written.
 bool FolderWriter::write_run_files(const FailureFolder& folder, RecordedRun& run,
                                    const char* trace_name) {
     using namespace failure_files;
@@ -265,8 +276,10 @@ bool FolderWriter::write_run_files(const FailureFolder& folder, RecordedRun& run
         return false;
     recall_difference(folder, run);
     remove_found_files(folder.file(found_files));
-    if (std::any_of(run.trace.records.begin(), run.trace.records.end(),
-                    [](const sim::Record& each) { return each.kind == sim::Kind::file_call; })) {
+    const auto is_file_call = [](const sim::Record& event) {
+        return event.kind == sim::Kind::file_call;
+    };
+    if (std::any_of(run.trace.records.begin(), run.trace.records.end(), is_file_call)) {
         FoundFiles files(folder.file(found_files), run.result.findings.front());
         repeat(run.scenario, files);
     }
@@ -279,6 +292,8 @@ ReportContext FolderWriter::context_of(const Shrunk& shrunk) const {
     return context;
 }
 
+// Returns the text of REPORT.md. It first completes `context` with the command that repeats the
+// run, and with the copies of servers' files that the folder has.
 std::string FolderWriter::report_of(const RecordedRun& run, ReportContext context) const {
     const RaftSource& source = failure_origin_.source;
     // zsh takes a pasted comment for arguments, so the command has none.
@@ -288,11 +303,12 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
     if (failure_origin_.needs_test) context.scenario_file.clear();
     const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
-    for (NodeId id{1}; is_node(id); ++id.value)
-        if (const std::string name = fmt::format("{}/{}", found_files, name_of(id));
-            folder.has(name))
-            context.found_files.push_back(
-                context.rule_id.empty() ? name : fmt::format("{}/{}", failure_files::harm, name));
+    for (NodeId id{1}; is_node(id); ++id.value) {
+        const std::string name = fmt::format("{}/{}", found_files, name_of(id));
+        if (!folder.has(name)) continue;
+        context.found_files.push_back(
+            context.rule_id.empty() ? name : fmt::format("{}/{}", failure_files::harm, name));
+    }
     return failure_report(run, context);
 }
 

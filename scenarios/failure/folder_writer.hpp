@@ -32,7 +32,7 @@ struct FailureOrigin {
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.
 class FolderWriter {
   public:
-    explicit FolderWriter(FailureOrigin finder) : failure_origin_(std::move(finder)) {}
+    explicit FolderWriter(FailureOrigin origin) : failure_origin_(std::move(origin)) {}
     virtual ~FolderWriter() = default;
 
     // Creates the folder for a run that failed, and removes the files of an earlier failure there.
@@ -52,7 +52,7 @@ class FolderWriter {
     bool add(const FailureFolder& folder, const Shrunk& shrunk);
     // Adds the shrunk run, and the result of a search for the harm that its broken rule leads to.
     // If harm was found, that run is saved in harm/.
-    bool add(const FailureFolder& folder, const Shrunk& shrunk, const HarmSearchResult& answer);
+    bool add(const FailureFolder& folder, const Shrunk& shrunk, const HarmSearchResult& search);
 
     // Returns the text of the file with a shrunk scenario.
     std::string text_of(const Shrunk& shrunk) const;

@@ -1,4 +1,4 @@
-// Words each call and each action that the harness shows to a watcher.
+// Describes each call and each action that the harness shows to a watcher.
 #include "scenarios/failure/guest_tap.hpp"
 
 #include <fmt/format.h>
@@ -92,54 +92,58 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
     std::string status_;                          // the latest one, in words
 };
 
+// Sets the callbacks through which a guest saves, sends, applies, and reports its status, so that
+// each such action becomes a line in the list of calls.
 void GuestTap::Watcher::watch_raft() {
-    save = [](ww_harness* h, const ww_save* given) {
-        tell_change(h, save_words(complete(*given)));
+    save = [](ww_harness* harness, const ww_save* given) {
+        tell_change(harness, save_words(complete(*given)));
     };
-    send = [](ww_harness* h, const ww_message* given) {
-        watcher_behind(h).note_message(complete(*given));
+    send = [](ww_harness* harness, const ww_message* given) {
+        watcher_behind(harness).note_message(complete(*given));
     };
-    apply = [](ww_harness* h, std::uint64_t index, ww_bytes command) {
+    apply = [](ww_harness* harness, std::uint64_t index, ww_bytes command) {
         const std::string entry = index == 0 ? "" : fmt::format(" entry {}", index);
-        tell_change(h, fmt::format("apply{}: {}", entry, command_words(command)));
+        tell_change(harness, fmt::format("apply{}: {}", entry, command_words(command)));
     };
-    refuse = [](ww_harness* h, std::uint64_t id, std::uint32_t leader) {
+    refuse = [](ww_harness* harness, std::uint64_t id, std::uint32_t leader) {
         const std::string hint = leader == 0 ? "" : fmt::format(", try n{}", leader);
-        watcher_behind(h).tell(CallPart::Kind::message,
-                               fmt::format("refuse request {}{}", id, hint));
+        watcher_behind(harness).tell(CallPart::Kind::message,
+                                     fmt::format("refuse request {}{}", id, hint));
     };
-    serve_read = [](ww_harness* h, std::uint64_t id, std::uint64_t index) {
-        tell_change(h, fmt::format("serve read {} once entry {} is applied", id, index));
+    serve_read = [](ww_harness* harness, std::uint64_t id, std::uint64_t index) {
+        tell_change(harness, fmt::format("serve read {} once entry {} is applied", id, index));
     };
-    take_snapshot = [](ww_harness* h, std::uint64_t index) {
-        tell_change(h, fmt::format("ask for a snapshot up to entry {}", index));
+    take_snapshot = [](ww_harness* harness, std::uint64_t index) {
+        tell_change(harness, fmt::format("ask for a snapshot up to entry {}", index));
     };
-    restore = [](ww_harness* h, std::uint64_t index, ww_bytes /*state*/) {
-        tell_change(h, fmt::format("restore the state of a snapshot up to entry {}", index));
+    restore = [](ww_harness* harness, std::uint64_t index, ww_bytes /*state*/) {
+        tell_change(harness, fmt::format("restore the state of a snapshot up to entry {}", index));
     };
-    state = [](ww_harness* h, std::uint64_t index) {
-        tell_change(h, fmt::format("read the state for a snapshot up to entry {}", index));
-        return watcher_behind(h).latest_state;
+    state = [](ww_harness* harness, std::uint64_t index) {
+        tell_change(harness, fmt::format("read the state for a snapshot up to entry {}", index));
+        return watcher_behind(harness).latest_state;
     };
     report = leave_unlisted;  // note_status() follows
-    report_status = [](ww_harness* h, const ww_status* given) {
-        watcher_behind(h).note_status(complete(*given));
+    report_status = [](ww_harness* harness, const ww_status* given) {
+        watcher_behind(harness).note_status(complete(*given));
     };
 }
 
+// Sets the callbacks through which a guest fails, logs, leaves, or stalls, so that each such action
+// becomes a line in the list of calls.
 void GuestTap::Watcher::watch_process() {
-    fail = [](ww_harness* h, const char* reason) {
-        tell_change(h, fmt::format("fail: {}", or_empty(reason)));
+    fail = [](ww_harness* harness, const char* reason) {
+        tell_change(harness, fmt::format("fail: {}", or_empty(reason)));
     };
-    crashed = [](ww_harness* h, const ww_crash* crash) {
-        tell_change(h, crash_words(complete(*crash)));
+    crashed = [](ww_harness* harness, const ww_crash* crash) {
+        tell_change(harness, crash_words(complete(*crash)));
     };
-    log = [](ww_harness* h, const char* line) {
-        watcher_behind(h).tell(CallPart::Kind::remark, or_empty(line));
+    log = [](ww_harness* harness, const char* line) {
+        watcher_behind(harness).tell(CallPart::Kind::remark, or_empty(line));
     };
-    leave = [](ww_harness* h) { tell_change(h, "leave the cluster"); };
-    stall = [](ww_harness* h, std::uint64_t duration_us, const char* place) {
-        tell_change(h, fmt::format("stall for {}us: {}", duration_us, or_empty(place)));
+    leave = [](ww_harness* harness) { tell_change(harness, "leave the cluster"); };
+    stall = [](ww_harness* harness, std::uint64_t duration_us, const char* place) {
+        tell_change(harness, fmt::format("stall for {}us: {}", duration_us, or_empty(place)));
     };
     // The result of the run has these two, and the trace has the first call of formed(). An
     // adapter may repeat that in every step.
@@ -148,36 +152,38 @@ void GuestTap::Watcher::watch_process() {
     formed = leave_unlisted;
 }
 
+// Sets the callbacks through which a guest's own store changes files and says what is durable, so
+// that each such action becomes a line in the list of calls.
 void GuestTap::Watcher::watch_files() {
-    change_file = [](ww_harness* h, const ww_file_change* given) {
+    change_file = [](ww_harness* harness, const ww_file_change* given) {
         const ww_file_change change = complete(*given);
-        tell_change(h, file_words(change, watcher_behind(h).paths_[change.file]));
+        tell_change(harness, file_words(change, watcher_behind(harness).paths_[change.file]));
     };
-    recovered = [](ww_harness* h, const ww_save* given) {
-        ww_save found = complete(*given);
+    recovered = [](ww_harness* harness, const ww_save* given) {
+        ww_save recovery = complete(*given);
         // An empty log must not read as a truncation.
-        if (found.entry_count == 0) found.first_index = 0;
-        tell_change(h, store_words("recover", found));
+        if (recovery.entry_count == 0) recovery.first_index = 0;
+        tell_change(harness, store_words("recover", recovery));
     };
-    intend = [](ww_harness* h, const ww_save* given) {
-        tell_change(h, store_words("intend change", complete(*given)));
+    intend = [](ww_harness* harness, const ww_save* given) {
+        tell_change(harness, store_words("intend change", complete(*given)));
     };
-    settle = [](ww_harness* h, std::uint64_t id, const char* error) {
-        tell_change(h, error == nullptr ? fmt::format("promise change {}", id)
-                                        : fmt::format("give up change {}: {}", id, error));
+    settle = [](ww_harness* harness, std::uint64_t id, const char* error) {
+        tell_change(harness, error == nullptr ? fmt::format("promise change {}", id)
+                                              : fmt::format("give up change {}: {}", id, error));
     };
-    halt = [](ww_harness* h, const char* reason) {
-        tell_change(h, fmt::format("halt: {}", or_empty(reason)));
+    halt = [](ww_harness* harness, const char* reason) {
+        tell_change(harness, fmt::format("halt: {}", or_empty(reason)));
     };
     loaded = leave_unlisted;  // a store reads each entry many times
 }
 
 void GuestTap::Watcher::watch_own_state() {
-    answer = [](ww_harness* h, const ww_answer* given) {
-        tell_change(h, own_answer_words(complete(*given)));
+    answer = [](ww_harness* harness, const ww_answer* given) {
+        tell_change(harness, own_answer_words(complete(*given)));
     };
-    observe = [](ww_harness* h, const ww_observation* given) {
-        tell_change(h, observation_words(complete(*given)));
+    observe = [](ww_harness* harness, const ww_observation* given) {
+        tell_change(harness, observation_words(complete(*given)));
     };
 }
 

@@ -44,10 +44,12 @@ std::string content_words(const ww_entry& entry) {
 
 // Describes up to three entries with their content. For more, it lists the range of each term.
 std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
+    constexpr std::size_t most_with_content = 3;
+    const bool joins_terms = entries.size() > most_with_content;
     std::string text;
     for (std::size_t i = 0, end = 1; i < entries.size(); i = end++) {
         const ww_entry& entry = entries[i];
-        while (entries.size() > 3 && end < entries.size() && entries[end].term == entry.term) ++end;
+        while (joins_terms && end < entries.size() && entries[end].term == entry.term) ++end;
         if (i > 0) text += ", ";
         if (end > i + 1)
             text +=
@@ -64,10 +66,12 @@ std::string term_and_vote(std::uint64_t term, std::uint32_t vote) {
 }
 
 std::string snapshot_and_keys(const ww_snapshot& snapshot, std::span<const ww_key> keys) {
+    constexpr std::size_t longest_key = 30;
     std::string text;
     if (snapshot.index != 0) text = ", snapshot up to " + entry_text(snapshot.index, snapshot.term);
-    for (const ww_key& each : keys)
-        text += ", key " + kv::word_of(cut_to(as_text(raft::guest::view_of(each.key)), 30));
+    for (const ww_key& stored : keys)
+        text +=
+            ", key " + kv::word_of(cut_to(as_text(raft::guest::view_of(stored.key)), longest_key));
     return text;
 }
 
@@ -84,14 +88,17 @@ std::string stored_words(const ww_save& save) {
     return text + ", " + log_words(save.first_index, {save.entries, save.entry_count});
 }
 
+// Lists the members, as in " n1 n2 n3 (learner)". In a joint configuration, it also marks those
+// that vote in only one half. `voter` has one bit for the old half, and one for the new.
 std::string member_words(std::span<const ww_member> members) {
     const bool is_joint = std::any_of(members.begin(), members.end(),
-                                      [](const ww_member& each) { return each.voter > 1; });
-    constexpr std::array joint = {" (learner)", " (old)", " (new)", ""};
+                                      [](const ww_member& member) { return member.voter > 1; });
+    constexpr std::array suffixes = {" (learner)", " (old)", " (new)", ""};
     std::string text;
-    for (const ww_member& each : members)
-        text += fmt::format(" n{}{}", each.id,
-                            is_joint || each.voter == 0 ? joint[each.voter % joint.size()] : "");
+    for (const ww_member& member : members)
+        text += fmt::format(
+            " n{}{}", member.id,
+            is_joint || member.voter == 0 ? suffixes[member.voter % suffixes.size()] : "");
     return text;
 }
 
@@ -140,20 +147,22 @@ std::string own_request_words(const ww_request& request) {
 }  // namespace
 
 std::string command_words(const ww_bytes& command) {
-    const std::optional<kv::Command> read = kv::decode_command(raft::guest::view_of(command));
-    if (!read) return fmt::format("{} bytes", command.size);
-    const kv::Request request{read->kind, false, std::string(read->argument),
-                              std::string(read->key), std::string(read->expected)};
-    return fmt::format("{} by {}",
-                       read->is_transaction ? "a transaction" : cut_to(kv::words_of(request), 40),
-                       name_of(read->client));
+    constexpr std::size_t longest_request = 40;
+    const std::optional<kv::Command> decoded = kv::decode_command(raft::guest::view_of(command));
+    if (!decoded) return fmt::format("{} bytes", command.size);
+    const kv::Request request{decoded->kind, false, std::string(decoded->argument),
+                              std::string(decoded->key), std::string(decoded->expected)};
+    return fmt::format(
+        "{} by {}",
+        decoded->is_transaction ? "a transaction" : cut_to(kv::words_of(request), longest_request),
+        name_of(decoded->client));
 }
 
 std::string start_words(const ww_start& from) {
     if (from.folder != nullptr && *from.folder != '\0') {
         std::string text = "starts with members" + member_words({from.members, from.member_count});
-        for (const ww_file& each : std::span(from.files, from.file_count))
-            text += fmt::format(", {} as file {}", each.path, each.number);
+        for (const ww_file& file : std::span(from.files, from.file_count))
+            text += fmt::format(", {} as file {}", file.path, file.number);
         return text;
     }
     return fmt::format(
@@ -164,6 +173,8 @@ std::string start_words(const ww_start& from) {
                               : log_words(from.first_index, {from.entries, from.entry_count}));
 }
 
+// Describes an input to a guest for the list of calls, such as "tick". For a message, it returns
+// only "receives from n2: ", and the caller appends the content.
 std::string event_words(const ww_event& event) {
     switch (event.kind) {
         case WW_TICK:
@@ -207,6 +218,8 @@ std::string event_words(const ww_event& event) {
     }
 }
 
+// Describes a message that a guest sends, as in "request_vote term 2, last entry 4 (term 1)". A
+// field that is 0 wasn't reported, and is left out.
 std::string sent_words(const ww_message& message) {
     if (message.stream != 0 && message.stream_action != WW_STREAM_WRITE)
         return fmt::format("{} on a stream", stream_word(message.stream_action));
@@ -234,7 +247,10 @@ std::string save_words(const ww_save& save) {
            term_and_vote(save.term, save.voted_for) + stored_words(save);
 }
 
+// Describes a guest's file operation for the list of calls, as in "write 14 bytes to file 3 at 0".
+// For a failed one, it adds `found_as`, the file's path when the server started, if that is known.
 std::string file_words(const ww_file_change& change, std::string_view found_as) {
+    // In the order of WW_CREATE_FILE and the constants after it.
     constexpr std::array forms = {"create {name} as file {file}",
                                   "create the folder {name} as file {file}",
                                   "link file {file} as {name}",
@@ -287,6 +303,9 @@ std::string crash_words(const ww_crash& crash) {
     return text;
 }
 
+// Describes the status that a guest reports, as in "leader, term 2, commit 5", for the list of
+// calls. It names the members only if they differ from `first_members`, with which the server
+// started.
 std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members) {
     const auto members = status.members == nullptr ? std::span(first_members)
                                                    : std::span(status.members, status.member_count);

@@ -10,6 +10,9 @@
 
 namespace whitewater::scenarios {
 
+// Returns the text on one line, with a backslash before each character that could be markup. An
+// underscore within a word is none. A zero-width space after "@" and "#" keeps GitHub from
+// mentioning a user or linking an issue.
 std::string markdown_escaped(std::string_view text) {
     constexpr std::size_t longest_prose = 1'200;
     const std::string plain = printable(text);
@@ -32,7 +35,10 @@ std::string markdown_escaped(std::string_view text) {
 std::string fenced(std::string_view language, std::string_view text, std::size_t most_bytes) {
     std::string lines;
     for (const char c : printable_lines(text)) {
-        if (c == '`' && lines.find_last_not_of(' ') == lines.rfind('\n')) lines += "    ";
+        if (c == '`') {
+            const bool begins_line = lines.find_last_not_of(' ') == lines.rfind('\n');
+            if (begins_line) lines += "    ";
+        }
         lines += c;
     }
     lines = cut_to(lines, most_bytes);

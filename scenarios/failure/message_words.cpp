@@ -13,6 +13,8 @@ using kv::TraceDetail;
 
 namespace {
 
+// Returns the words for the entries that a message names, such as " up to entry 5 (term 2) after
+// entry 3 (term 1), commit 3". It says as much as the message's details allow.
 std::string entry_words(const sim::Record& sent, sim::Details details) {
     const auto last_term = details.find(TraceDetail::last_term);
     if (!last_term) return sent.a == 0 ? "" : fmt::format(" up to {}", sent.a);
@@ -39,6 +41,8 @@ std::string chunk_words(sim::Details details) {
     return fmt::format(" for offset {}: has {} bytes", *offset, end);
 }
 
+// Returns the words for a reply that has an outcome: yes or no, up to which entry, the reason of a
+// refusal, and the hint at where to go on or whom to ask.
 std::string answer_words(const sim::Record& sent, sim::Details details, const sim::Names& names) {
     const auto word = [&](TraceDetail key) {
         std::string text = word_or_number(names.of(static_cast<sim::DetailKey>(key)).words,

@@ -25,6 +25,9 @@ std::optional<std::size_t> last_call(const RecordedRun& run, Test test) {
 
 }  // namespace
 
+// Returns the index in `run.calls` of the call in which the event happened, so that a report or a
+// debugger can point to it. An input, such as a delivery, belongs to the server's next call, and an
+// action to its previous one. An event at no server belongs to the call that led to it.
 std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event) {
     const auto& records = run.trace.records;
     sim::Seq seq = event;
@@ -33,18 +36,21 @@ std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event)
         seq = records[seq - 1].cause;
     if (seq == 0)
         return last_call(run, [event](const CallPart& call) { return call.after < event; });
-    const sim::Record& found = records[seq - 1];
-    const auto is_there = [&found](const CallPart& call) { return call.node == found.node; };
+    const sim::Record& at_server = records[seq - 1];
+    const auto is_of_server = [&at_server](const CallPart& call) {
+        return call.node == at_server.node;
+    };
     // A guest that waits for its disk gets a message late, so a later call may belong to a
     // delivery. For other inputs, the call must follow at once, since the end of a blocking write
     // causes no call.
-    const bool may_come_late = found.kind == sim::Kind::deliver;
-    for (std::size_t i = 0; is_input(found) && i < run.calls.size(); ++i) {
+    const bool may_come_late = at_server.kind == sim::Kind::deliver;
+    for (std::size_t i = 0; is_input(at_server) && i < run.calls.size(); ++i) {
         const CallPart& call = run.calls[i];
         const bool is_next = call.after == seq || (may_come_late && call.after > seq);
-        if (call.kind == CallPart::Kind::call && is_there(call) && is_next) return i;
+        if (call.kind == CallPart::Kind::call && is_of_server(call) && is_next) return i;
     }
-    return last_call(run, [&](const CallPart& call) { return is_there(call) && call.after < seq; });
+    return last_call(run,
+                     [&](const CallPart& call) { return is_of_server(call) && call.after < seq; });
 }
 
 const sim::Record* input_of_call(const RecordedRun& run, const CallPart& call) {

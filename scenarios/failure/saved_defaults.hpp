@@ -21,11 +21,14 @@ inline OptionValues defaults_of(const GuestRaft* guest) {
 // offers the old value, and the scenario doesn't set the option.
 inline void keep_defaults(Scenario& scenario, const OptionValues& saved, const GuestRaft* guest) {
     if (guest == nullptr) return;
-    for (const auto& option : guest->adapter().options())
-        if (const auto old = saved.find(option.name);
-            old != saved.end() &&
-            std::count(option.values.begin() + 1, option.values.end(), old->second) > 0)
-            scenario.setup.options.insert(*old);
+    for (const auto& option : guest->adapter().options()) {
+        const auto old = saved.find(option.name);
+        if (old == saved.end()) continue;
+        // The first value is today's default.
+        const bool is_other_value =
+            std::count(option.values.begin() + 1, option.values.end(), old->second) > 0;
+        if (is_other_value) scenario.setup.options.insert(*old);
+    }
 }
 
 }  // namespace whitewater::scenarios

@@ -51,6 +51,9 @@ std::string capitalized(std::string text) {
     return text;
 }
 
+// Wraps the text at spaces into lines of at most `width` characters. All but the first begin with
+// `indent` spaces, or fewer if a word wouldn't fit otherwise. A word that is longer than a line
+// stays whole, because it may be a path.
 std::string wrapped(std::string_view text, std::size_t width, std::size_t indent) {
     if (count_characters(text) <= width) return std::string(text);
     std::string result;

@@ -44,18 +44,20 @@ inline std::set<std::string> ids_of(const FailedRun& failed) {
 // rest. Two runs are in one bucket if they have the same scenario, finding IDs, and features.
 class FailedRuns {
   public:
+    // Counts the run in its bucket, and keeps it if it is among the first of that bucket.
     void add(FailedRun failed) {
-        constexpr std::size_t enough = 200;
-        std::string bucket = failed.finding.id + ' ' + failed.pattern.symptom;
-        for (const std::string& id : failed.pattern.later) bucket += ' ' + id;
+        constexpr std::size_t runs_per_bucket = 200;
+        std::string key = failed.finding.id + ' ' + failed.pattern.symptom;
+        for (const std::string& id : failed.pattern.later) key += ' ' + id;
         for (const std::string& name : failed.pattern.ingredients)
-            if (kind_of_ingredient(name) == IngredientKind::feature) bucket += ' ' + name;
+            if (kind_of_ingredient(name) == IngredientKind::feature) key += ' ' + name;
         const RunId run = failed.run;
-        Bucket& alike = buckets_[{run.scenario, bucket}];
-        ++alike.count;
-        alike.first.emplace(run, std::move(failed));
+        Bucket& bucket = buckets_[{run.scenario, key}];
+        ++bucket.count;
+        bucket.first.emplace(run, std::move(failed));
         // Shards deliver their runs in any order, so drop the highest seed, not the latest arrival.
-        if (alike.first.size() > enough) alike.first.erase(std::prev(alike.first.end()));
+        if (bucket.first.size() > runs_per_bucket)
+            bucket.first.erase(std::prev(bucket.first.end()));
     }
 
     // Returns the kept runs, and sets each one's `count` so that those of a bucket add up to its
@@ -85,7 +87,7 @@ using RunList = std::vector<const FailedRun*>;
 
 inline std::uint64_t count_of(const RunList& runs) {
     std::uint64_t count = 0;
-    for (const FailedRun* each : runs) count += each->count;
+    for (const FailedRun* run : runs) count += run->count;
     return count;
 }
 

@@ -23,28 +23,29 @@ bool is_broken_rule(const std::string& symptom) {
     return check && !is_property(*check);
 }
 
-// Several findings of one instant are reported in no useful order, so this puts causes first. A
-// store that loses an entry comes before the rule that notices the loss, and a broken rule comes
-// before the properties that it can break.
+// Returns the finding with which the run began to fail. Several findings of one instant are
+// reported in no useful order, so this puts causes first. A store that loses an entry comes before
+// the rule that notices the loss, and a broken rule comes before the properties that it can break.
 const Finding& earliest_finding(const RunResult& result) {
-    const auto order = [](const Finding& each) {
-        return std::tuple(each.at, each.name != "storage", !is_broken_rule(each.id), each.event);
+    const auto order = [](const Finding& finding) {
+        return std::tuple(finding.at, finding.name != "storage", !is_broken_rule(finding.id),
+                          finding.event);
     };
     const Finding* first =
         &*std::min_element(result.findings.begin(), result.findings.end(),
                            [&](const auto& a, const auto& b) { return order(a) < order(b); });
-    for (const Finding& each : result.findings)
-        if (each.at == first->at && is_broken_rule(each.id) && is_broken_rule(first->id) &&
-            can_lead_to(*check_with(each.id), *check_with(first->id)))
-            first = &each;
+    for (const Finding& finding : result.findings)
+        if (finding.at == first->at && is_broken_rule(finding.id) && is_broken_rule(first->id) &&
+            can_lead_to(*check_with(finding.id), *check_with(first->id)))
+            first = &finding;
     return *first;
 }
 
 Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
                            const GuestRaft* guest) {
-    Ingredients all = ingredients_of(trace, earliest_finding(result));
-    all.merge(ingredients_of(setup, guest));
-    return all;
+    Ingredients ingredients = ingredients_of(trace, earliest_finding(result));
+    ingredients.merge(ingredients_of(setup, guest));
+    return ingredients;
 }
 
 bool is_about_steps(const Finding& finding) {

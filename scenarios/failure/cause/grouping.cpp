@@ -22,40 +22,41 @@ bool has_ingredient(const FailedRun* run, const std::string& name) {
     return run->pattern.ingredients.contains(name);
 }
 
-// Returns those of `all` that can tell two bugs with the finding ID `symptom` apart: features and
+// Returns the ingredients that can tell two bugs with the finding ID `symptom` apart: features and
 // options. For a broken Raft rule, options don't count, because they are only different ways to
 // reach one bug. hashicorp/raft saves half of a vote after a crash, and also with `store-errors
 // on`.
-Ingredients separating_ingredients(Ingredients all, const std::string& symptom) {
-    std::erase_if(all, [is_rule = is_broken_rule(symptom)](const std::string& name) {
+Ingredients separating_ingredients(Ingredients ingredients, const std::string& symptom) {
+    std::erase_if(ingredients, [is_rule = is_broken_rule(symptom)](const std::string& name) {
         const IngredientKind kind = kind_of_ingredient(name);
         return kind != IngredientKind::feature && (kind != IngredientKind::option || is_rule);
     });
-    return all;
+    return ingredients;
 }
 
 // Returns the feature or option of the group's shrunk example that is most common among `runs`, or
 // "" if the example has none.
 std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
-    std::string core;
-    std::ptrdiff_t most = 0;
+    std::string commonest;
+    std::ptrdiff_t highest_count = 0;
     const std::string& symptom = group.example->pattern.symptom;
     for (const std::string& name :
          separating_ingredients(group.shrunk.value_or(Ingredients()), symptom)) {
         const std::ptrdiff_t count = std::count_if(
             runs.begin(), runs.end(), [&](const auto* run) { return has_ingredient(run, name); });
-        if (count <= most || !has_ingredient(group.example, name)) continue;
-        core = name;
-        most = count;
+        if (count <= highest_count || !has_ingredient(group.example, name)) continue;
+        commonest = name;
+        highest_count = count;
     }
-    return core;
+    return commonest;
 }
 
 // Sets the group's cause to what all its runs share: the earliest finding's ID, and features,
-// options, and circumstances.
+// options, and circumstances. An ingredient that the shrunk example lacks is dropped, because the
+// bug doesn't need it. Also counts the random runs, for the rate of the cause.
 void describe(CauseGroup& group) {
-    FailureCause& cause =
-        group.cause = {{group.example->pattern.symptom}, group.example->pattern.ingredients};
+    FailureCause& cause = group.cause;
+    cause = {{group.example->pattern.symptom}, group.example->pattern.ingredients};
     std::erase_if(cause.needs, [&group](const std::string& name) {
         if (kind_of_ingredient(name) == IngredientKind::default_option)
             return group.runs.size() < runs_to_trust_a_default;
@@ -71,7 +72,9 @@ void describe(CauseGroup& group) {
         });
 }
 
-// Divides runs into one group for each cause. REQUIRES: their earliest findings have the same ID.
+// Divides runs into one group for each cause, as grouping.hpp describes. It shrinks the first
+// remaining run, and all runs that share the commonest feature of the result form a group.
+// REQUIRES: the earliest findings of all runs have the same ID.
 std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shrink) {
     const std::string& symptom = runs.front()->pattern.symptom;
     // If one run breaks the rule without any optional feature, the bug needs none. Then all runs
@@ -79,22 +82,22 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
     const auto is_plain_breach = [&symptom](const Ingredients& ingredients) {
         return is_broken_rule(symptom) && separating_ingredients(ingredients, symptom).empty();
     };
-    bool is_one = std::any_of(runs.begin(), runs.end(), [&](const FailedRun* run) {
+    bool has_one_cause = std::any_of(runs.begin(), runs.end(), [&](const FailedRun* run) {
         return is_plain_breach(run->pattern.ingredients);
     });
     std::vector<CauseGroup> groups;
     for (RunList rest = runs; !rest.empty();) {
         CauseGroup& group = groups.emplace_back();
         group = {.example = rest.front(), .shrunk = shrink(*rest.front())};
-        is_one |= is_plain_breach(group.shrunk.value_or(Ingredients()));
-        if (is_one) {
+        has_one_cause |= is_plain_breach(group.shrunk.value_or(Ingredients()));
+        if (has_one_cause) {
             groups.front().runs = runs;
             return {groups.front()};
         }
-        const std::string core =
+        const std::string needed =
             groups.size() == most_causes_per_symptom ? "" : commonest_ingredient(group, rest);
         FailureCause cause{.symptoms = {symptom}};
-        if (!core.empty()) cause.needs = {core};
+        if (!needed.empty()) cause.needs = {needed};
         for (const FailedRun* run : std::exchange(rest, {}))
             (has_cause(run->pattern, cause) ? group.runs : rest).push_back(run);
     }
@@ -103,6 +106,8 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
 
 }  // namespace
 
+// Sorts the runs by the ID of their earliest finding, and divides each such set into causes. The
+// groups of the most frequent ID come first.
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink) {
     std::map<std::string, RunList> by_symptom;
     for (const FailedRun* run : runs) by_symptom[run->pattern.symptom].push_back(run);
@@ -110,10 +115,10 @@ std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredie
     for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), alike);
 
     std::vector<CauseGroup> groups;
-    for (const auto& each : by_size)
-        for (CauseGroup& found : split(each.second, shrink)) {
-            describe(found);
-            groups.push_back(std::move(found));
+    for (const auto& [size, alike] : by_size)
+        for (CauseGroup& group : split(alike, shrink)) {
+            describe(group);
+            groups.push_back(std::move(group));
         }
     return groups;
 }

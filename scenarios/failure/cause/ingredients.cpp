@@ -66,24 +66,28 @@ std::string name_of_switch(std::string_view name, std::string_view value, std::s
 
 }  // namespace
 
+// Returns the names of the setup's notable settings, such as "leases" or "option votes atomic", by
+// which causes of failures are told apart. An option at its default gets another prefix. Without a
+// guest, the defaults are unknown, so only the options that the setup names are listed.
 Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest) {
     const RaftSettings& raft = setup.raft;
-    Ingredients all{name_of_switch("pre-vote", raft.pre_vote ? "on" : "off", "on"),
-                    name_of_switch("check-quorum", raft.check_quorum ? "on" : "off", "on")};
-    if (raft.reads == ReadMethod::lease) all.insert("leases");
-    if (raft.follower_reads) all.insert("follower_reads");
-    if (raft.session_expiry != 0) all.insert("expiry");
+    Ingredients ingredients{name_of_switch("pre-vote", raft.pre_vote ? "on" : "off", "on"),
+                            name_of_switch("check-quorum", raft.check_quorum ? "on" : "off", "on")};
+    if (raft.reads == ReadMethod::lease) ingredients.insert("leases");
+    if (raft.follower_reads) ingredients.insert("follower_reads");
+    if (raft.session_expiry != 0) ingredients.insert("expiry");
     if (guest == nullptr) {
-        for (const auto& [name, value] : setup.options) all.insert(name_of_switch(name, value, ""));
-        return all;
+        for (const auto& [name, value] : setup.options)
+            ingredients.insert(name_of_switch(name, value, ""));
+        return ingredients;
     }
     for (const auto& option : guest->adapter().options()) {
-        const std::string& usual = option.values.front();
+        const std::string& default_value = option.values.front();
         const auto chosen = setup.options.find(option.name);
-        const std::string& value = chosen == setup.options.end() ? usual : chosen->second;
-        all.insert(name_of_switch(option.name, value, usual));
+        const std::string& value = chosen == setup.options.end() ? default_value : chosen->second;
+        ingredients.insert(name_of_switch(option.name, value, default_value));
     }
-    return all;
+    return ingredients;
 }
 
 IngredientKind kind_of_ingredient(std::string_view name) {

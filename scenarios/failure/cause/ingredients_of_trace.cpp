@@ -41,16 +41,18 @@ class IngredientReader {
     const sim::Record& event(sim::Seq seq) const { return trace_.records[seq - 1]; }
     void note(std::string_view name) { seen_.insert(name); }
 
-    void read_world(const sim::Record& now) {
+    // Notes the ingredients that an event of the simulated world shows, such as a restart or a
+    // fault of a disk. Events of clients say nothing about what Raft went through.
+    void read_world(const sim::Record& record) {
         using enum sim::Kind;
-        if (is_client(now.node) || is_client(now.peer)) return;
-        if (now.kind == deliver && !traits_.hides_log) read_message(now);
-        if (now.kind == file_lost) note("lost_file_change");
-        if (now.kind == boot && ++servers_[now.node].starts > 1) note("restart");
-        if (now.kind == crash && std::exchange(servers_[now.node].unsynced_write, 0) != 0)
+        if (is_client(record.node) || is_client(record.peer)) return;
+        if (record.kind == deliver && !traits_.hides_log) read_message(record);
+        if (record.kind == file_lost) note("lost_file_change");
+        if (record.kind == boot && ++servers_[record.node].starts > 1) note("restart");
+        if (record.kind == crash && std::exchange(servers_[record.node].unsynced_write, 0) != 0)
             note("crash_during_save");
-        if (now.kind != fault_on) return;
-        const std::string_view fault = sim::row_of(now).label;
+        if (record.kind != fault_on) return;
+        const std::string_view fault = sim::row_of(record).label;
         if (fault.ends_with("_rots")) note("rotten_file");
         if (fault == "hold" || fault == "delay" || fault == "slow") note("late_message");
         if (fault == "damage") note("damaged_message");
@@ -58,16 +60,18 @@ class IngredientReader {
             note("disk_error");
     }
 
-    void read_moment_of_crash(const sim::Record& now) {
-        if (!is_node(now.node)) return;
-        Server& server = servers_[now.node];
-        if (now.kind == sim::Kind::send && is_client(now.peer)) server.answered = now.time;
-        if (has_kind(now, kv::TraceKind::stalled))
-            server.stalled_until = std::max(server.stalled_until,
-                                            now.time + Duration{static_cast<std::int64_t>(now.a)});
-        if (now.kind != sim::Kind::crash) return;
-        if (server.answered == now.time) note("crash_after_answer");
-        if (std::exchange(server.stalled_until, {}) > now.time) note("crash_in_stall");
+    // Notes whether a server crashed right after it had answered a client, or while a thread
+    // stalled.
+    void read_moment_of_crash(const sim::Record& record) {
+        if (!is_node(record.node)) return;
+        Server& server = servers_[record.node];
+        if (record.kind == sim::Kind::send && is_client(record.peer)) server.answered = record.time;
+        if (has_kind(record, kv::TraceKind::stalled))
+            server.stalled_until = std::max(
+                server.stalled_until, record.time + Duration{static_cast<std::int64_t>(record.a)});
+        if (record.kind != sim::Kind::crash) return;
+        if (server.answered == record.time) note("crash_after_answer");
+        if (std::exchange(server.stalled_until, {}) > record.time) note("crash_in_stall");
     }
 
     void read_message(const sim::Record& delivery) {
@@ -77,16 +81,19 @@ class IngredientReader {
         if (delivery.b != 0) note("duplicate");
     }
 
-    void read_raft(const sim::Record& now) {
+    // Notes the ingredients that an action of a Raft shows, such as a snapshot. Also tracks each
+    // server's unsynced write, so that a crash during a save can be recognized.
+    void read_raft(const sim::Record& record) {
         using enum kv::TraceKind;
-        const auto kind = static_cast<kv::TraceKind>(now.kind);
-        if (kind == role_changed && raft::Role{now.label} == raft::Role::leader && ++leaders_ > 1)
+        const auto kind = static_cast<kv::TraceKind>(record.kind);
+        if (kind == role_changed && raft::Role{record.label} == raft::Role::leader &&
+            ++leaders_ > 1)
             note("second_leader");
-        if (kind == configured || kind == members) read_members(now);
-        if (kind == requested) read_request(now);
-        if (kind == persisting) servers_[now.node].unsynced_write = now.b;
-        if (kind == persisted && now.b >= servers_[now.node].unsynced_write)
-            servers_[now.node].unsynced_write = 0;
+        if (kind == configured || kind == members) read_members(record);
+        if (kind == requested) read_request(record);
+        if (kind == persisting) servers_[record.node].unsynced_write = record.b;
+        if (kind == persisted && record.b >= servers_[record.node].unsynced_write)
+            servers_[record.node].unsynced_write = 0;
         if (kind == snapshot_taken) note("snapshot");
         if (kind == truncated) note("conflict");
         if (kind == transferring) note("transfer");

@@ -8,12 +8,12 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns the logarithm of the number of ways to choose `some` of `all`.
-double log_binomial(std::uint64_t all, std::uint64_t some) {
+// Returns the logarithm of the number of ways to choose `chosen` of `total`.
+double log_binomial(std::uint64_t total, std::uint64_t chosen) {
     const auto log_factorial = [](std::uint64_t n) {
         return std::lgamma(static_cast<double>(n) + 1);
     };
-    return log_factorial(all) - log_factorial(some) - log_factorial(all - some);
+    return log_factorial(total) - log_factorial(chosen) - log_factorial(total - chosen);
 }
 
 double share_of(Rate rate) {
@@ -28,10 +28,11 @@ bool has_risen(Rate before, Rate now, RiseThreshold least) {
     if (before.of == 0 || now.of == 0) return false;
     if (share_of(now) <= least.factor * share_of(before)) return false;
     const std::uint64_t hits = before.runs + now.runs;
-    const double all = log_binomial(before.of + now.of, hits);
+    const double log_of_all_spreads = log_binomial(before.of + now.of, hits);
     double chance = 0;
-    for (std::uint64_t late = now.runs; late <= std::min(hits, now.of); ++late)
-        chance += std::exp(log_binomial(now.of, late) + log_binomial(before.of, hits - late) - all);
+    for (std::uint64_t hits_now = now.runs; hits_now <= std::min(hits, now.of); ++hits_now)
+        chance += std::exp(log_binomial(now.of, hits_now) +
+                           log_binomial(before.of, hits - hits_now) - log_of_all_spreads);
     return chance < least.chance;
 }
 

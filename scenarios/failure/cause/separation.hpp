@@ -35,6 +35,6 @@ enum class SeparationScope : std::uint8_t {
 // `repeat` is empty, consequences can't be identified, so each finding ID becomes a failure of its
 // own.
 std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& repeat,
-                                   SeparationScope reach);
+                                   SeparationScope scope);
 
 }  // namespace whitewater::scenarios

@@ -8,6 +8,9 @@
 
 namespace whitewater::scenarios {
 
+// Reads the trace's records in order, and remembers what the descriptions of later events refer to:
+// writes, entries, the requests of clients, the faults of `elect` steps, and the start of the
+// liveness phase.
 void EventContext::follow(const sim::Trace& trace) {
     for (const sim::Record& record : trace.records) {
         if (is_node(record.node)) {
@@ -41,6 +44,8 @@ inline void EventContext::follow_writes(const sim::Record& record) {
     writes.pop_front();
 }
 
+// Remembers which operation each entry holds, and where each term begins in a server's log. A
+// truncation names only an index, so this supplies the term of the first entry that it removes.
 inline void EventContext::follow_log(const sim::Record& record) {
     if (has_kind(record, kv::TraceKind::proposed)) entries_[{record.a, record.term}] = record.op;
     // A client's first request is proposed as an entry that only opens its session. The trace tells
@@ -63,8 +68,9 @@ const EventContext::Request* EventContext::request_of(OperationId operation) con
 }
 
 const EventContext::Subject* EventContext::subject_of(sim::Seq seq) const {
-    const auto found = std::partition_point(subjects_.begin(), subjects_.end(),
-                                            [seq](const auto& each) { return each.first < seq; });
+    const auto found =
+        std::partition_point(subjects_.begin(), subjects_.end(),
+                             [seq](const auto& subject) { return subject.first < seq; });
     return found == subjects_.end() || found->first != seq ? nullptr : &found->second;
 }
 

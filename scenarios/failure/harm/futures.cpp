@@ -94,6 +94,9 @@ void read_from_deposed_leader(const RunPrefix& past, Script& script) {
 
 }  // namespace
 
+// Returns the run up to a broken rule, followed by random steps that may turn the breach into harm,
+// such as a lost write. It draws one of several plans. The most likely one lets the breach take
+// effect, and then elects a server that lacks the entry at risk.
 Scenario continuation_of(const RunPrefix& past, const Draws& draws,
                          const std::set<Feature>& missing) {
     Script script(draws, past.scenario.setup, missing, past.first_idle_client);

@@ -22,6 +22,9 @@ bool is_during_elect(const sim::Trace& trace, sim::Seq event) {
     return false;
 }
 
+// Returns plain steps that repeat the run up to the finding, so that other steps can follow. If the
+// finding came during an `elect` step, that step is cut short there. Returns nullopt if the
+// scenario language can't express the run.
 std::optional<Draft> steps_up_to(const Finding& finding, const Scenario& scenario,
                                  const sim::Trace& trace) {
     const std::optional<Scenario> plain = plain_steps(scenario, trace, finding, Loads::kept);
@@ -37,19 +40,22 @@ std::optional<Draft> steps_up_to(const Finding& finding, const Scenario& scenari
     return draft;
 }
 
+// Replays the trace up to the finding, and fills in `past` with what the next steps need to aim at
+// the breach: who leads, who broke the rule, how good each log is, and who has the entry at risk.
 void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& past) {
     kv::ObservationDecoder decoder(trace);
     kv::ServerViews views;
     kv::Membership members(kv::configuration_at(trace, 0));
     ExpectedCluster& position = past.position;
     for (sim::Seq seq = 1; seq <= finding.event; ++seq) {
-        const std::optional<raft::Observation> said = decoder.observation(trace.records[seq - 1]);
-        if (!said) continue;
-        views.follow(*said);
-        members.follow(*said, views[said->node]);
-        if (said->kind == raft::ObservationKind::role_changed && said->role == raft::Role::leader &&
-            said->node != position.leader)
-            position.previous = std::exchange(position.leader, said->node);
+        const std::optional<raft::Observation> observation =
+            decoder.observation(trace.records[seq - 1]);
+        if (!observation) continue;
+        views.follow(*observation);
+        members.follow(*observation, views[observation->node]);
+        if (observation->kind == raft::ObservationKind::role_changed &&
+            observation->role == raft::Role::leader && observation->node != position.leader)
+            position.previous = std::exchange(position.leader, observation->node);
     }
     const auto last_of = [&views](NodeId id) {
         return raft::EntryId{views[id].term_at(views[id].last), views[id].last};
@@ -60,6 +66,7 @@ void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& pa
     const NodeSet servers = NodeSet::first(past.scenario.setup.machines());
     for (const NodeId id : servers) {
         position[id].voters = members.used_by(id).new_voters();
+        // A log's rank is the number of servers whose logs are less up to date.
         for (const NodeId other : servers)
             if (last_of(other) < last_of(id)) ++position[id].log;
         if (views[id].durable >= entry.index && views[id].term_at(entry.index) == entry.term)
@@ -72,18 +79,23 @@ void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& pa
 
 }  // namespace
 
+// Returns the run up to the finding as plain steps, with the servers' state at that moment, or
+// nullopt if the scenario language can't express it. The setup gets idle clients and more time, for
+// the steps that a search for harm will append.
 std::optional<RunPrefix> prefix_up_to(const Scenario& scenario, const sim::Trace& trace,
                                       const Finding& finding) {
     if (finding.event == 0 || finding.event > trace.records.size()) return std::nullopt;
     std::optional<Draft> draft = steps_up_to(finding, scenario, trace);
     if (!draft) return std::nullopt;
+    constexpr int further_timeouts = 200;
     Setup& setup = draft->setup;
-    const std::uint32_t busy = std::min(setup.clients, max_clients - clients_of_opponent);
-    setup.clients = busy + clients_of_opponent;
+    const std::uint32_t busy_clients = std::min(setup.clients, max_clients - clients_of_opponent);
+    setup.clients = busy_clients + clients_of_opponent;
     setup.is_lenient = true;
     setup.liveness = LivenessScope::all;
-    setup.limit = std::max(setup.limit, finding.at - Time{} + setup.raft.election.max * 200);
-    RunPrefix past{scenario_of(*draft), busy + 1, ExpectedCluster(setup)};
+    setup.limit =
+        std::max(setup.limit, finding.at - Time{} + setup.raft.election.max * further_timeouts);
+    RunPrefix past{scenario_of(*draft), busy_clients + 1, ExpectedCluster(setup)};
     read_servers(trace, finding, past);
     return past;
 }

@@ -52,60 +52,69 @@ bool has_other_cause(const Finding& harm, const RunResult& result) {
 const Finding* harm_in(const RunResult& result, const std::string& word) {
     // A server that returns without its disk can harm any Raft.
     if (has_forgetful_start(result)) return nullptr;
-    for (const ExcusedFinding& each : result.excused)
-        if (each.finding.gravity == raft::Gravity::harm && has_other_cause(each.finding, result))
+    for (const ExcusedFinding& excused : result.excused)
+        if (excused.finding.gravity == raft::Gravity::harm &&
+            has_other_cause(excused.finding, result))
             return nullptr;
     // Once a leader lacks a committed entry, all kinds of things break, and a write that is lost
     // three terms later only makes a long story.
-    sim::Seq last = ~sim::Seq{0};
-    for (const ExcusedFinding& each : result.excused)
-        if (each.word == word &&
-            raft::check_named(each.finding.name) == raft::Check::leader_completeness)
-            last = std::min(last, each.finding.event);
+    sim::Seq last_event = ~sim::Seq{0};
+    for (const ExcusedFinding& excused : result.excused)
+        if (excused.word == word &&
+            raft::check_named(excused.finding.name) == raft::Check::leader_completeness)
+            last_event = std::min(last_event, excused.finding.event);
     // Ignore harm that comes after the harm of another bug. It proves nothing about this rule, and
     // the report would describe the other bug.
-    for (const Finding& each : result.findings)
-        if (each.gravity == raft::Gravity::harm && each.event != 0)
-            last = std::min(last, each.event);
+    for (const Finding& finding : result.findings)
+        if (finding.gravity == raft::Gravity::harm && finding.event != 0)
+            last_event = std::min(last_event, finding.event);
     const Finding* best = nullptr;
-    for (const ExcusedFinding& each : result.excused)
-        if (each.word == word && each.finding.event <= last &&
-            harm_rank_of(each.finding) >
-                (best != nullptr ? harm_rank_of(*best) : HarmRank::no_harm))
-            best = &each.finding;
+    HarmRank best_rank = HarmRank::no_harm;
+    for (const ExcusedFinding& excused : result.excused) {
+        if (excused.word != word || excused.finding.event > last_event) continue;
+        const HarmRank rank = harm_rank_of(excused.finding);
+        if (rank <= best_rank) continue;
+        best = &excused.finding;
+        best_rank = rank;
+    }
     return best;
 }
 
 class HarmSearch {
   public:
-    HarmSearch(const HarmSearchInput& question, Executor& executor)
-        : question_(question), executor_(executor), last_run_(question.most_runs) {
-        for (Scenario& scenario : question_.failing) {
+    // Prepares a search for the harm that a broken rule leads to. The failing scenarios lose their
+    // checks that would end a run early, and the search is limited to the features that they use.
+    HarmSearch(const HarmSearchInput& input, Executor& executor)
+        : input_(input), executor_(executor), last_run_(input.most_runs) {
+        for (Scenario& scenario : input_.failing) {
             // This self-check of our Raft would end each run too early.
             scenario.setup.raft.audit = false;
             scenario.setup.must.reset();
         }
         // Don't use optional features that the failing scenario lacks. The broken rule doesn't need
         // them, and they could trigger another bug.
-        const std::set<Feature> used = features_of(question_.failing.back());
+        const std::set<Feature> used = features_of(input_.failing.back());
         if (!used.contains(Feature::joint_consensus) && !used.contains(Feature::membership) &&
             !used.contains(Feature::learners))
-            question_.missing.insert({Feature::membership, Feature::joint_consensus});
+            input_.missing.insert({Feature::membership, Feature::joint_consensus});
         for (const Feature feature : {Feature::transfers, Feature::snapshots})
-            if (!used.contains(feature)) question_.missing.insert(feature);
+            if (!used.contains(feature)) input_.missing.insert(feature);
     }
 
+    // Runs the failing scenarios, and then searches in rounds. Two of three rounds continue a run
+    // with a broken rule. The third looks for further such runs, because not every breach can do
+    // harm.
     HarmSearchResult search() {
-        try_all(question_.failing, {});
-        for (std::uint64_t round = 0; !is_over() && round < question_.most_runs; ++round) {
+        try_all(input_.failing, {});
+        for (std::uint64_t round = 0; !is_over() && round < input_.most_runs; ++round) {
             const Draws draws(Key(round).with("harm"));
             if (starting_runs_.empty() || round % 3 == 2)
                 find_starting_runs(draws);
             else
                 continue_starting_run(draws);
         }
-        answer_.cutoff = executor_.cutoff();
-        return std::move(answer_);
+        result_.cutoff = executor_.cutoff();
+        return std::move(result_);
     }
 
   private:
@@ -115,18 +124,18 @@ class HarmSearch {
         Finding finding;
     };
 
-    bool is_over() { return answer_.runs >= last_run_ || executor_.is_interrupted(); }
+    bool is_over() { return result_.runs >= last_run_ || executor_.is_interrupted(); }
 
     void continue_starting_run(const Draws& draws) {
-        const StartingRun lead = std::move(starting_runs_.front());
+        const StartingRun start = std::move(starting_runs_.front());
         starting_runs_.pop_front();
         const std::optional<RunPrefix> past =
-            prefix_up_to(lead.scenario, executor_.record(lead.scenario), lead.finding);
+            prefix_up_to(start.scenario, executor_.record(start.scenario), start.finding);
         if (!past) return;
         std::vector<Scenario> futures;
         for (std::uint64_t i = 0; i < continuations_per_run; ++i)
-            futures.push_back(continuation_of(*past, draws[std::to_string(i)], question_.missing));
-        try_all(std::move(futures), lead.finding.at);
+            futures.push_back(continuation_of(*past, draws[std::to_string(i)], input_.missing));
+        try_all(std::move(futures), start.finding.at);
     }
 
     void find_starting_runs(const Draws& draws) {
@@ -136,10 +145,11 @@ class HarmSearch {
         try_all(std::move(others), {});
     }
 
-    // Returns a failing scenario with another seed, or new scripted faults with similar settings.
+    // Returns a random scenario in which the rule may break again, in a way that does harm: a
+    // failing scenario with another seed, or new scripted faults with similar settings.
     Scenario other_run(const Draws& draws) const {
         const std::uint64_t seed = draws["seed"].between(1, 1'000'000'000);
-        Scenario other = question_.failing[draws.index_below(question_.failing.size())];
+        Scenario other = input_.failing[draws.index_below(input_.failing.size())];
         Setup& setup = other.setup;
         setup.seed = seed;
         setup.is_lenient = true;
@@ -155,30 +165,34 @@ class HarmSearch {
         // Without pre-vote, check-quorum, or batching, a server with a stale log or term gets
         // further.
         const auto may_drop = [&](Feature feature) {
-            return !question_.missing.contains(feature) && draws[row_of(feature).word].one_in(2);
+            return !input_.missing.contains(feature) && draws[row_of(feature).word].one_in(2);
         };
         if (may_drop(Feature::no_pre_vote)) setup.raft.pre_vote = false;
         if (may_drop(Feature::no_check_quorum) && setup.raft.reads != ReadMethod::lease)
             setup.raft.check_quorum = false;
         if (may_drop(Feature::batch)) setup.raft.batch = 1;
-        return game_of_opponent(draws, setup, question_.missing);
+        return game_of_opponent(draws, setup, input_.missing);
     }
 
     // Runs the scenarios, and notes any damage. Each rule that breaks after `since` becomes a new
     // point to continue from.
     void try_all(std::vector<Scenario> scenarios, Time since) {
-        std::erase_if(scenarios, [&](const auto& each) { return !executor_.is_applicable(each); });
+        std::erase_if(scenarios,
+                      [&](const auto& scenario) { return !executor_.is_applicable(scenario); });
         std::size_t next = 0;
         executor_.run(scenarios, {most_events_per_run, {}}, [&](const RunResult& result) {
-            ++answer_.runs;
+            ++result_.runs;
             note_harm(scenarios[next], result);
             note_starting_runs(scenarios[next++], result, since);
-            return answer_.runs < last_run_;
+            return result_.runs < last_run_;
         });
     }
 
+    // Keeps the run as the search's result if the broken rule has led to more convincing harm than
+    // in any run so far. Harm that a client sees, in a run with no other possible cause, ends the
+    // search. Any other harm leaves it a limited number of further runs.
     void note_harm(const Scenario& scenario, const RunResult& result) {
-        const Finding* harm = harm_in(result, question_.word);
+        const Finding* harm = harm_in(result, input_.word);
         if (harm == nullptr) return;
         const HarmRank rank = harm_rank_of(*harm);
         // Prefer a run without initial logs and without a second broken rule. With initial logs, a
@@ -186,40 +200,41 @@ class HarmSearch {
         // is to blame.
         const bool is_pure =
             scenario.setup.logs.empty() &&
-            std::none_of(result.findings.begin(), result.findings.end(), [&](const Finding& each) {
-                return each.gravity == raft::Gravity::hazard && each.event < harm->event;
-            });
+            std::none_of(
+                result.findings.begin(), result.findings.end(), [&](const Finding& finding) {
+                    return finding.gravity == raft::Gravity::hazard && finding.event < harm->event;
+                });
         if (std::pair(rank, is_pure) <= best_) return;
         best_ = {rank, is_pure};
-        answer_.harm = Shrunk{scenario, *harm, result.figures.records};
-        const std::uint64_t more =
+        result_.harm = Shrunk{scenario, *harm, result.figures.records};
+        const std::uint64_t further_runs =
             rank >= HarmRank::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
-        last_run_ = std::min(question_.most_runs, answer_.runs + more);
+        last_run_ = std::min(input_.most_runs, result_.runs + further_runs);
         if (rank == HarmRank::broken_property) starting_runs_.push_front({scenario, *harm});
     }
 
     // Queues the run's broken rules as points to continue from. A rule that broke as a consequence
     // of the searched one is closer to real damage, so it goes to the front.
     void note_starting_runs(const Scenario& scenario, const RunResult& result, Time since) {
-        constexpr std::size_t most_leads = 8;
-        for (const ExcusedFinding& each : result.excused) {
-            const Finding& finding = each.finding;
-            if (each.word != question_.word || finding.at <= since || !may_lead_to_harm(finding.id))
+        constexpr std::size_t most_starting_runs = 8;
+        for (const ExcusedFinding& excused : result.excused) {
+            const Finding& finding = excused.finding;
+            if (excused.word != input_.word || finding.at <= since || !may_lead_to_harm(finding.id))
                 continue;
-            if (each.is_consequence)
+            const bool is_advice = finding.gravity == raft::Gravity::advice;
+            if (excused.is_consequence)
                 starting_runs_.push_front({scenario, finding});
-            else if (starting_runs_.size() <
-                     (finding.gravity == raft::Gravity::advice ? 1 : most_leads))
+            else if (starting_runs_.size() < (is_advice ? 1 : most_starting_runs))
                 starting_runs_.push_back({scenario, finding});
-            if (starting_runs_.size() > most_leads) starting_runs_.pop_back();
+            if (starting_runs_.size() > most_starting_runs) starting_runs_.pop_back();
         }
     }
 
-    HarmSearchInput question_;
+    HarmSearchInput input_;
     Executor& executor_;
     std::uint64_t last_run_;
     std::deque<StartingRun> starting_runs_;
-    HarmSearchResult answer_;
+    HarmSearchResult result_;
     // The best damage so far: how convincing it is, and whether its run has neither initial logs
     // nor another broken rule before it.
     std::pair<HarmRank, bool> best_{};
@@ -230,22 +245,25 @@ class HarmExecutor final : public Executor {
   public:
     HarmExecutor(Executor& executor, const std::string& word) : executor_(executor), word_(word) {}
 
+    // Runs the scenarios, and passes on each result as failed only if it has harm that follows from
+    // the broken rule. So the shrinker keeps that harm, and not just the breach.
     void run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
              const std::function<bool(const RunResult&)>& next) override {
         executor_.run(scenarios, bounds, [&](const RunResult& result) {
-            RunResult seen;
-            seen.figures = result.figures;
+            RunResult filtered;
+            filtered.figures = result.figures;
             if (const Finding* harm = harm_in(result, word_)) {
-                seen.findings = {*harm};
-                seen.verdict = harm->verdict;
+                filtered.findings = {*harm};
+                filtered.verdict = harm->verdict;
                 // Keep the broken rules and the other consequences, because the shrinker compares
                 // them, too.
-                for (const ExcusedFinding& each : result.excused)
-                    if (each.word == word_) seen.findings.push_back(each.finding);
-                for (const Finding& each : result.findings)
-                    if (each.gravity == raft::Gravity::hazard) seen.findings.push_back(each);
+                for (const ExcusedFinding& excused : result.excused)
+                    if (excused.word == word_) filtered.findings.push_back(excused.finding);
+                for (const Finding& finding : result.findings)
+                    if (finding.gravity == raft::Gravity::hazard)
+                        filtered.findings.push_back(finding);
             }
-            return next(seen);
+            return next(filtered);
         });
     }
     sim::Trace record(const Scenario& scenario) override { return executor_.record(scenario); }
@@ -263,23 +281,24 @@ class HarmExecutor final : public Executor {
     const std::string& word_;
 };
 
-// The entry that a leader lacks is often an empty one. With a `put` in the right place, the same
-// few steps lose a write. Returns that scenario, or nullopt.
+// Returns a variant of the shrunk scenario in which a client sees the harm, or nullopt. The entry
+// that a leader lacks is often an empty one. With a `put` in the right place, the same few steps
+// lose a write.
 std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor& executor) {
     std::vector<Scenario> variants;
     for (const Draft& draft : with_write_and_final_read(draft_of(shrunk)))
         if (const Result<Scenario> parsed = parse(print(scenario_of(draft)), "the harm"))
             variants.push_back(parsed.value());
     if (variants.empty() || executor.is_interrupted()) return std::nullopt;
-    std::optional<Scenario> found;
+    std::optional<Scenario> harmful;
     std::size_t next = 0;
     executor.run(variants, {most_events_per_run, {}}, [&](const RunResult& result) {
         if (!result.findings.empty() &&
             harm_rank_of(result.findings.front()) >= HarmRank::wrong_answer)
-            found = variants[next];
-        return !found && ++next < variants.size();
+            harmful = variants[next];
+        return !harmful && ++next < variants.size();
     });
-    return found;
+    return harmful;
 }
 
 }  // namespace
@@ -293,8 +312,8 @@ std::string known_entry_for(const Finding& finding) {
     return finding.gravity == raft::Gravity::advice ? finding.name : finding.id;
 }
 
-HarmSearchResult search_harm(const HarmSearchInput& question, Executor& executor) {
-    return HarmSearch(question, executor).search();
+HarmSearchResult search_harm(const HarmSearchInput& input, Executor& executor) {
+    return HarmSearch(input, executor).search();
 }
 
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor) {

@@ -44,7 +44,7 @@ struct HarmSearchResult {
 // Searches for harm that follows from the rule. It prefers harm that a client sees, and returns
 // other harm if that doesn't turn up soon. REQUIRES, as does shrink_harm(): the executor's runs
 // have `word` among their known findings.
-HarmSearchResult search_harm(const HarmSearchInput& question, Executor& executor);
+HarmSearchResult search_harm(const HarmSearchInput& input, Executor& executor);
 // Returns the shortest run in which the same harm, or one that a client sees, follows from `word`.
 Shrunk shrink_harm(const Shrunk& harm, const std::string& word, Executor& executor);
 

@@ -19,6 +19,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
+// Reads a saved failure's verdict.json into `example`: its first finding, and the options and the
+// Raft with which it was found. Fields that older versions didn't write get defaults. Returns the
+// errors, if any.
 std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& example) {
     const std::string text = folder.text_of(failure_files::verdict);
     return read_json(text, {folder.file(failure_files::verdict), 1, 1}, [&](const Json& json) {
@@ -56,10 +59,10 @@ void add_variants_of_stalls(FailureCause& cause) {
 // Returns the sorted folders in `parent`, without hidden ones.
 std::set<std::string> folders_in(const std::string& parent) {
     std::set<std::string> folders;
-    std::error_code none;
-    for (const fs::directory_entry& each : fs::directory_iterator(parent, none))
-        if (each.is_directory(none) && !each.path().filename().string().starts_with('.'))
-            folders.insert(each.path());
+    std::error_code ignored_error;
+    for (const fs::directory_entry& entry : fs::directory_iterator(parent, ignored_error))
+        if (entry.is_directory(ignored_error) && !entry.path().filename().string().starts_with('.'))
+            folders.insert(entry.path());
     return folders;
 }
 
@@ -67,9 +70,13 @@ std::set<std::string> folders_in(const std::string& parent) {
 // it excuses nothing, and the search reports its runs as new. After an unrelated fix, a stall of
 // hashicorp/raft returned with only one seed in 250. The factor falls as the known failures grow.
 std::uint64_t seed_factor_for_known(const Project& project) {
-    return std::clamp<std::uint64_t>(150 / project.known.size(), 1, 15);
+    constexpr std::uint64_t sum_of_factors = 150;
+    constexpr std::uint64_t highest_factor = 15;
+    return std::clamp<std::uint64_t>(sum_of_factors / project.known.size(), 1, highest_factor);
 }
 
+// Reads the examples of a kept failure from its folder and its subfolders, and gives their
+// scenarios the project's options. Returns the errors of the first example that can't be read.
 std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project) {
     std::set<std::string> folders = folders_in(kept.folder);
     folders.insert(kept.folder);
@@ -87,6 +94,8 @@ std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project)
 
 }  // namespace
 
+// Reads the folder of a saved failure, so that a test can try it again: its finding, its scenarios
+// with the shrunk one first, and its cause, if a search has determined one.
 Result<KeptExample> read_example(const std::string& folder) {
     const FailureFolder files(folder);
     if (!files.has(".")) return Diagnostic{{folder}, "there is no such folder", ""};
@@ -110,41 +119,48 @@ Result<KeptExample> read_example(const std::string& folder) {
         example.forms.push_back(std::move(form.value()));
     }
     if (!files.has(cause_file) || is_about_steps(example.finding)) return example;
-    const Result<FailureCause> cause = parse_cause(files.text_of(cause_file), files.file(cause_file));
+    const Result<FailureCause> cause =
+        parse_cause(files.text_of(cause_file), files.file(cause_file));
     if (!cause) return cause.errors();
     example.cause = cause.value();
     if (example.symptom.empty()) add_variants_of_stalls(*example.cause);
     return example;
 }
 
+// Returns the failures in the project's folder of kept failures, and those that [[known]] entries
+// name elsewhere. Each gets its entry, if it has one. It is an error if an entry names a missing
+// folder, or the same folder as another entry.
 Result<std::vector<KeptFailure>> read_kept_failures(const Project& project) {
     const std::set<std::string> folders = folders_in(project.path_of(kept_failures_folder));
-    std::vector<KeptFailure> all;
-    all.reserve(folders.size());
-    for (const std::string& folder : folders) all.push_back({folder});
+    std::vector<KeptFailure> failures;
+    failures.reserve(folders.size());
+    for (const std::string& folder : folders) failures.push_back({folder});
     for (const Project::Known& entry : project.known) {
         if (!entry.failure) continue;
         const std::string folder = project.path_of(entry.failure.text);
-        std::error_code none;
-        if (!fs::is_directory(folder, none)) {
+        std::error_code ignored_error;
+        if (!fs::is_directory(folder, ignored_error)) {
             const std::string guess = did_you_mean(folder, {folders.begin(), folders.end()});
             return entry.failure.mistake("there is no such folder" +
                                          (guess.empty() ? "; 'whitewater keep' makes it" : guess));
         }
-        auto kept = std::find_if(all.begin(), all.end(), [&](const KeptFailure& each) {
-            return fs::equivalent(each.folder, folder, none);
+        auto kept = std::find_if(failures.begin(), failures.end(), [&](const KeptFailure& failure) {
+            return fs::equivalent(failure.folder, folder, ignored_error);
         });
-        if (kept == all.end()) kept = all.insert(kept, KeptFailure{folder});
+        if (kept == failures.end()) kept = failures.insert(kept, KeptFailure{folder});
         if (kept->entry)
             return entry.failure.mistake(fmt::format("line {} already has this failure; remove one",
                                                      kept->entry->failure.place.line));
         kept->entry = entry;
     }
-    for (KeptFailure& kept : all)
+    for (KeptFailure& kept : failures)
         if (const auto errors = read_examples(kept, project); !errors.empty()) return errors;
-    return all;
+    return failures;
 }
 
+// Returns the first mistake that would keep a project's test from running with this Raft: an
+// unknown option, a wrong setting, or a kept failure that needs something the Raft lacks. `guest`
+// is null for our own Raft.
 std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<KeptFailure>& kept,
                                     const GuestRaft* guest) {
     const raft::guest::Adapter* adapter = guest == nullptr ? nullptr : &guest->adapter();
@@ -157,11 +173,12 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
         if (obstacle.empty()) return option_mistakes(adapter, form);
         return {{{form.source.file}, "this can't run, so remove it: " + obstacle, ""}};
     };
-    for (const ProjectValue& each : project.settings) {
+    for (const ProjectValue& setting : project.settings) {
+        // A setting can only be checked within a scenario.
         Scenario probe = parse("wait 1s", "").value();
-        std::vector<Diagnostic> errors = override_setup(probe, {each.text});
+        std::vector<Diagnostic> errors = override_setup(probe, {setting.text});
         if (errors.empty()) errors = mistakes_of(probe);
-        if (!errors.empty()) return {each.mistake(errors.front().message)};
+        if (!errors.empty()) return {setting.mistake(errors.front().message)};
     }
     for (const KeptFailure& failure : kept)
         for (const KeptExample& example : failure.examples)

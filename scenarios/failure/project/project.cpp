@@ -23,11 +23,13 @@ RaftSource raft_of(const Project& project) {
 }
 
 std::optional<std::string> find_project(const std::string& folder) {
-    std::error_code none;
-    for (fs::path at = fs::canonical(folder, none);; at = at.parent_path()) {
-        if (fs::exists(at / project_file, none))
-            return (fs::proximate(at, none) / project_file).lexically_normal();
-        if (fs::exists(at / ".git", none) || at == at.parent_path()) return std::nullopt;
+    std::error_code ignored_error;
+    for (fs::path directory = fs::canonical(folder, ignored_error);;
+         directory = directory.parent_path()) {
+        if (fs::exists(directory / project_file, ignored_error))
+            return (fs::proximate(directory, ignored_error) / project_file).lexically_normal();
+        if (fs::exists(directory / ".git", ignored_error) || directory == directory.parent_path())
+            return std::nullopt;
     }
 }
 

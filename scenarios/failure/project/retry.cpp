@@ -23,6 +23,9 @@ class Retrier {
     Retrier(const KeptExample& example, const RetryRunner& runner)
         : example_(example), runner_(runner) {}
 
+    // Tries to reproduce a kept failure with today's code: first with its shortest scenario, then
+    // with its other scenario, and then with other seeds, because a change may only have moved the
+    // failure.
     RetryResult run() {
         std::vector<Scenario> others = example_.forms;
         for (Scenario& form : others) keep_defaults(form, example_.defaults, runner_.guest);
@@ -35,11 +38,11 @@ class Retrier {
             for (std::uint64_t step = 1; step <= seeds; ++step)
                 others.emplace_back(shortest).setup.seed += step;
             runner_.announce_more(others.size());
-            if (!reproduces_in(others) && lookalike_) trial_.runs.push_back(*lookalike_);
+            if (!reproduces_in(others) && lookalike_) outcome_.runs.push_back(*lookalike_);
         }
-        if (trial_.runs.empty()) trial_.runs.push_back({shortest, first_pass_});
-        for (JudgedRun& each : trial_.runs) each.result.seed = each.scenario.setup.seed;
-        return trial_;
+        if (outcome_.runs.empty()) outcome_.runs.push_back({shortest, first_pass_});
+        for (JudgedRun& judged : outcome_.runs) judged.result.seed = judged.scenario.setup.seed;
+        return outcome_;
     }
 
   private:
@@ -47,35 +50,39 @@ class Retrier {
         std::size_t position = 0;
         runner_.executor({})->run(forms, {}, [&](const RunResult& result) {
             take(forms[position++], result);
-            return !trial_.cause;
+            return !outcome_.cause;
         });
-        return trial_.cause.has_value();
+        return outcome_.cause.has_value();
     }
 
+    // Notes the result of one retry. A run that may show the kept failure, or that fails in a new
+    // way, is divided into separate failures, and kept for the report. Others are skipped, because
+    // dividing takes further runs.
     void take(const Scenario& form, const RunResult& result) {
         const bool is_first = std::exchange(events_, result.figures.records) == 0;
         if (is_first && result.findings.empty()) first_pass_ = result;
         std::set<std::string> ids;
-        for (const Finding& each : result.findings)
-            if (is_relevant(each)) ids.insert(each.id);
-        if (ids.empty() && !hides_kept_failure(result)) trial_.has_passed = true;
-        const bool may_be_it = std::any_of(result.findings.begin(), result.findings.end(),
-                                           [this](const auto& each) { return resembles(each); });
-        const bool is_another_way = !ids.empty() && failed_id_sets_.insert(ids).second;
-        if (!may_be_it && !is_another_way) return;
+        for (const Finding& finding : result.findings)
+            if (is_relevant(finding)) ids.insert(finding.id);
+        if (ids.empty() && !hides_kept_failure(result)) outcome_.has_passed = true;
+        const bool may_be_kept_failure =
+            std::any_of(result.findings.begin(), result.findings.end(),
+                        [this](const auto& finding) { return resembles(finding); });
+        const bool has_new_ids = !ids.empty() && failed_id_sets_.insert(ids).second;
+        if (!may_be_kept_failure && !has_new_ids) return;
 
         JudgedRun run = runner_.judge(form, result);
         std::erase_if(run.failures,
-                      [this](const auto& each) { return !is_relevant(each.finding); });
-        for (const FailedRun& each : run.failures) recognize(each, result);
+                      [this](const auto& failure) { return !is_relevant(failure.finding); });
+        for (const FailedRun& failure : run.failures) recognize(failure, result);
         // A lookalike begins with the same finding as the saved failure, but lacks a feature that
         // the saved one needs. It is reported only if no other run shows the saved failure itself.
         const bool is_lookalike =
-            example_.cause && !trial_.cause && run.failures.size() == 1 &&
+            example_.cause && !outcome_.cause && run.failures.size() == 1 &&
             example_.cause->symptoms.contains(run.failures[0].pattern.symptom);
         if (is_lookalike && !lookalike_) lookalike_ = run;
-        if (trial_.cause || (is_another_way && !is_lookalike))
-            trial_.runs.push_back(std::move(run));
+        if (outcome_.cause || (has_new_ids && !is_lookalike))
+            outcome_.runs.push_back(std::move(run));
     }
 
     // Returns false for a failed step, unless that is the kept failure. The steps of a shrunk
@@ -98,30 +105,32 @@ class Retrier {
     // because the same harm after another broken rule is another bug.
     void recognize(const FailedRun& failure, const RunResult& result) {
         const FailurePattern& pattern = failure.pattern;
-        const auto begins_it = [&](const Finding& each) {
-            if (each.id != id_without_hash(pattern.symptom)) return false;
-            if (!example_.symptom.empty()) return each.id == example_.symptom;
-            return resembles(each) || (!example_.cause && is_kept_failure(failure.finding));
+        const auto is_expected_symptom = [&](const Finding& finding) {
+            if (finding.id != id_without_hash(pattern.symptom)) return false;
+            if (!example_.symptom.empty()) return finding.id == example_.symptom;
+            return resembles(finding) || (!example_.cause && is_kept_failure(failure.finding));
         };
-        if (std::none_of(result.findings.begin(), result.findings.end(), begins_it)) return;
-        FailureCause cause = trial_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
+        if (std::none_of(result.findings.begin(), result.findings.end(), is_expected_symptom))
+            return;
+        FailureCause cause = outcome_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
         cause.symptoms.insert(pattern.symptom);
         if (!has_cause(pattern, cause)) return;
-        if (!trial_.cause || is_kept_failure(failure.finding)) trial_.finding = failure.finding;
-        trial_.cause = cause;
+        if (!outcome_.cause || is_kept_failure(failure.finding)) outcome_.finding = failure.finding;
+        outcome_.cause = cause;
     }
 
     // Returns true if --known has ended the run or suppressed the saved failure's finding, so that
     // the run can't show whether that failure is fixed.
     bool hides_kept_failure(const RunResult& result) const {
         return was_ended_by_known(result) ||
-               std::any_of(result.excused.begin(), result.excused.end(),
-                           [this](const auto& each) { return is_kept_failure(each.finding); });
+               std::any_of(
+                   result.excused.begin(), result.excused.end(),
+                   [this](const auto& excused) { return is_kept_failure(excused.finding); });
     }
 
     const KeptExample& example_;
     const RetryRunner& runner_;
-    RetryResult trial_;
+    RetryResult outcome_;
     RunResult first_pass_;
     std::optional<JudgedRun> lookalike_;
     std::set<std::set<std::string>> failed_id_sets_;  // the IDs of each run that has failed
@@ -130,6 +139,8 @@ class Retrier {
 
 }  // namespace
 
+// Divides a run's findings into separate failures, each with the pattern by which its cause is
+// recognized. That repeats the run with some findings as known.
 JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) const {
     // The repetitions have the same events up to each finding, so one recording serves for all.
     const sim::Trace trace = executor({})->record(scenario);
@@ -146,8 +157,8 @@ JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) 
         return observed(again);
     };
     JudgedRun run{scenario, result, failures_in(observed(result), repeat, SeparationScope::as_run)};
-    for (FailedRun& each : run.failures)
-        each.pattern = within(scenario, each.finding, each.pattern);
+    for (FailedRun& failure : run.failures)
+        failure.pattern = within(scenario, failure.finding, failure.pattern);
     return run;
 }
 

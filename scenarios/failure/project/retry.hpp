@@ -36,7 +36,7 @@ struct RetryResult {
     // One run for each distinct set of finding IDs, or the first run if none has failed.
     std::vector<JudgedRun> runs{};
     std::optional<FailureCause> cause{};  // nullopt: no run has failed as the example did
-    Finding finding{};             // the finding of the run that failed as the example did
+    Finding finding{};                    // the finding of the run that failed as the example did
     bool has_passed = false;  // some run passed; if none did, another failure may hide the kept one
 };
 

@@ -24,10 +24,10 @@ constexpr std::size_t largest_call_list = 64'000;  // in bytes
 constexpr std::size_t longest_call_line = 240;
 constexpr std::size_t max_call_bytes = 1'500;   // in bytes
 constexpr std::size_t max_cause_bytes = 6'000;  // in bytes, for the call that caused the failure
-constexpr std::size_t calls_around_cause =
-    4;  // calls of the same server to keep before and after the cause
-constexpr std::size_t omission_line_bytes =
-    70;  // bytes of a line that says how many calls were left out
+// The calls of the same server to keep before and after the cause.
+constexpr std::size_t calls_around_cause = 4;
+// The bytes of a line that says how many calls were left out.
+constexpr std::size_t omission_line_bytes = 70;
 
 // Returns true for an event that is listed between the Raft's calls, such as a fault or a crash.
 bool is_between_calls(const sim::Record& event) {
@@ -60,6 +60,7 @@ bool is_routine(const CallPart& part) {
 
 // A call with its actions, or an event between calls.
 struct CallItem {
+    // The priority of an item if the list is too long. The last two ranks are never listed.
     enum class Rank : std::uint8_t { near_cause, in_story, ordinary, repeated, late };
 
     std::size_t call = 0;  // its index among the parts, plus 1; 0: it is an event
@@ -86,6 +87,8 @@ class CallList {
         rank();
     }
 
+    // Returns the list of calls, with `mark` beside the one that caused the failure. One line
+    // counts each series of items that were left out.
     std::string text(const std::string& mark) const {
         const std::vector<bool> listed = choose(largest_call_list);
         std::string text;
@@ -123,6 +126,9 @@ class CallList {
         return cut_to(printable(text), longest_call_line);
     }
 
+    // Adds an event of the trace to the list. A fault, a crash, or a client's operation becomes an
+    // item of its own. With our own Raft, a server's other events are the actions of its latest
+    // call.
     void add(const sim::Record& event) {
         if (is_between_calls(event)) {
             items_.push_back({0, event.node, event.time,
@@ -140,6 +146,8 @@ class CallList {
         }
     }
 
+    // Adds the part `run_.calls[index]` to the list. A call begins a new item, and an action or a
+    // logged line joins the latest item of its server.
     void add(std::size_t index) {
         const CallPart& part = run_.calls[index];
         std::string text = part.text;
@@ -174,10 +182,10 @@ class CallList {
         for (CallItem& item : items_) {
             if (item.call == 0) continue;
             if (item.changes) seen[item.node].clear();
-            const bool is_idle =
-                item.actions.empty() && (item.meaning == "tick" || is_sync(item) ||
-                                         (hides_log_ && (item.meaning.starts_with("receives ") ||
-                                                         item.meaning.ends_with(" has finished"))));
+            const bool is_hidden_traffic = hides_log_ && (item.meaning.starts_with("receives ") ||
+                                                          item.meaning.ends_with(" has finished"));
+            const bool is_idle = item.actions.empty() &&
+                                 (item.meaning == "tick" || is_sync(item) || is_hidden_traffic);
             if (is_idle || !seen[item.node].insert(item.meaning).second)
                 item.rank = CallItem::Rank::repeated;
         }
@@ -188,6 +196,9 @@ class CallList {
         return input != nullptr && input->kind == sim::Kind::sync_done;
     }
 
+    // Finds the item of the cause, and gives each item its priority for a list that is too long.
+    // The cause and the nearest calls of its server come first, and then the calls that the
+    // explanation cites.
     void rank() {
         std::set<std::size_t> in_story;
         for (const kv::Sentence& sentence : run_.explanation.sentences)
@@ -217,12 +228,16 @@ class CallList {
             add_neighbor(items_[i], count);
     }
 
+    // Returns for each item whether it is listed. Items are taken by their rank, and then by their
+    // distance from the cause, until their text fills `room` bytes.
     std::vector<bool> choose(std::size_t room) const {
         // Calls before the cause matter more than those after it.
+        constexpr std::size_t factor_after_cause = 4;
         std::vector<std::tuple<CallItem::Rank, std::size_t, std::size_t>> order;
         for (std::size_t i = 0; i < items_.size(); ++i)
             if (items_[i].rank < CallItem::Rank::repeated)
-                order.emplace_back(items_[i].rank, i <= cause_ ? cause_ - i : 4 * (i - cause_), i);
+                order.emplace_back(items_[i].rank,
+                                   i <= cause_ ? cause_ - i : factor_after_cause * (i - cause_), i);
         std::sort(order.begin(), order.end());
         std::vector<bool> listed(items_.size() + 1, false);
         std::size_t used = omission_line_bytes;
@@ -267,6 +282,8 @@ class CallList {
 
 }  // namespace
 
+// Returns the text of calls.txt in a failure's folder: a legend, the calls to each server's Raft
+// with the cause marked, and any threads that were waiting at the end.
 std::string call_list(const RecordedRun& run) {
     const char* legend = calls_include_actions(run)
                              ? "`log:` and the texts in quotes are the library's own words.\n"

@@ -21,24 +21,28 @@ RunOptions FoundFiles::watching(RunOptions options) {
     return options;
 }
 
+// Copies a server's files into the failure's folder whenever it starts, up to the finding, so that
+// a user can inspect what it found there. Each copy replaces the earlier one, and gets its name
+// only once it is complete. Servers that the finding doesn't blame are skipped, unless it names
+// none.
 void FoundFiles::on_record(const sim::Record& record, std::string_view /*text*/) {
     if (record.seq == 1) cluster_ = nullptr;  // the scenario is being run again
     if (record.kind != sim::Kind::boot || record.time > finding_.at || cluster_ == nullptr) return;
     const auto& blamed = finding_.servers;
     if (!blamed.empty() && std::count(blamed.begin(), blamed.end(), record.node) == 0) return;
-    const std::filesystem::path own = folder_ / name_of(record.node);
-    const std::filesystem::path unfinished = own.string() + ".new";
-    std::error_code none;
-    remove_all(own, none);
-    remove_all(unfinished, none);
+    const std::filesystem::path server_folder = folder_ / name_of(record.node);
+    const std::filesystem::path unfinished = server_folder.string() + ".new";
+    std::error_code ignored_error;
+    remove_all(server_folder, ignored_error);
+    remove_all(unfinished, ignored_error);
     const sim::FileTree* const files = cluster_->world().files_at_start(record.node);
     if (files == nullptr) return;
     try {
         create_directories(unfinished);
         write_files(*files, unfinished);
-        rename(unfinished, own);
+        rename(unfinished, server_folder);
     } catch (const std::filesystem::filesystem_error&) {
-        remove_all(unfinished, none);  // the report names only the folders that exist
+        remove_all(unfinished, ignored_error);  // the report names only the folders that exist
     }
 }
 

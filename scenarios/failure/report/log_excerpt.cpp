@@ -29,15 +29,18 @@ bool mentions(std::string text, const std::string& word) {
 // cites.
 std::vector<std::string> cited_positions(const RecordedRun& run) {
     std::vector<std::string> positions;
-    for (const kv::Sentence& each : run.explanation.sentences)
-        if (const sim::Record& event = run.trace.records[each.events.front() - 1];
-            has_kind(event, kv::TraceKind::observed))
-            positions.push_back(std::to_string(event.a));
+    for (const kv::Sentence& sentence : run.explanation.sentences) {
+        const sim::Record& event = run.trace.records[sentence.events.front() - 1];
+        if (has_kind(event, kv::TraceKind::observed)) positions.push_back(std::to_string(event.a));
+    }
     return positions;
 }
 
 }  // namespace
 
+// Returns a few of the lines that the server logged up to `until`, for a report: those with a
+// position that the explanation cites, the last ones, those before its last crash, those about a
+// recovery, and warnings. "..." marks each gap.
 std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
     constexpr std::size_t longest_line = 200;
     std::vector<const CallPart*> lines;
@@ -47,6 +50,7 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
     std::set<std::size_t> chosen;
     // The chosen lines without their digits, so that retries are quoted only once.
     std::set<std::string> forms;
+    // Chooses the last `count` lines that fit, and aren't chosen yet.
     const auto choose_last = [&](int count, const auto& fits) {
         for (std::size_t i = lines.size(); count > 0 && i-- > 0;) {
             const std::string form = without_digits(lines[i]->text);
@@ -59,13 +63,13 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
                                [&](const std::string& word) { return mentions(line.text, word); });
         });
     };
-    sim::Seq crash = 0;
+    sim::Seq last_crash = 0;
     for (const sim::Record& event : run.trace.records)
         if (event.kind == sim::Kind::crash && event.node == server && event.time <= until)
-            crash = event.seq;
+            last_crash = event.seq;
     choose_with(4, cited_positions(run));
     choose_last(3, [](const CallPart&) { return true; });
-    choose_last(3, [&](const CallPart& line) { return line.after < crash; });
+    choose_last(3, [&](const CallPart& line) { return line.after < last_crash; });
     choose_with(2, {"restore", "restored", "recovered", "snapshot"});
     choose_with(2, {"warn", "warning", "error", "failed", "fatal", "panic"});
     std::string text;

@@ -18,7 +18,8 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// The checks and the network add their events between those of a call.
+// Returns true if both events may belong to one call. It doesn't compare their nodes, because the
+// checks and the network add their events between those of a call.
 bool is_of_same_call(const sim::Record& event, const sim::Record& earlier) {
     return event.time == earlier.time && earlier.kind != sim::Kind::deliver &&
            event.kind != sim::Kind::deliver && event.kind != sim::Kind::timer_fired;
@@ -26,6 +27,7 @@ bool is_of_same_call(const sim::Record& event, const sim::Record& earlier) {
 
 class LogTable {
   public:
+    // Replays the trace up to the event `last`, to get each server's state and log at that moment.
     LogTable(const sim::Trace& trace, sim::Seq last) : trace_(trace) {
         kv::ObservationDecoder decoder(trace);
         // A restarting server reports each recovered entry as an event. If `last` falls among
@@ -42,21 +44,24 @@ class LogTable {
                 if (!has_kind(event, kv::TraceKind::role_changed)) continue;
             }
             if (has_kind(event, kv::TraceKind::recovered)) start = &event;
-            if (const auto said = decoder.observation(event)) views_.follow(*said);
+            if (const auto observation = decoder.observation(event)) views_.follow(*observation);
             follow(event);
         }
     }
 
+    // Returns a table in Markdown with one row for each server: its state, and its entries near the
+    // index `focus`. A legend explains the marks that occur. Returns "" if the Raft reports no
+    // logs.
     std::string text(raft::Index focus) const {
         if (servers_.is_empty() || unreported_.contains(raft::Evidence::log)) return {};
         const std::vector<Column> columns = columns_near(focus);
         std::string head = "|Server|State|";
-        std::string rule = "|---|---|";
+        std::string separator = "|---|---|";
         for (const Column& column : columns) {
             head += column.first == column.last
                         ? fmt::format("Entry {}|", column.first)
                         : fmt::format("Entries {}-{}|", column.first, column.last);
-            rule += "---|";
+            separator += "---|";
         }
         std::string rows;
         for (const NodeId id : servers_) {
@@ -71,7 +76,8 @@ class LogTable {
         if (rows.find("|**") != std::string::npos) legend += "Bold: the server has committed it.\n";
         if (rows.find("|down") != std::string::npos && !columns.empty())
             legend += "A server that is down shows the log that it had before.\n";
-        return fmt::format("{}\n{}\n{}{}{}", head, rule, rows, legend.empty() ? "" : "\n", legend);
+        return fmt::format("{}\n{}\n{}{}{}", head, separator, rows, legend.empty() ? "" : "\n",
+                           legend);
     }
 
   private:
@@ -81,6 +87,8 @@ class LogTable {
         std::map<NodeId, std::string> cells{};
     };
 
+    // Notes what the table needs besides the logs: crashes, snapshots, what the Raft doesn't
+    // report, and the command in each entry.
     void follow(const sim::Record& event) {
         using enum kv::TraceKind;
         if (event.kind == sim::Kind::crash) views_[event.node].went_down();
@@ -100,15 +108,16 @@ class LogTable {
         return in_terms_of(traits_, fmt::format("term {}", term.value));
     }
 
+    // Returns the cell with a server's state, such as "leader, term 2, snapshot at 5".
     std::string state_of(NodeId id) const {
         const kv::ServerView& view = views_[id];
         if (!view.is_up) return "down";
         std::string state = term_words(view.term);
         // n1 votes for itself, and waits for that save. A trace of another Raft shows it as a
         // candidate only afterwards, so "follower" could be false.
-        const bool may_stand = !trace_.raft.empty() && view.role == raft::Role::follower &&
-                               view.vote == id && view.leader == nobody;
-        if (!unreported_.contains(raft::Evidence::roles) && !may_stand)
+        const bool may_be_candidate = !trace_.raft.empty() && view.role == raft::Role::follower &&
+                                      view.vote == id && view.leader == nobody;
+        if (!unreported_.contains(raft::Evidence::roles) && !may_be_candidate)
             state = fmt::format("{}, {}", name_of(view.role), state);
         std::replace(state.begin(), state.end(), '_', '-');
         if (const auto snapshot = snapshots_.find(id); snapshot != snapshots_.end())
@@ -116,6 +125,8 @@ class LogTable {
         return state;
     }
 
+    // Returns the cell for one entry of a server's log: its term, in bold if it is committed, and
+    // with a remark if it isn't on the disk. The entry at `focus` also shows its command.
     std::string cell_of(const kv::ServerView& view, raft::Index index, raft::Index focus) const {
         constexpr std::size_t longest_command = 24;
         if (index > view.last) return {};
@@ -132,6 +143,9 @@ class LogTable {
         return is_unsynced ? cell + " (unsynced)" : cell;
     }
 
+    // Returns the few columns that fit into the table of logs. Neighboring entries share a column
+    // if each server has the same cell for them. The columns end just after the index `focus`, or
+    // at the end of the longest log if that is 0.
     std::vector<Column> columns_near(raft::Index focus) const {
         constexpr std::size_t most_columns = 4;
         raft::Index end;

@@ -24,6 +24,9 @@ struct MemberChange {
     std::string committed{};  // the time at which they became the cluster's members
 };
 
+// Returns the changes of members that were appended up to the time of the event `last`, with when
+// each was first used and committed. Entries before the administrator's first request hold only the
+// initial members, and are left out.
 std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) {
     using enum kv::TraceKind;
     std::vector<MemberChange> changes;
@@ -32,9 +35,10 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
         // One call may commit a change, break a rule, and only then report the new members.
         if (last == 0 || event.time > trace.records[last - 1].time) break;
         was_asked = was_asked || has_kind(event, requested);
-        const auto change = std::find_if(changes.begin(), changes.end(), [&](const auto& each) {
-            return each.appended->a == event.a && each.appended->term == event.term;
-        });
+        const auto has_same_entry = [&](const MemberChange& earlier) {
+            return earlier.appended->a == event.a && earlier.appended->term == event.term;
+        };
+        const auto change = std::find_if(changes.begin(), changes.end(), has_same_entry);
         if (change == changes.end()) {
             if (has_kind(event, appended) &&
                 raft::EntryKind{event.label} == raft::EntryKind::configuration)
@@ -49,25 +53,28 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
             change->committed = "by " + time_with_six_decimals(event.time);
         }
     }
-    std::erase_if(changes, [](const MemberChange& each) { return !each.was_asked; });
+    std::erase_if(changes, [](const MemberChange& change) { return !change.was_asked; });
     return changes;
 }
 
 }  // namespace
 
+// Returns a table in Markdown of the last few changes of members up to the event `last`, or "". It
+// shows when each was appended, first used, and committed, because Rafts differ in when they use
+// one.
 std::string member_table(const RecordedRun& run, sim::Seq last) {
     const std::vector<MemberChange> changes = changes_up_to(last, run.trace);
     if (changes.empty()) return {};
     std::string table =
         "|Entry|Members|Appended by|First used by|Committed|\n|---|---|---|---|---|\n";
-    for (const MemberChange& each :
+    for (const MemberChange& change :
          std::span(changes).last(std::min(changes.size(), most_changes))) {
-        const sim::Record& entry = *each.appended;
-        table +=
-            fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
-                        each.members.empty() ? "not reported yet" : markdown_escaped(each.members),
-                        name_of(entry.node), time_with_six_decimals(entry.time), each.first_use,
-                        each.committed);
+        const sim::Record& entry = *change.appended;
+        table += fmt::format(
+            "|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
+            change.members.empty() ? "not reported yet" : markdown_escaped(change.members),
+            name_of(entry.node), time_with_six_decimals(entry.time), change.first_use,
+            change.committed);
     }
     return table;
 }

@@ -56,14 +56,14 @@ class SmallDiagram {
     // Adds the event that caused the failure, labeled with `mark`. Its highlight is translucent, so
     // the text can be read in a light and in a dark theme.
     void add_cause(sim::Seq seq, const std::string& mark) {
-        const sim::Record& event = at(event_drawn_for(seq));
+        const sim::Record& event = event_at(event_drawn_for(seq));
         add(event, fmt::format("{}: {}", mark, words_of(event)));
         marked_ = event.seq;
     }
 
     // Adds the event if it is a message, a crash, a start, or a fault of the scenario.
     void add_if_message_or_fault(sim::Seq seq) {
-        const sim::Record& event = at(event_drawn_for(seq));
+        const sim::Record& event = event_at(event_drawn_for(seq));
         if (ends_message(event))
             add(event, words_of(event));
         else if (event.kind == sim::Kind::crash)
@@ -77,9 +77,10 @@ class SmallDiagram {
 
     // Adds the message that a server was handling, and up to `depth` - 1 that led to it.
     void add_messages_before(sim::Seq seq, int depth) {
-        for (; seq != 0 && depth > 0; seq = at(seq).cause) {
-            if (at(seq).kind == sim::Kind::timer_fired || kv::step_kind(at(seq))) return;
-            if (at(seq).kind != sim::Kind::deliver) continue;
+        for (; seq != 0 && depth > 0; seq = event_at(seq).cause) {
+            if (event_at(seq).kind == sim::Kind::timer_fired || kv::step_kind(event_at(seq)))
+                return;
+            if (event_at(seq).kind != sim::Kind::deliver) continue;
             add_if_message_or_fault(seq);
             --depth;
         }
@@ -94,21 +95,23 @@ class SmallDiagram {
             if (event.kind == sim::Kind::fault_on && labels_.contains(event.seq))
                 drawn_faults[event.a] = event.seq;
             if (event.kind == sim::Kind::fault_off && drawn_faults.contains(event.a))
-                add_end(at(drawn_faults[event.a]), event);
+                add_end(event_at(drawn_faults[event.a]), event);
         }
     }
 
+    // Returns the diagram in Mermaid's syntax, with the events in the order of time, and the cause
+    // highlighted. Returns "" if no event has a node.
     std::string text() const {
         if (participants_.is_empty()) return {};
         std::string text = "sequenceDiagram\n";
-        std::string all;
+        std::string all_lifelines;
         for (const NodeId id : participants_) {
             text += fmt::format("    participant {}\n", name_of(id));
-            all = fmt::format("{},{}", name_of(participants_.lowest()), name_of(id));
+            all_lifelines = fmt::format("{},{}", name_of(participants_.lowest()), name_of(id));
         }
         for (const auto& [seq, label] : labels_) {
             const std::string line =
-                fmt::format("    {}: {}\n", mermaid_prefix_of(at(seq), all), label);
+                fmt::format("    {}: {}\n", mermaid_prefix_of(event_at(seq), all_lifelines), label);
             text += seq == marked_ ? fmt::format("    rect rgba(255,0,0,0.2)\n{}    end\n", line)
                                    : line;
         }
@@ -116,7 +119,7 @@ class SmallDiagram {
     }
 
   private:
-    const sim::Record& at(sim::Seq seq) const { return trace_.records[seq - 1]; }
+    const sim::Record& event_at(sim::Seq seq) const { return trace_.records[seq - 1]; }
 
     // Returns the event at which `seq` is drawn. For a send, that is the message's arrival or loss.
     sim::Seq event_drawn_for(sim::Seq seq) const {
@@ -135,22 +138,24 @@ class SmallDiagram {
     }
 
     bool crashes(const sim::Record& fault) const {
-        return fault.seq < trace_.records.size() && at(fault.seq + 1).kind == sim::Kind::crash;
+        return fault.seq < trace_.records.size() &&
+               event_at(fault.seq + 1).kind == sim::Kind::crash;
     }
 
     // Returns the text of the step that caused a fault, if there is one. "isolate n3" is easier to
     // read than the trace's "cut n3 <-> n1 n2 n3".
     std::string fault_words(const sim::Record& fault) const {
         const bool has_step =
-            fault.cause != 0 && kv::step_kind(at(fault.cause)) == kv::StepKind::fault;
+            fault.cause != 0 && kv::step_kind(event_at(fault.cause)) == kv::StepKind::fault;
         return std::string(trace_.text_of(has_step ? fault.cause : fault.seq));
     }
 
-    static std::string mermaid_prefix_of(const sim::Record& event, const std::string& all) {
+    static std::string mermaid_prefix_of(const sim::Record& event,
+                                         const std::string& all_lifelines) {
         const std::string node = name_of(event.node);
         if (event.kind == sim::Kind::deliver) return name_of(event.peer) + "->>" + node;
         if (event.kind == sim::Kind::drop) return node + "-x" + name_of(event.peer);
-        return "Note over " + (event.node == nobody ? all : node);
+        return "Note over " + (event.node == nobody ? all_lifelines : node);
     }
 
     // Returns the label of an event. A reply to a client only says "done", so its arrow gets the
@@ -162,7 +167,7 @@ class SmallDiagram {
         const auto answer = answers_.find(event.seq);
         if (answer == answers_.end() || event.kind != sim::Kind::deliver)
             return diagram_words(formatter_, event);
-        sim::Record result = at(answer->second);
+        sim::Record result = event_at(answer->second);
         result.a = 0;  // so that the label omits the log index
         const std::string words = formatter_.describe(result);
         return words.substr(words.find(": ") + 2);
@@ -204,13 +209,17 @@ const char* label_of_cause(const RecordedRun& run) {
 
 }  // namespace
 
+// Returns a small sequence diagram of the failure in Mermaid's syntax, or "" without a cause. The
+// diagram has room for only a few events, so they are offered by importance: the cause, its
+// evidence, the messages that led to it, and then the rest of the explanation.
 std::string report_diagram(const RecordedRun& run) {
     const sim::Seq cause = run.explanation.cause;
     if (cause == 0) return {};
     SmallDiagram diagram(run.trace);
     if (sentence_of_cause(run) != nullptr) diagram.add_cause(cause, label_of_cause(run));
     for (const sim::Seq event : run.explanation.evidence) diagram.add_if_message_or_fault(event);
-    diagram.add_messages_before(cause, 2);
+    constexpr int messages_before_cause = 2;
+    diagram.add_messages_before(cause, messages_before_cause);
     // The harm comes next, and then the story from the cause outward.
     std::vector<std::pair<sim::Seq, const kv::Sentence*>> order;
     for (const kv::Sentence& sentence : run.explanation.sentences) {

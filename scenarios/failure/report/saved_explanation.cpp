@@ -24,6 +24,8 @@ std::string small_file(const FailureFolder& folder, const char* name) {
 
 }  // namespace
 
+// Explains the failure in a folder from its saved trace, without running the Raft again. It prefers
+// the shrunk run. The explanation stays empty if that trace is missing, damaged, or large.
 SavedExplanation explanation_in(const FailureFolder& folder) {
     SavedExplanation saved;
     saved.shrunk_scenario = without_first_comment(small_file(folder, failure_files::shrunk));

@@ -53,6 +53,9 @@ std::vector<std::string> log_at_cause(const kv::Explanation& story) {
 
 }  // namespace
 
+// Returns the one or two findings with which a report begins: the worst harm, and a client's wrong
+// answer. If `harm_id` names a harm that the run has, that is preferred. REQUIRES: the findings are
+// ranked, the worst first.
 std::vector<const Finding*> leading_findings(const std::vector<Finding>& findings,
                                              const std::string& harm_id) {
     if (findings.empty()) return {};
@@ -72,6 +75,8 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
     return {gravest, &*answer};
 }
 
+// Collects the parts with which every account of a failure opens: what was lost, one sentence about
+// the cause, the events that show it, and what the Raft logged there.
 ShortExplanation short_explanation(const std::vector<Finding>& findings, const sim::Trace& trace,
                                    const kv::Explanation& story, const std::string& harm_id) {
     ShortExplanation explanation;
@@ -90,6 +95,8 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
     return explanation;
 }
 
+// Lays the explanation out for a terminal, as escaped lines that begin with `indent` spaces and are
+// wrapped at `columns`. A ">" marks the event that caused the failure.
 std::string to_text(const ShortExplanation& explanation, std::size_t indent, std::size_t columns) {
     std::string text;
     const auto add_line = [&](const std::string& label, const std::string& words) {

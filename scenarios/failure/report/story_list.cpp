@@ -33,8 +33,9 @@ StoryRank story_rank(const kv::Sentence& sentence, const sim::Trace& trace,
 // Returns the priority of an event if Raft's logs don't explain the failure: the evidence of a
 // finding comes first, and the events of clients and stalled threads come last.
 StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
-    for (const kv::Sentence& each : run.explanation.sentences)
-        if (!each.check.empty() && std::count(each.events.begin(), each.events.end(), seq) > 0)
+    for (const kv::Sentence& sentence : run.explanation.sentences)
+        if (!sentence.check.empty() &&
+            std::count(sentence.events.begin(), sentence.events.end(), seq) > 0)
             return StoryRank::harm;
     const sim::Record& event = run.trace.records[seq - 1];
     return is_client(event.node) || has_kind(event, kv::TraceKind::stalled) ? StoryRank::other
@@ -45,14 +46,14 @@ StoryRank rank_beyond_raft(sim::Seq seq, const RecordedRun& run) {
 
 std::string without_line_numbers(std::string text) {
     constexpr std::string_view start = "' (line ";
-    for (std::size_t at = text.find(start); at != std::string::npos;
-         at = text.find(start, at + 1)) {
-        const std::size_t end = text.find_first_not_of("0123456789", at + start.size());
+    for (std::size_t quote = text.find(start); quote != std::string::npos;
+         quote = text.find(start, quote + 1)) {
+        const std::size_t end = text.find_first_not_of("0123456789", quote + start.size());
         if (end == std::string::npos) break;
         if (text[end] == ')')
-            text.erase(at + 1, end - at);
+            text.erase(quote + 1, end - quote);
         else if (text[end] == ',')
-            text.replace(at, end + 2 - at, "' (");
+            text.replace(quote, end + 2 - quote, "' (");
     }
     return text;
 }
@@ -66,18 +67,23 @@ std::size_t word_count(std::string_view text) {
 }
 
 const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
-    const kv::Sentence* found = nullptr;
-    if (has_stopped_unexplained(run) || run.explanation.evidence.empty()) return found;
-    for (const kv::Sentence& each : run.explanation.sentences) {
-        const auto at = std::find(each.events.begin(), each.events.end(), run.explanation.cause);
-        if (at == each.events.end()) continue;
-        const bool is_better = found == nullptr || (at == each.events.begin() &&
-                                                    found->events.front() != run.explanation.cause);
-        if (is_better) found = &each;
+    const kv::Sentence* best = nullptr;
+    if (has_stopped_unexplained(run) || run.explanation.evidence.empty()) return best;
+    for (const kv::Sentence& sentence : run.explanation.sentences) {
+        const auto mention =
+            std::find(sentence.events.begin(), sentence.events.end(), run.explanation.cause);
+        if (mention == sentence.events.end()) continue;
+        // A sentence is about its first event.
+        const bool is_about_cause = mention == sentence.events.begin();
+        if (best == nullptr || (is_about_cause && best->events.front() != run.explanation.cause))
+            best = &sentence;
     }
-    return found;
+    return best;
 }
 
+// Returns the report's section "How it happens": the explanation's sentences as a list in Markdown,
+// in the order of time. If they exceed `most_words`, it keeps those with the best rank, and among
+// those the nearest to the cause. `above` has the findings that the report has already stated.
 std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,
                        std::size_t most_words) {
     const kv::Sentence* const cause = sentence_of_cause(run);

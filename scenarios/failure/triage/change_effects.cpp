@@ -55,6 +55,8 @@ void ChangeEffects::add_broken(const RunId& run) {
     for (auto& [id, by_length] : candidates_) std::erase_if(by_length, is_of_run);
 }
 
+// Notes a failure of the base as one that the change may have fixed. Only the shortest few runs of
+// each ID are kept, because each must be confirmed with further runs.
 void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run) {
     constexpr std::size_t runs_per_id = 3;
     if (base_run.findings.empty() || base_run.verdict == Verdict::vacuous) return;
@@ -70,6 +72,9 @@ void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run)
     if (by_length.size() > runs_per_id) by_length.erase(std::prev(by_length.end()));
 }
 
+// Lets the base, the version before the change, repeat runs that the change has passed, until about
+// `budget` events are spent. It counts the runs that go differently. If the base fails one, the
+// change may have fixed that failure.
 void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
     constexpr std::size_t runs_at_once = 32;
     const std::vector<RunOfChange> runs = passed_runs_to_repeat(runs_, budget);
@@ -90,6 +95,8 @@ void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
     is_sample_ = passed_.repeated < runs.size();
 }
 
+// Decides which failures of the base the change has fixed, and keeps one for each ID. A fix is a
+// new failure in the other direction, so this runs the usual comparison with the versions swapped.
 void ChangeEffects::confirm_fixes(std::uint64_t budget) {
     std::vector<Suspect*> suspects;
     for (auto& [id, by_length] : candidates_)

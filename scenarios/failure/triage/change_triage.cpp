@@ -56,6 +56,9 @@ void ChangeTriage::repeat_with_base() {
     for (std::size_t i = 0; i < results.size(); ++i) effects_.add_failed(*suspects[i], results[i]);
 }
 
+// Decides the remaining suspects with the rest of the budget, after the last run of the change.
+// Their frequent consequences are compared, too. If such a consequence is new, the failure that led
+// to it counts as new, although it began like an old one.
 void ChangeTriage::finish() {
     repeat_with_base();
     std::vector<std::pair<Suspect, SuspectedFailure*>> consequences = frequent_consequences();
@@ -81,7 +84,7 @@ void ChangeTriage::finish() {
 // bug may begin with the same finding as an old one, but then go on to lose a write. Comparing only
 // first findings would call it old.
 std::vector<std::pair<Suspect, SuspectedFailure*>> ChangeTriage::frequent_consequences() {
-    constexpr std::size_t often = 3;
+    constexpr std::size_t min_failures = 3;
     using ByLength = std::multimap<std::uint64_t, SuspectedFailure*>;
     std::map<std::string, ByLength> origins_by_id;
     for (auto& [key, origin] : failures_) {
@@ -91,8 +94,8 @@ std::vector<std::pair<Suspect, SuspectedFailure*>> ChangeTriage::frequent_conseq
     }
     std::vector<std::pair<Suspect, SuspectedFailure*>> consequences;
     for (auto& [id, origins] : origins_by_id) {
-        if (origins.size() < often) continue;
-        origins.erase(std::next(origins.begin(), often), origins.end());
+        if (origins.size() < min_failures) continue;
+        origins.erase(std::next(origins.begin(), min_failures), origins.end());
         for (const auto& [events, origin] : origins) {
             Suspect consequence = suspect_of(origin->failure);
             consequence.id = id;
@@ -122,6 +125,8 @@ bool ChangeTriage::has_failure_like(const std::string& id) const {
     return false;
 }
 
+// Finds out which passed runs the change has altered, and which failures of the base it has fixed.
+// A run that a new failure has broken proves no fix, so it is set aside first.
 void ChangeTriage::find_effects() {
     std::set<std::string> new_groups;
     for (const auto& [key, compared] : failures_)

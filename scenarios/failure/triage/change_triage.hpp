@@ -1,6 +1,45 @@
 // Takes the runs of a changed Raft as they arrive, and says which of their failures are new, old,
 // or unattributed.
 //
+// A test should fail only for a bug that the change has brought. But every library has rare bugs,
+// and any change of timing moves them to other seeds. So it proves little that the base, the
+// version before the change, passes the one seed with which the change has failed. A failure is
+// identified by the ID of its earliest finding, and all kinds of stalls count as one ID. The first
+// of these steps that applies decides:
+//
+// 1. Known. The failure has the cause of one that the project lists as known, and that still fails
+//    (known_causes.hpp). The caller takes such failures out, so the base never sees them.
+// 2. New, without a comparison. It is a kept failure that had been fixed, or its verdict makes a
+//    comparison meaningless, as `nondeterministic` and `internal_error` do.
+// 3. Old. The base has a finding with that ID when it runs the same seed, at whatever event.
+// 4. Otherwise, the failure is a suspect, and both versions run its scenario with other seeds. Each
+//    seed adds 1 to the suspect's score if the change has the failure, and subtracts 4 if the base
+//    has it. If both have it, that makes -3. At -6, the suspect is old. At 12, it is new, and so
+//    it is if the scores of all suspects with its ID add up to that. Many suspects mean many
+//    chances of a false alarm, so the 12 becomes 13 for two or three suspects, 14 for four to
+//    seven, and so on. A seed adds nothing if the base ended in another failure before the time of
+//    the change's finding, because the base may have the bug, too. A rare suspect is also old as
+//    soon as the base has it with the original seed and slightly longer delays.
+// 5. When the budget of events is spent, an open suspect with a negative score is old. It is new if
+//    another suspect with its ID is new, and the base has never had that ID. All other suspects
+//    stay unattributed, which by default doesn't fail the test.
+//
+// The base's failures weigh four times as much, because blaming a correct change is the worse
+// mistake. The price is that a change which makes an old bug three times as frequent mostly passes.
+//
+// For example, a change fails with four seeds, each time with another ID. With seed 7, n2 sends an
+// unsaved vote, and so does the base's n3: that is old. The base passes the other three seeds, so
+// there are three suspects, and the threshold is 13. The lost write of seed 9 returns with 13 of
+// the next 200 seeds, and never in the base: it is new. The stall of seed 20 returns three times,
+// and once in the base. Its score ends at -1, so it is old. The stale read of seed 31 returns
+// twice, and never in the base. Its score ends at 2, so it is unattributed.
+//
+// A new bug may begin like an old one, and then do more harm. So if a finding has followed three or
+// more failures that aren't new, it becomes a suspect, too. If it proves new, so is the failure in
+// which it was compared, unless a new failure already has that finding.
+//
+// The caller takes these steps:
+//
 //     triage.add(run, failures);          for each run
 //     if (triage.is_due()) {
 //         triage.repeat_with_base();      most old failures are now old; the others are suspects

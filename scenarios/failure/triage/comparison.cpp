@@ -37,11 +37,15 @@ std::uint64_t event_limit_for(const Suspect& suspect, const RunResult& base_run)
 // Returns the next run. With SeedChoice::close, the faults stay the same, so the failure comes at
 // about the same event or not at all. Such a run can stop early.
 Trial VersionComparison::Inquiry::trial(SeedChoice seeding) const {
+    constexpr std::uint64_t spare_events = 2'000;
     const bool ends_early = seeding == SeedChoice::close && suspect->event != 0;
-    const std::uint64_t limit = ends_early ? 2 * suspect->event + 2'000 : most_events;
+    const std::uint64_t limit = ends_early ? 2 * suspect->event + spare_events : most_events;
     return {suspect->run, suspect->known, std::min(limit, most_events), seeding, pairs};
 }
 
+// Lets the base, the version before the change, repeat each suspect's run, and returns its results.
+// A failure that the base has with the same seed is old. For each other one, this notes the limit
+// and the expected cost of the further runs that will decide it.
 std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspects) {
     std::vector<Trial> trials;
     trials.reserve(suspects.size());
@@ -69,6 +73,10 @@ std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspe
     return results;
 }
 
+// Marks the latest suspects as new if a few more seeds leave no doubt, so that a test reports a
+// frequent bug at once. After one proof, further suspects with that ID need none, unless the base
+// has had it.
+//
 // A change of timing moves hundreds of old failures to other seeds. So only the first, second,
 // fourth, and so on with each ID gets a probe, and probes begin only within a part of the budget.
 void VersionComparison::decide_blatant() {
@@ -131,6 +139,9 @@ void VersionComparison::add_pair(Inquiry& inquiry, SeedChoice seeding, Round& ro
     round.emplace_back(&inquiry, inquiry.trial(seeding));
 }
 
+// Chooses the next pairs of runs, one of each version, for the suspects that are still open. Each
+// pair goes to the suspect that has used the fewest events in relation to its weight. Returns an
+// empty round once all are decided or out of budget.
 VersionComparison::Round VersionComparison::next_round(const Scoreboard& board) {
     std::multimap<double, Inquiry*> queue;
     const auto budget_for = [&](const Inquiry& inquiry) {
@@ -153,26 +164,29 @@ VersionComparison::Round VersionComparison::next_round(const Scoreboard& board) 
     return round;
 }
 
-// Returns false if the runs were interrupted.
+// Runs the round's trials with both versions, or only with the base for SeedChoice::close, and
+// scores the results. Replaces each expected cost by the real one. Returns false if the runs were
+// interrupted.
 bool VersionComparison::run_and_score(const Round& round, Scoreboard& board) {
     std::vector<Trial> trials;
-    std::vector<Trial> pairs;
+    std::vector<Trial> change_trials;
     for (const auto& [inquiry, trial] : round) {
         trials.push_back(trial);
-        if (trial.seeding != SeedChoice::close) pairs.push_back(trial);
+        if (trial.seeding != SeedChoice::close) change_trials.push_back(trial);
     }
-    const std::vector<RunResult> of_change = change_.run(pairs);
-    const std::vector<RunResult> of_base = base_.run(trials);
-    if (of_change.size() < pairs.size() || of_base.size() < trials.size()) return false;
-    auto change = of_change.begin();
+    const std::vector<RunResult> change_results = change_.run(change_trials);
+    const std::vector<RunResult> base_results = base_.run(trials);
+    if (change_results.size() < change_trials.size() || base_results.size() < trials.size())
+        return false;
+    auto change = change_results.begin();
     for (std::size_t i = 0; i < trials.size(); ++i) {
         Inquiry& inquiry = *round[i].first;
-        std::uint64_t cost = of_base[i].figures.records + overhead_of_a_run;
+        std::uint64_t cost = base_results[i].figures.records + overhead_of_a_run;
         if (trials[i].seeding == SeedChoice::close) {
-            board.add_close_run(*inquiry.suspect, of_base[i]);
+            board.add_close_run(*inquiry.suspect, base_results[i]);
         } else {
             cost += change->figures.records + overhead_of_a_run;
-            board.add(*inquiry.suspect, trials[i].seeding, *change++, of_base[i]);
+            board.add(*inquiry.suspect, trials[i].seeding, *change++, base_results[i]);
         }
         inquiry.spent = inquiry.spent + cost - inquiry.cost;
         spent_ = spent_ + cost - inquiry.cost;

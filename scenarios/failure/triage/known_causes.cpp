@@ -25,6 +25,9 @@ void KnownCauses::add(const KeptFailure& kept, const FailureCause& cause) {
     still_failing_.insert(wider, {&kept, cause});
 }
 
+// Returns the kept failure whose cause this failure has, or null. The most specific cause is tried
+// first. A cause no longer covers random runs while they fail far more often than when it was
+// saved, because a new bug may look just like a known one.
 const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::string& scenario) {
     // A rerun of a saved failure belongs to that failure first. Otherwise, a known failure with a
     // similar cause could hide a regression.
@@ -42,6 +45,9 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
     return nullptr;
 }
 
+// Returns a sentence on why a failure isn't covered by the most similar kept one with the same
+// symptom: it lacks an ingredient, or it has become more frequent. Returns "" if there is no such
+// kept failure.
 std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) const {
     const StillFailing* nearest = nullptr;
     for (const StillFailing& example : still_failing_)

@@ -41,6 +41,9 @@ const Finding* match_in(const RunResult& run, const std::string& id) {
     return nullptr;
 }
 
+// Returns the finding in the base's run that is the change's failure `id`, or null. A change may
+// reword a crash's message, and so its ID. So two crashes also match if they once came at the same
+// event, or if they are in the same function, unless the change has both.
 const Finding* FailureMatcher::match_in_base(const RunResult& base, const std::string& id,
                                              sim::Seq event) {
     if (const Finding* same = match_in(base, id); same != nullptr || !is_id_of_crash(id))

@@ -46,6 +46,8 @@ Scoreboard::Scoreboard(const std::vector<Suspect*>& suspects) {
     }
 }
 
+// Scores the base's run with the seed that first failed. If the base has the failure there, it is
+// old. Otherwise, it counts as one more suspect, which raises the evidence that a "new" needs.
 void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
     const Finding* const same = matcher_.match_in_base(base, suspect.id, suspect.event);
     if (same == nullptr) {
@@ -65,11 +67,15 @@ void Scoreboard::add_original(Suspect& suspect, const RunResult& base) {
 // show that it is new, and only while the old version has never had its ID. SeedChoice::close can
 // only show that it is old.
 SeedChoice Scoreboard::seed_choice_for(const Suspect& suspect, std::uint64_t round) const {
+    // In each cycle of rounds, the last has a fresh seed, and the middle one may have a related
+    // one.
+    constexpr std::uint64_t cycle = 8;
     const Group& group = groups_.at(group_id_of(suspect.id));
-    if (!suspect.pairs.is_rare() || round % 8 == 0) return SeedChoice::fresh;
+    if (!suspect.pairs.is_rare() || round % cycle == 0) return SeedChoice::fresh;
     if (group.pairs.with_change >= 2 && group.pairs.with_base == 0)
         return group.is_in_base ? SeedChoice::fresh : SeedChoice::related;
-    return !group.is_in_base && round % 8 == 4 ? SeedChoice::related : SeedChoice::close;
+    return !group.is_in_base && round % cycle == cycle / 2 ? SeedChoice::related
+                                                           : SeedChoice::close;
 }
 
 void Scoreboard::add_close_run(Suspect& suspect, const RunResult& base) {
@@ -79,45 +85,56 @@ void Scoreboard::add_close_run(Suspect& suspect, const RunResult& base) {
     suspect.base_fails_with_longer_delays = true;
 }
 
+// Scores one further seed that both versions have run: the suspect gains if the change has its
+// failure, and loses more if the base has it. A low score makes it old. A high score of its own, or
+// of all suspects with its ID together, makes it new.
 void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& change,
                      const RunResult& base) {
     if (!is_open(suspect)) return;
     Group& group = groups_.at(group_id_of(suspect.id));
-    const Finding* found = match_in(change, suspect.id);
+    const Finding* finding_of_change = match_in(change, suspect.id);
     // A change that only sends more messages can reach the event limit before a healthy run ends.
-    if (found != nullptr && found->id == too_many_events && suspect.id != too_many_events &&
-        found->at <= base.figures.ended)
-        found = nullptr;
+    if (finding_of_change != nullptr && finding_of_change->id == too_many_events &&
+        suspect.id != too_many_events && finding_of_change->at <= base.figures.ended)
+        finding_of_change = nullptr;
     for (const Finding& finding : change.findings) matcher_.add_id_of_change(finding.id);
     const bool is_in_base =
-        matcher_.match_in_base(base, suspect.id, found ? found->event : 0) != nullptr;
+        matcher_.match_in_base(base, suspect.id,
+                               finding_of_change ? finding_of_change->event : 0) != nullptr;
     group.is_in_base |= is_in_base;
     // A related seed keeps the faults with which the change has failed, so it is biased against the
     // change. Once the old version has shown this ID, only fresh seeds count against the change.
     const bool is_fair = seeding == SeedChoice::fresh || !group.is_in_base;
-    const bool is_cut_short = found != nullptr && !is_in_base && has_ended_before(base, *found);
-    const bool is_in_change = found != nullptr && (is_in_base || is_fair) && !is_cut_short;
+    const bool is_cut_short =
+        finding_of_change != nullptr && !is_in_base && has_ended_before(base, *finding_of_change);
+    const bool is_in_change =
+        finding_of_change != nullptr && (is_in_base || is_fair) && !is_cut_short;
     if (is_cut_short) ++suspect.base_runs_cut_short;
-    for (PairedRunCounts* counts : {&suspect.pairs, &group.pairs})
-        *counts = {counts->count + 1, counts->with_change + (is_in_change ? 1 : 0),
-                   counts->with_base + (is_in_base ? 1 : 0)};
+    for (PairedRunCounts* counts : {&suspect.pairs, &group.pairs}) {
+        ++counts->count;
+        if (is_in_change) ++counts->with_change;
+        if (is_in_base) ++counts->with_base;
+    }
 
     if (suspect.pairs.score() <= score_of_old) suspect.attribution = Attribution::old;
     // With many failures to compare, one may look new by chance. Each point of the score halves
     // that chance, so the threshold rises by one whenever their number doubles.
-    const auto enough = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
-    const bool is_new_by_group = group.pairs.score() >= enough;
-    if (!is_in_change || (suspect.pairs.score() < enough && !is_new_by_group)) return;
+    const auto threshold = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
+    const bool is_new_by_group = group.pairs.score() >= threshold;
+    if (!is_in_change || (suspect.pairs.score() < threshold && !is_new_by_group)) return;
     if (is_new_by_group) suspect.pairs = group.pairs;
     suspect.attribution = Attribution::is_new;
     group.is_new = true;
 }
 
 bool Scoreboard::is_open(const Suspect& suspect) const {
-    const bool is_hopeless =
-        !suspect.can_be_compared ||
-        (suspect.base_runs_cut_short >= max_runs_cut_short && suspect.pairs.with_change == 0) ||
-        (suspect.is_consequence && suspect.pairs.count >= 8 && suspect.pairs.is_rare());
+    constexpr std::int64_t pairs_for_consequence = 8;
+    const bool base_ends_too_early =
+        suspect.base_runs_cut_short >= max_runs_cut_short && suspect.pairs.with_change == 0;
+    const bool is_rare_consequence = suspect.is_consequence &&
+                                     suspect.pairs.count >= pairs_for_consequence &&
+                                     suspect.pairs.is_rare();
+    const bool is_hopeless = !suspect.can_be_compared || base_ends_too_early || is_rare_consequence;
     return suspect.attribution == Attribution::unattributed && !is_hopeless &&
            !groups_.at(group_id_of(suspect.id)).is_new;
 }
@@ -127,7 +144,8 @@ double Scoreboard::weight_of(const Suspect& suspect) const {
     const auto open = std::count_if(group.begin(), group.end(), [](const Suspect* other) {
         return other->attribution == Attribution::unattributed;
     });
-    const std::int64_t points = std::clamp<std::int64_t>(suspect.pairs.score(), 0, 8);
+    constexpr std::int64_t most_points = 8;
+    const std::int64_t points = std::clamp<std::int64_t>(suspect.pairs.score(), 0, most_points);
     return static_cast<double>(std::int64_t{1} << points) / static_cast<double>(open);
 }
 
@@ -151,6 +169,8 @@ void Scoreboard::close() {
         }
 }
 
+// Returns a sentence for the summary that says why the failure counts as new, old, or unattributed.
+// `change` and `base` are the names to use for the two versions.
 std::string evidence_for(const Suspect& suspect, const char* change, const char* base) {
     if (suspect.base_fails_with_same_seed)
         return fmt::format("In the same run, {} has it, too.", base);

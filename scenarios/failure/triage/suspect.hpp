@@ -9,6 +9,7 @@
 //
 // If both have it equally often, the score reaches 12 with a chance of 0.04%. If the change has it
 // twice as often, that chance is 2.4%. For three times, it is 15%, and for ten times 91%.
+// change_triage.hpp describes the whole decision, with an example.
 #pragma once
 
 #include <cstdint>
@@ -27,14 +28,20 @@ enum class Attribution : std::uint8_t { unattributed, is_new, old };
 
 // Pairs of runs with the same seed, one of each version.
 struct PairedRunCounts {
+    static constexpr std::int64_t weight_of_base = 4;
+    static constexpr std::int64_t min_pairs_to_judge = 4;
+    static constexpr std::int64_t rare_one_in = 8;
+
     std::int64_t count = 0;
     std::int64_t with_change = 0;  // the pairs in which the changed version had the failure
     std::int64_t with_base = 0;
 
-    std::int64_t score() const { return with_change - 4 * with_base; }
+    std::int64_t score() const { return with_change - weight_of_base * with_base; }
     // Returns true if the changed Raft repeats the failure with fewer than one of eight seeds.
     // Unrelated seeds alone would take too long to show whether it is new.
-    bool is_rare() const { return count >= 4 && 8 * with_change < count; }
+    bool is_rare() const {
+        return count >= min_pairs_to_judge && rare_one_in * with_change < count;
+    }
 };
 
 // A failure of the changed Raft, and the evidence on whether the base, the version before the
@@ -55,8 +62,8 @@ struct Suspect {
     bool can_be_compared = true;  // false: the old version can't even run the rest of the scenario
     bool looks_new = false;       // it is undecided, but only the change has repeated it
     PairedRunCounts pairs{};
-    std::int64_t base_runs_cut_short =
-        0;  // seeds with which the old version ended before the failure
+    // The seeds with which the old version ended before the failure.
+    std::int64_t base_runs_cut_short = 0;
 };
 
 // Returns false for verdicts such as `nondeterministic`, which make a comparison meaningless.
@@ -107,8 +114,9 @@ class Scoreboard {
     // The compared failures with the same ID. All failures to make progress form one group.
     struct Group {
         std::vector<Suspect*> suspects;
-        PairedRunCounts
-            pairs;  // their sum, which can prove a bug that no single scenario repeats often
+        // The sum of the suspects' counts, which can prove a bug that no single scenario repeats
+        // often.
+        PairedRunCounts pairs;
         bool is_in_base = false;
         bool is_new = false;
     };

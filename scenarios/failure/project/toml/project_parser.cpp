@@ -51,10 +51,12 @@ class ProjectParser {
         project_.file = file;
     }
 
+    // Returns the project, or its mistakes in the order of their lines.
     Result<Project> parse() {
         for (toml::source_index i = 0; i < lines_.size(); ++i)
             if (std::count(lines_[i].begin(), lines_[i].end(), '.') > most_dots_per_line)
-                return at({{i + 1, 1}, {}, {}}).mistake("this line has over 200 dots; split it");
+                return value_at({{i + 1, 1}, {}, {}})
+                    .mistake("this line has over 200 dots; split it");
         try {
             read_top(toml::parse(text_));
         } catch (const toml::parse_error& error) {
@@ -67,7 +69,8 @@ class ProjectParser {
     }
 
   private:
-    ProjectValue at(const toml::source_region& region) const {
+    // Returns a value without a text that points to this part of the file, for an error message.
+    ProjectValue value_at(const toml::source_region& region) const {
         const auto [line, column] = region.begin;
         const bool has_width = region.end.line == line && region.end.column > column;
         ProjectValue value{.place = {project_.file, static_cast<int>(line),
@@ -79,7 +82,8 @@ class ProjectParser {
     }
 
     void refuse(const ProjectValue& value, std::string message) {
-        if (errors_.size() < 20) errors_.push_back(value.mistake(std::move(message)));
+        constexpr std::size_t most_errors = 20;
+        if (errors_.size() < most_errors) errors_.push_back(value.mistake(std::move(message)));
     }
 
     void refuse_syntax(const toml::parse_error& error) {
@@ -88,19 +92,19 @@ class ProjectParser {
         const char* hint = "a line is key = \"text\", [profile.NAME], or [[known]]";
         if (what.find("redefine") != std::string_view::npos) hint = "write it only once";
         if (what.find("utf-8") != std::string_view::npos) hint = "save the file as UTF-8";
-        refuse(at(error.source()), fmt::format("{}; {}", what, hint));
+        refuse(value_at(error.source()), fmt::format("{}; {}", what, hint));
     }
 
     void check_keys(const toml::table& table, const Keys& keys) {
         for (const auto& [key, node] : table)
             if (!is_among(key, keys))
-                refuse(at(key.source()),
+                refuse(value_at(key.source()),
                        fmt::format("there is no key '{}' here{}", key.str(), hint_for(key, keys)));
     }
 
     ProjectValue text_in(const toml::node* node, std::string_view example) {
         if (node == nullptr) return {};
-        ProjectValue value = at(node->source());
+        ProjectValue value = value_at(node->source());
         value.text = node->value_or("");
         if (!value)
             refuse(value, fmt::format("expected a text in quotes, such as \"{}\"", example));
@@ -112,7 +116,8 @@ class ProjectParser {
         if (node == nullptr) return {};
         if (!node->is_array()) return {text_in(node, example)};
         std::vector<ProjectValue> values;
-        for (const toml::node& each : *node->as_array()) values.push_back(text_in(&each, example));
+        for (const toml::node& text_node : *node->as_array())
+            values.push_back(text_in(&text_node, example));
         return values;
     }
 
@@ -122,16 +127,19 @@ class ProjectParser {
         static const toml::table empty;
         if (node == nullptr) return empty;
         if (node->is_table()) return *node->as_table();
-        refuse(at(node->source()), fmt::format("write a line {}, and its keys below it", header));
+        refuse(value_at(node->source()),
+               fmt::format("write a line {}, and its keys below it", header));
         return empty;
     }
 
+    // Reads the top level of whitewater.toml and its tables into `project_`. It goes on after a
+    // mistake, so that the user sees all mistakes at once.
     void read_top(const toml::table& top) {
         // A later format may have other keys, so its number is the only mistake worth telling.
         if (const toml::node* format = top.get("format");
             format != nullptr && format->value_exact<std::int64_t>() != 1)
             return refuse(
-                at(format->source()),
+                value_at(format->source()),
                 "this Whitewater reads only format = 1; a higher one needs a later version");
         check_keys(top, top_keys);
         read_raft(top);
@@ -152,10 +160,12 @@ class ProjectParser {
         const toml::node* known = top.get("known");
         if (known == nullptr) return;
         if (!known->is_array())
-            return refuse(at(known->source()), "begin each entry with a line [[known]]");
-        for (const toml::node& each : *known->as_array()) read_known(each);
+            return refuse(value_at(known->source()), "begin each entry with a line [[known]]");
+        for (const toml::node& entry : *known->as_array()) read_known(entry);
     }
 
+    // Reads the keys that name the Raft under test, and refuses combinations that contradict each
+    // other or lack a Raft.
     void read_raft(const toml::table& top) {
         project_.raft = text_in(top.get("raft"), "@hashicorp");
         project_.command = text_in(top.get("command"), "./adapter");
@@ -166,9 +176,9 @@ class ProjectParser {
             refuse(project_.command, "'raft' already names the Raft; remove one of the two");
         if (project_.source && project_.version)
             refuse(project_.version, "'source' already names the code; remove one of the two");
-        for (const ProjectValue& each : {project_.source, project_.version})
-            if (each && !project_.raft && errors_.empty())
-                refuse(each, "this needs a library, such as raft = \"@hashicorp\"");
+        for (const ProjectValue& code_choice : {project_.source, project_.version})
+            if (code_choice && !project_.raft && errors_.empty())
+                refuse(code_choice, "this needs a library, such as raft = \"@hashicorp\"");
         // Otherwise, the project would test Whitewater's own Raft, and pass.
         if (project_.build && !project_.raft && !project_.command && errors_.empty())
             refuse(project_.build, "name the adapter that this builds, with 'raft' or 'command'");
@@ -181,6 +191,8 @@ class ProjectParser {
                 text_in(table.get("base"), "origin/main...")};
     }
 
+    // Reads one [[known]] entry, which accepts a failure. It must name either a kept failure or an
+    // ID, and give a reason.
     void read_known(const toml::node& node) {
         const std::size_t errors_before = errors_.size();
         const toml::table& table = table_in(&node, "[[known]]");
@@ -192,9 +204,10 @@ class ProjectParser {
         project_.known.push_back(known);
         if (errors_.size() > errors_before) return;
         if (bool(known.failure) == bool(known.id))
-            refuse(at(node.source()), "this entry needs either a 'failure' or an 'id'");
+            refuse(value_at(node.source()), "this entry needs either a 'failure' or an 'id'");
         else if (!known.reason)
-            refuse(at(node.source()), "say why this is known, as in reason = \"See issue 12.\"");
+            refuse(value_at(node.source()),
+                   "say why this is known, as in reason = \"See issue 12.\"");
     }
 
     std::string_view text_;
